@@ -42,11 +42,6 @@ final class Acks {
         Arrays.fill(masks, 0);
     }
 
-    /** Nothing is acknowledged for a while, so that no room is needed. */
-    void giveBack() {
-        masks = NONE;
-    }
-
     private void grow(long needed, long commit) {
         int capacity = Math.max(SMALLEST_RING, Integer.highestOneBit((int) needed - 1) * 2);
         long[] grown = new long[capacity];

@@ -44,8 +44,8 @@ interface ChangeRules {
     }
 
     /** The peers of the last decree, as far as they are still in force. */
-    default long decreed(RaftState n) {
-        return n.members.peers;
+    default long decreed(long peers, RareState rare) {
+        return peers;
     }
 
     /** How many hold the entry at that index, itself included. */

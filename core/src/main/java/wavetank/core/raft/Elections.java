@@ -5,6 +5,7 @@ import static wavetank.core.kernel.Micros.MILLISECOND;
 import static wavetank.core.kernel.Micros.SECOND;
 
 import wavetank.core.kernel.Purpose;
+import wavetank.core.kernel.RandomSource;
 
 /** Election timer, candidacy, votes. There is no pre-vote and no lease: who has the higher term and the longer log unseats anybody. */
 final class Elections {
@@ -28,6 +29,12 @@ final class Elections {
     private Elections() {}
 
     // ---- the timer
+
+    /** When the election timer of that member runs out that was armed then (NATS {@code randElectionTimeout}). */
+    static long runsOutAt(long armedAt, RaftTimings timings, RandomSource random, int group, int self) {
+        long spread = timings.electionMax() - timings.electionMin();
+        return armedAt + timings.electionMin() + random.below(spread, Purpose.ELECTION_TIMEOUT, group, self, armedAt);
+    }
 
     /** The election timer of a follower or candidate has run out (NATS {@code runAsFollower}, {@code runAsCandidate}). */
     static void onTimeout(RaftNode n, long now, RaftEffects out) {

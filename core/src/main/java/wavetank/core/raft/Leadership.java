@@ -229,7 +229,7 @@ final class Leadership {
     }
 
     /** Ticks keep their phase; those that were missed are dropped. */
-    private static long nextBeat(long due, long period, long now) {
+    static long nextBeat(long due, long period, long now) {
         return due + ((now - due) / period + 1) * period;
     }
 
@@ -251,7 +251,7 @@ final class Leadership {
         long period = n.timings.lostQuorum();
         long grownAt = n.rare.grownAt;
         boolean settling = grownAt != Membership.NEVER_HEARD && now - grownAt < period;
-        return !settling && n.members.reachable(n.self, now, period) < n.members.quorum();
+        return !settling && !n.hasQuorum(now);
     }
 
     // ---- stepping down

@@ -85,6 +85,10 @@ final class Membership {
 
     /** How many make a quorum. */
     int quorum() {
+        return quorumOf(clusterSize);
+    }
+
+    static int quorumOf(int clusterSize) {
         return clusterSize / 2 + 1;
     }
 
@@ -148,8 +152,12 @@ final class Membership {
     }
 
     boolean heardWithin(int peer, long now, long period) {
-        long at = heard(peer);
-        return at != NEVER_HEARD && now - at < period;
+        return isWithin(heard(peer), now, period);
+    }
+
+    /** Whether what was heard then, if ever, is less than {@code period} old. */
+    static boolean isWithin(long heard, long now, long period) {
+        return heard != NEVER_HEARD && now - heard < period;
     }
 
     long replicated(int peer) {
@@ -177,16 +185,26 @@ final class Membership {
         }
     }
 
-    /** How many of the peers are {@code self} or have been heard within {@code period}. */
-    int reachable(int self, long now, long period) {
-        int count = 0;
+    /** Whether no other peers than those have been heard or have acknowledged something; {@code leads}: else those have not acknowledged anything either. */
+    boolean knowsOnly(long known, boolean leads) {
         for (long rest = peers; rest != 0; rest &= rest - 1) {
             int peer = Long.numberOfTrailingZeros(rest);
-            if (peer == self || heardWithin(peer, now, period)) {
-                count++;
+            boolean isKnown = (known & bit(peer)) != 0;
+            if ((!isKnown && heard(peer) != NEVER_HEARD) || (!(isKnown && leads) && replicated(peer) != 0)) {
+                return false;
             }
         }
-        return count;
+        return true;
+    }
+
+    /** Of a peer of which nothing is known, that was known before. */
+    void recall(int peer, long heard, long replicated) {
+        if (heard != NEVER_HEARD) {
+            hear(peer, heard);
+        }
+        if (replicated != 0) {
+            acknowledge(peer, replicated);
+        }
     }
 
     /** Those among {@code candidates} that have been heard within {@code period}. */

@@ -59,13 +59,6 @@ final class Office {
         return first == null ? next : Math.min(next, first.deadline());
     }
 
-    /** Nothing is to be done for a while. */
-    void rest() {
-        if (this != VACANT) {
-            acks.giveBack();
-        }
-    }
-
     /** The node leads no longer, or never came to it. Its term of office leaves nothing behind but when it was. */
     void leave() {
         if (this != VACANT) {

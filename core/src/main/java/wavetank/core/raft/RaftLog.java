@@ -19,6 +19,7 @@ final class RaftLog implements Harm.Records {
     static final int MEMORY_RECORD = 16;
 
     private static final int SMALLEST_RING = 2;
+    private static final int SHORT = 64;
     private static final int WORTH_SHRINKING = 1024;
 
     private long first = 1;
@@ -368,6 +369,31 @@ final class RaftLog implements Harm.Records {
 
     private int slot(long index) {
         return (int) index & (ring.length - 1);
+    }
+
+    /** Whether both hold the same, synced or not, and so little that it costs next to nothing to find that out, and to copy one. */
+    boolean isShortAndSameAs(RaftLog that) {
+        boolean same = that.ring.length <= SHORT
+                && first == that.first
+                && last == that.last
+                && recordOverhead == that.recordOverhead
+                && cutTail == null
+                && that.cutTail == null
+                && (isEmpty() || prevTermAt(first) == that.prevTermAt(first));
+        for (long index = first; same && index <= last; index++) {
+            same = entriesAt(index).equals(that.entriesAt(index))
+                    && term(index) == that.term(index)
+                    && commitAt(index) == that.commitAt(index);
+        }
+        return same;
+    }
+
+    /** Another log that holds the same, of which so many entries at the end are not on the disk. */
+    RaftLog copy(int unsynced) {
+        RaftLog copy = new RaftLog();
+        copy.copyFrom(this);
+        copy.durableLast = last - unsynced;
+        return copy;
     }
 
     void copyFrom(RaftLog that) {

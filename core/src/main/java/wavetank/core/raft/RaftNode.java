@@ -2,7 +2,6 @@ package wavetank.core.raft;
 
 import static wavetank.core.kernel.Micros.NEVER;
 
-import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Purpose;
 import wavetank.core.kernel.RandomSource;
 
@@ -41,6 +40,11 @@ public final class RaftNode extends RaftState {
         office.leave();
     }
 
+    /** What it has on disk. */
+    public RaftStorage storage() {
+        return disk;
+    }
+
     // ---- input
 
     /** Takes one message; calls nothing but {@code out}. */
@@ -60,8 +64,8 @@ public final class RaftNode extends RaftState {
     }
 
     /** When this node wants {@link #tick} next, virtual µs. A moved deadline is no effect. */
+    @Override
     public long deadline() {
-        catchUp();
         return role == Role.LEADER ? office.deadline() : electionAt();
     }
 
@@ -77,14 +81,6 @@ public final class RaftNode extends RaftState {
             Leadership.onTick(this, now, out);
         } else if (role != Role.CLOSED && electionAt() <= now) {
             Elections.onTimeout(this, now, out);
-        }
-    }
-
-    /** From now on, heartbeats at rest are skipped, and {@code newPulse} knows of them; null: they are not. See {@link Rest}. */
-    public void skips(@Nullable Pulse newPulse) {
-        pulse = newPulse;
-        if (newPulse != null) {
-            office.rest();
         }
     }
 
@@ -176,7 +172,7 @@ public final class RaftNode extends RaftState {
 
     /** NATS {@code NeedSnapshot}: none on disk and more than one entry applied. */
     public boolean needsSnapshot() {
-        return disk.snapshot == null && applied > 1;
+        return Snapshots.isNeeded(disk.snapshot, applied);
     }
 
     /** The last snapshot on disk; there must be one. */
@@ -305,20 +301,22 @@ public final class RaftNode extends RaftState {
     /** When the election timer runs out. */
     long electionAt() {
         if (electionAt < 0) {
-            electionAt = ~electionAt + electionTimeout(~electionAt);
+            electionAt = Elections.runsOutAt(~electionAt, timings, random, group, self);
         }
         return electionAt;
     }
 
-    /** NATS {@code randElectionTimeout}. */
-    private long electionTimeout(long now) {
-        return timings.electionMin()
-                + draw(timings.electionMax() - timings.electionMin(), Purpose.ELECTION_TIMEOUT, now);
+    boolean isVotePersisted() {
+        return disk.term == term && disk.vote == vote;
+    }
+
+    boolean arePeersPersisted() {
+        return disk.peers == members.peers && disk.clusterSize == members.clusterSize;
     }
 
     /** NATS {@code writeTermVote}; false when it cannot be written, and then this node is closed. */
     boolean persistVote(RaftEffects out) {
-        if (disk.term == term && disk.vote == vote) {
+        if (isVotePersisted()) {
             return true;
         }
         if (!writable(Write.VOTE, out)) {
@@ -332,7 +330,7 @@ public final class RaftNode extends RaftState {
 
     /** NATS {@code writePeerState}. */
     void persistPeers(RaftEffects out) {
-        if ((disk.peers != members.peers || disk.clusterSize != members.clusterSize) && writable(out)) {
+        if (!arePeersPersisted() && writable(out)) {
             disk.writePeers(members.peers, members.clusterSize);
             out.persistedPeers();
         }

@@ -77,10 +77,6 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     final RaftStorage disk;
     final RandomSource random;
 
-    /** Who knows of the heartbeats that have been skipped; null = none are. */
-    @Nullable
-    Pulse pulse;
-
     RaftState(RaftOptions options, RaftStorage storage, RandomSource random) {
         this.group = options.group();
         this.self = (byte) options.self();
@@ -94,14 +90,6 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
         this.random = random;
     }
 
-    /** To be called before anybody looks at what heartbeats change. */
-    void catchUp() {
-        Pulse skipped = pulse;
-        if (skipped != null) {
-            skipped.catchUp();
-        }
-    }
-
     // ---- as seen from outside
 
     @Override
@@ -110,8 +98,8 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     }
 
     @Override
-    public int group() {
-        return group;
+    public RaftTimings timings() {
+        return timings;
     }
 
     @Override
@@ -185,6 +173,11 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     }
 
     @Override
+    public long appliedAt() {
+        return appliedAt;
+    }
+
+    @Override
     public long lastIndex() {
         return lastIndex;
     }
@@ -211,17 +204,12 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
 
     @Override
     public long decreedPeers() {
-        return profile.changes.decreed(this);
+        return profile.changes.decreed(members.peers, rare);
     }
 
     @Override
     public int clusterSize() {
         return members.clusterSize;
-    }
-
-    @Override
-    public int quorumSize() {
-        return members.quorum();
     }
 
     @Override
@@ -261,42 +249,12 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
 
     @Override
     public long lastHeard(int peer) {
-        catchUp();
         return members.heard(peer);
     }
 
     @Override
     public long replicated(int peer) {
         return members.replicated(peer);
-    }
-
-    @Override
-    public long lag(int peer) {
-        return RaftHealth.lag(this, peer);
-    }
-
-    @Override
-    public boolean isPeerCurrent(int peer, long now) {
-        catchUp();
-        return RaftHealth.isPeerCurrent(this, peer, now);
-    }
-
-    @Override
-    public boolean isCurrent(long now) {
-        catchUp();
-        return RaftHealth.isCurrent(this, now);
-    }
-
-    @Override
-    public boolean isHealthy(long now) {
-        catchUp();
-        return RaftHealth.isHealthy(this, now);
-    }
-
-    @Override
-    public boolean hasQuorum(long now) {
-        catchUp();
-        return members.reachable(self, now, timings.lostQuorum()) >= members.quorum();
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class RaftStorage {
     @Nullable
     RaftSnapshot snapshot;
 
-    final RaftLog log = new RaftLog();
+    final RaftLog log;
 
     /** Whether that snapshot cannot be read. */
     boolean snapshotDamaged;
@@ -35,7 +35,7 @@ public final class RaftStorage {
     /** Writes that fail; null = none does. */
     private @Nullable WriteFaults writeFaults;
 
-    private final SyncTimer syncs = new SyncTimer();
+    final SyncTimer syncs = new SyncTimer();
 
     /** What is damaged and has not been noticed yet; null = nothing. */
     private @Nullable HiddenDamage damage;
@@ -46,9 +46,13 @@ public final class RaftStorage {
     /** How many stores came before it on its server: a coordinate of what chance does to it. */
     private int number;
 
+    RaftStorage(RaftLog log) {
+        this.log = log;
+    }
+
     /** Storage of a member that starts for the first time. {@code clusterSize}: what quorums are counted with. */
     public static RaftStorage bootstrap(long peers, int clusterSize) {
-        RaftStorage storage = new RaftStorage();
+        RaftStorage storage = new RaftStorage(new RaftLog());
         storage.peers = peers;
         storage.clusterSize = clusterSize;
         return storage;
@@ -56,7 +60,7 @@ public final class RaftStorage {
 
     /** Storage of a server that was never a member. */
     public static RaftStorage missing() {
-        return new RaftStorage();
+        return new RaftStorage(new RaftLog());
     }
 
     /**
@@ -239,6 +243,11 @@ public final class RaftStorage {
                 && firstUnreadable() == 0
                 && !syncs.isLosing()
                 && (damage == null || damage.isOver());
+    }
+
+    /** Whether no fault has left a trace on it. */
+    boolean isPlain() {
+        return damage == null && writeFaults == null && isWhole();
     }
 
     private HiddenDamage damage() {

@@ -8,10 +8,10 @@ public interface RaftView {
     /** This node's peer index. */
     int self();
 
-    int group();
-
     /** Whose rules it follows. */
     RaftProfile profile();
+
+    RaftTimings timings();
 
     Role role();
 
@@ -24,11 +24,14 @@ public interface RaftView {
     /** The known leader's peer index or {@link #NOBODY}. */
     int leader();
 
-    /** NATS {@code HadPreviousLeader}: a leader has been known since this node object exists. */
+    /** NATS {@code HadPreviousLeader}: a leader has been known since this member was started. */
     boolean hadLeader();
 
-    /** When this node object was made, virtual µs. */
+    /** When this member was started, virtual µs. */
     long created();
+
+    /** When its next timer runs out, virtual µs. */
+    long deadline();
 
     long term();
 
@@ -45,6 +48,9 @@ public interface RaftView {
     long processed();
 
     long applied();
+
+    /** When {@link #applied()} last moved, virtual µs. */
+    long appliedAt();
 
     long lastIndex();
 
@@ -64,7 +70,9 @@ public interface RaftView {
 
     int clusterSize();
 
-    int quorumSize();
+    default int quorumSize() {
+        return Membership.quorumOf(clusterSize());
+    }
 
     boolean isObserver();
 
@@ -82,19 +90,29 @@ public interface RaftView {
     long replicated(int peer);
 
     /** NATS {@code Peers()}: entries that peer lacks, as this node may tell; 0 unless it leads. */
-    long lag(int peer);
+    default long lag(int peer) {
+        return RaftHealth.lag(this, peer);
+    }
 
     /** NATS {@code Peers()}: whether that peer is current, as this node may tell at {@code now}. */
-    boolean isPeerCurrent(int peer, long now);
+    default boolean isPeerCurrent(int peer, long now) {
+        return RaftHealth.isPeerCurrent(this, peer, now);
+    }
 
     /** NATS {@code Current()}. */
-    boolean isCurrent(long now);
+    default boolean isCurrent(long now) {
+        return RaftHealth.isCurrent(this, now);
+    }
 
     /** NATS {@code Healthy()}; as current, but a shrinking gap is tolerated. */
-    boolean isHealthy(long now);
+    default boolean isHealthy(long now) {
+        return RaftHealth.isHealthy(this, now);
+    }
 
     /** NATS {@code Quorum()}: itself and the peers heard within 10 s are a quorum. */
-    boolean hasQuorum(long now);
+    default boolean hasQuorum(long now) {
+        return RaftHealth.hasQuorum(this, now);
+    }
 
     /** Whether an add or remove of that peer is appended here and not yet committed. */
     boolean isChanging(int peer);

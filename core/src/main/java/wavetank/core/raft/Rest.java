@@ -2,8 +2,8 @@ package wavetank.core.raft;
 
 /**
  * A group at rest: its leader sends heartbeats, its followers answer them, and nothing else happens. Whoever drives such a group may skip the
- * beats and put down later what they would have changed: all of that is here. A field that a heartbeat or its answer changes belongs into
- * {@link #beats}, {@link #hears} or {@link #isAnswered}.
+ * beats: a {@link HostedNode} then keeps the little that is left of each node, and works out from the {@link Pulse} what they would have changed. A field that a
+ * heartbeat or its answer changes is set in {@link RestingNode#wake}.
  */
 public final class Rest {
     private Rest() {}
@@ -29,17 +29,15 @@ public final class Rest {
     }
 
     /** Whether this follower does nothing but answer the heartbeats of that leader. {@code delay}: longest time a heartbeat takes, µs. */
-    public static boolean follows(RaftNode n, RaftNode leader, long now, long delay) {
+    public static boolean follows(RaftNode n, RaftNode leader, long delay) {
         long beat = n.timings.heartbeat();
         return n.role == Role.FOLLOWER
                 && n.leader == leader.self
                 && n.term == leader.term
-                && n.lastTerm == leader.lastTerm
                 && n.lastIndex == leader.lastIndex
-                && n.catchup == null
-                && !n.transferTarget
+                && n.members.peers == leader.members.peers
+                && n.members.clusterSize == leader.members.clusterSize
                 && isQuiet(n)
-                && n.electionAt() > now + beat
                 && n.timings.electionMin() > 2 * beat + delay
                 && leader.members.replicated(n.self) == n.lastIndex;
     }
@@ -48,6 +46,11 @@ public final class Rest {
     private static boolean isQuiet(RaftNode n) {
         return n.commit == n.lastIndex
                 && n.applied == n.commit
+                && n.heardCommit() == n.commit
+                && n.lastTerm == n.term
+                && n.snapshotIndex == n.disk.snapshotIndex()
+                && n.catchup == null
+                && !n.transferTarget
                 && !n.paused
                 && !n.quorumPaused
                 && !n.rare.outOfResources
@@ -76,32 +79,14 @@ public final class Rest {
                         == (running & ~Membership.bit(n.self));
     }
 
-    // ---- what time changes at rest
-
-    /** Time between two heartbeats, µs. */
-    public static long period(RaftNode leader) {
-        return leader.timings.heartbeat();
-    }
-
-    /** The last heartbeat was sent at {@code at}. */
-    public static void beats(RaftNode leader, long at) {
-        Office office = leader.office;
-        office.heartbeatAt = at + leader.timings.heartbeat();
-        if (office.quorumCheckAt <= at) {
-            long period = leader.timings.lostQuorumCheck();
-            office.quorumCheckAt += ((at - office.quorumCheckAt) / period + 1) * period;
-        }
-    }
-
-    /** The last heartbeat that this follower took came at {@code at}. */
-    public static void hears(RaftNode follower, long at) {
-        follower.armElection(at);
-        follower.members.hear(follower.leader, at);
-    }
-
-    /** The last answer of that peer that this leader took came at {@code at}. */
-    public static void isAnswered(RaftNode leader, int peer, long at) {
-        leader.members.hear(peer, at);
+    /**
+     * Whether the last that these two have heard of each other is a heartbeat that arrived at {@code heard} and its answer, which did at {@code answered};
+     * then all that they know of time follows from the {@link Pulse}.
+     */
+    public static boolean isInStep(RaftNode n, RaftNode leader, long heard, long answered) {
+        return n.members.heard(leader.self) == heard
+                && leader.members.heard(n.self) == answered
+                && n.electionAt() == Elections.runsOutAt(heard, n.timings, n.random, n.group, n.self);
     }
 
     // ---- what a heartbeat and its answer say

@@ -1,8 +1,15 @@
 package wavetank.core.raft;
 
+import org.jspecify.annotations.Nullable;
+
 /** Snapshots of the layer above, taken here or received; each replaces the log up to its index. */
 final class Snapshots {
     private Snapshots() {}
+
+    /** NATS {@code NeedSnapshot}. */
+    static boolean isNeeded(@Nullable RaftSnapshot last, long applied) {
+        return last == null && applied > 1;
+    }
 
     static RaftSnapshot last(RaftNode n) {
         RaftSnapshot snapshot = n.disk.snapshot;

@@ -46,8 +46,8 @@ final class StrictChanges extends SpeculativeChanges {
     }
 
     @Override
-    public long decreed(RaftState n) {
-        return n.rare.decreed;
+    public long decreed(long peers, RareState rare) {
+        return rare.decreed;
     }
 
     /** Where peers are decreed, it may be wanted again. */

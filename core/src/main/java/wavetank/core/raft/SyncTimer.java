@@ -75,6 +75,21 @@ public final class SyncTimer {
         return interval == 0;
     }
 
+    /** When it runs out next, as {@link #resume} takes it. */
+    long next() {
+        return next;
+    }
+
+    long interval() {
+        return interval;
+    }
+
+    /** It goes on where another one was that lost no syncs. */
+    void resume(long itsNext, long itsInterval) {
+        next = itsNext;
+        interval = itsInterval;
+    }
+
     void copyFrom(SyncTimer that) {
         interval = that.interval;
         next = that.next;

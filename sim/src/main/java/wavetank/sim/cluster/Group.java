@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Purpose;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.raft.RaftStorage;
+import wavetank.core.raft.RestingGroup;
 import wavetank.sim.net.Link;
 
 /**
@@ -14,6 +15,7 @@ import wavetank.sim.net.Link;
  */
 final class Group {
     private static final long[] NONE = {};
+    private static final @Nullable RaftStorage[] NO_STORAGES = {};
 
     /** Its number; a coordinate of its draws. */
     final int id;
@@ -29,8 +31,8 @@ final class Group {
     /** By seat: the member, if it runs. */
     private @Nullable GroupMember[] members = {};
 
-    /** By seat: what lies on the disk of the server, if it has something. */
-    private @Nullable RaftStorage[] storages = {};
+    /** By seat: what lies on the disk of the server, if it has something. While the group is parked, members that run keep theirs. */
+    private @Nullable RaftStorage[] storages = NO_STORAGES;
 
     /** By {@link #lane}: when the last message on a link arrives: none overtakes it. Nothing while the group is parked: all have. */
     private long[] lastArrival = NONE;
@@ -50,9 +52,6 @@ final class Group {
 
     /** The longest time until all followers have answered one, µs. */
     long parkedRoundTrip;
-
-    /** The moment for which the members were last brought up to date; −1 = none. */
-    long caughtUpAt;
 
     /** Over what has changed in this group, not over its pulse. */
     long digest;
@@ -131,18 +130,16 @@ final class Group {
         seated |= 1L << server;
     }
 
-    /** What lies on that server's disk, or null. */
+    /** What lies on the disk of a server that has a seat, or null. */
     @Nullable
     RaftStorage storage(int server) {
-        return hasSeat(server) ? storages[seat(server)] : null;
+        return storages[seat(server)];
     }
 
     /** That lies on that server's disk from now on, or (null) nothing does. */
     void store(int server, @Nullable RaftStorage storage) {
-        if (storage != null || hasSeat(server)) {
-            takeSeat(server);
-            storages[seat(server)] = storage;
-        }
+        takeSeat(server);
+        storages[seat(server)] = storage;
     }
 
     /** How many members run. */
@@ -177,13 +174,6 @@ final class Group {
         lastArrival[lane] = m.time;
     }
 
-    /** The last message on that link arrives then, if that matters. */
-    void arrives(GroupMember from, GroupMember to, long arrival) {
-        if (lastArrival != NONE) {
-            lastArrival[lane(from, to)] = arrival;
-        }
-    }
-
     /** The connection between two servers is another one now: what was sent on the last one holds up nothing. */
     void reconnected(int a, int b) {
         if (lastArrival != NONE && hasSeat(a) && hasSeat(b)) {
@@ -192,14 +182,38 @@ final class Group {
         }
     }
 
-    /** Whether messages will be sent: else it need not be known when the last ones arrive, as all have. */
-    void sends(boolean sends) {
-        lastArrival = sends ? new long[members.length * members.length] : NONE;
-    }
-
     /** The number of the link between two members, among those of the group. */
     private int lane(GroupMember from, GroupMember to) {
         return from.seat() * members.length + to.seat();
+    }
+
+    // ---- rest
+
+    /** It is parked: its members rest, and it keeps nothing that only those need who are awake. */
+    void beginRest(GroupMember leader) {
+        RestingGroup common = new RestingGroup(leader.node());
+        long running = running();
+        for (GroupMember member : members) {
+            if (member != null) {
+                member.beginRest(common, running);
+                storages[member.seat()] = null;
+            }
+        }
+        storages = running == seated ? NO_STORAGES : storages;
+        lastArrival = NONE;
+        parkedLeader = leader;
+    }
+
+    void endRest() {
+        lastArrival = new long[members.length * members.length];
+        storages = storages == NO_STORAGES ? new RaftStorage[members.length] : storages;
+        for (GroupMember member : members) {
+            if (member != null) {
+                member.endRest();
+                storages[member.seat()] = member.node().storage();
+            }
+        }
+        parkedLeader = null;
     }
 
     // ---- time
@@ -209,7 +223,7 @@ final class Group {
         long earliest = NEVER;
         for (GroupMember member : members) {
             if (member != null && member.canAct()) {
-                earliest = Math.min(earliest, member.deadline());
+                earliest = Math.min(earliest, member.wakeAt());
             }
         }
         return earliest;

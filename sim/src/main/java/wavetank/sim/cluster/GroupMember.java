@@ -6,24 +6,21 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.HostedNode;
 import wavetank.core.raft.MembershipResult;
 import wavetank.core.raft.Operation;
-import wavetank.core.raft.Pulse;
 import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftNode;
 import wavetank.core.raft.RaftView;
-import wavetank.core.raft.Role;
 import wavetank.core.raft.SnapshotResult;
 import wavetank.core.raft.StateSnapshot;
 
 /** One member of a group on one server: its node, the layer above it, and what has been told between them. */
-final class GroupMember implements RaftMember, Pulse {
+final class GroupMember extends HostedNode implements RaftMember {
     private final Group group;
     private final SimServer server;
-    private final RaftNode node;
     private final RaftDriver driver;
-    private final Groups groups;
     private final byte peer;
 
     /** Its seat in the group, which is its own until it is stopped. */
@@ -59,12 +56,11 @@ final class GroupMember implements RaftMember, Pulse {
     /** Writes and syncs so far, a coordinate of their draws. */
     int diskOps;
 
-    GroupMember(Group group, SimServer server, RaftNode node, RaftDriver driver, Groups groups) {
+    GroupMember(Group group, SimServer server, RaftNode node, RaftDriver driver) {
+        super(node);
         this.group = group;
         this.server = server;
-        this.node = node;
         this.driver = driver;
-        this.groups = groups;
         this.peer = (byte) server.index();
     }
 
@@ -76,8 +72,8 @@ final class GroupMember implements RaftMember, Pulse {
         return server;
     }
 
-    RaftNode node() {
-        return node;
+    private Groups groups() {
+        return server.groups();
     }
 
     byte peer() {
@@ -143,8 +139,8 @@ final class GroupMember implements RaftMember, Pulse {
         if (!running && !stopped) {
             running = true;
             takeEarly();
-            cursor = node.nextToApply() - 1;
-            groups.touch(this);
+            cursor = node().nextToApply() - 1;
+            groups().touch(this);
         }
     }
 
@@ -153,15 +149,15 @@ final class GroupMember implements RaftMember, Pulse {
         early = null;
         if (queue != null) {
             for (Flight m : queue) {
-                m.time = groups.now();
-                groups.schedule(m);
+                m.time = now();
+                groups().schedule(m);
             }
         }
     }
 
     /** Where the sink puts what the layer above must hear. */
     Signals signals() {
-        Signals waiting = signals == null ? groups.takeSignals() : signals;
+        Signals waiting = signals == null ? groups().takeSignals() : signals;
         signals = waiting;
         return waiting;
     }
@@ -171,7 +167,7 @@ final class GroupMember implements RaftMember, Pulse {
         long first = waiting.take();
         if (waiting.isEmpty()) {
             signals = null;
-            groups.giveSignals(waiting);
+            groups().giveSignals(waiting);
         }
         return first;
     }
@@ -180,19 +176,43 @@ final class GroupMember implements RaftMember, Pulse {
 
     /** Whether it runs and has nothing to do. */
     boolean isIdle() {
-        return isReady() && isListening() && recovered && signals == null && !mayApply() && diskReadyAt <= groups.now();
+        return isReady()
+                && isListening()
+                && !dirty
+                && recovered
+                && signals == null
+                && !mayApply()
+                && diskReadyAt <= now();
     }
 
     @Override
-    public void catchUp() {
-        groups.parking().catchUp(group);
+    public long lastBeat() {
+        return groups().parking().lastBeat(group);
+    }
+
+    @Override
+    public boolean comesFrom(int other) {
+        GroupMember sender = other == NOBODY || other == peer ? null : group.member(other);
+        return sender != null && (sender == group.parkedLeader || this == group.parkedLeader);
+    }
+
+    @Override
+    public long lastFrom(int other) {
+        Parking parking = groups().parking();
+        return this == group.parkedLeader
+                ? parking.lastAnswer(group, peer, other)
+                : parking.lastHeartbeat(group, other, peer);
     }
 
     // ---- between node and layer above
 
     /** Whether {@link #settle} would find nothing to do, and nobody watches it. It may say no in vain. */
     boolean isSettled() {
-        return cursor >= node.commit() && signals == null && recovered && !node.hasProposals() && !groups.isWatched();
+        return cursor >= node().commit()
+                && signals == null
+                && recovered
+                && !node().hasProposals()
+                && !groups().isWatched();
     }
 
     /**
@@ -209,15 +229,15 @@ final class GroupMember implements RaftMember, Pulse {
                 applyNext(sink);
             } else if (!recovered) {
                 recovered = true;
-                driver.recovered(groups.now());
-            } else if (node.hasProposals() && diskReadyAt <= groups.now()) {
+                driver.recovered(now());
+            } else if (node().hasProposals() && diskReadyAt <= now()) {
                 sink.turn(this);
-                node.flush(groups.now(), sink);
+                node().flush(now(), sink);
             } else {
-                if (groups.isWatched()) {
-                    groups.observer().settled(groups.now(), group.name, node);
+                if (groups().isWatched()) {
+                    groups().observer().settled(now(), group.name, this);
                 }
-                return server.isPaused() ? NEVER : deadline();
+                return server.isPaused() ? NEVER : wakeAt();
             }
         }
         return NEVER;
@@ -227,22 +247,22 @@ final class GroupMember implements RaftMember, Pulse {
      * When it wants to be woken up: for its node's timers, or to send what has been proposed while its disk was busy. A leader that stores takes no proposals; those that
      * wait are one batch then (NATS {@code runAsLeader}).
      */
-    long deadline() {
-        long timers = node.deadline();
-        return node.hasProposals() ? Math.min(timers, diskReadyAt) : timers;
+    long wakeAt() {
+        long timers = node().deadline();
+        return node().hasProposals() ? Math.min(timers, diskReadyAt) : timers;
     }
 
     /** The log has been cut, maybe below what was handed over. */
     void onTruncated() {
-        cursor = Math.min(cursor, node.commit());
+        cursor = Math.min(cursor, node().commit());
     }
 
     private boolean mayApply() {
-        return cursor < node.commit() && !node.isPaused();
+        return cursor < node().commit() && !node().isPaused();
     }
 
     private void tell(long signal, RaftSink sink) {
-        long now = groups.now();
+        long now = now();
         long value = Signals.value(signal);
         switch (Signals.kind(signal)) {
             case Signals.LEADS -> tellLeadership(now, true, value);
@@ -259,33 +279,33 @@ final class GroupMember implements RaftMember, Pulse {
     }
 
     private void tellLeadership(long now, boolean leads, long term) {
-        groups.observer().leadership(now, group.name, peer, leads, term);
+        groups().observer().leadership(now, group.name, peer, leads, term);
         driver.leadership(now, leads, term);
     }
 
     private void applySnapshot(long now, long index, RaftSink sink) {
         cursor = index;
-        driver.applySnapshot(now, node.snapshot());
+        driver.applySnapshot(now, node().snapshot());
         if (!stopped) {
             sink.turn(this);
-            node.applied(now, cursor, sink);
+            node().applied(now, cursor, sink);
         }
     }
 
     private void applyNext(RaftSink sink) {
         long index = ++cursor;
-        group.fold(index * 31 + node.termAt(index));
-        EntryBatch entries = node.entriesAt(index);
-        if (groups.isWatched()) {
-            groups.observer().applying(groups.now(), group.name, node, index, entries, driver);
+        group.fold(index * 31 + node().termAt(index));
+        EntryBatch entries = node().entriesAt(index);
+        if (groups().isWatched()) {
+            groups().observer().applying(now(), group.name, this, index, entries, driver);
         }
-        CrashPoints crashes = groups.crashes();
+        CrashPoints crashes = groups().crashes();
         crashes.beforeApply(server);
-        driver.apply(groups.now(), index, entries);
+        driver.apply(now(), index, entries);
         crashes.afterApply(server);
         if (!stopped) {
             sink.turn(this);
-            node.applied(groups.now(), index, sink);
+            node().applied(now(), index, sink);
         }
     }
 
@@ -293,7 +313,7 @@ final class GroupMember implements RaftMember, Pulse {
 
     @Override
     public RaftView view() {
-        return node;
+        return this;
     }
 
     @Override
@@ -301,141 +321,140 @@ final class GroupMember implements RaftMember, Pulse {
         return group.name;
     }
 
-    private RaftSink turn() {
-        groups.touch(this);
-        RaftSink sink = groups.sink();
-        sink.turn(this);
-        return sink;
+    /** Its node, awake and about to act: the sink speaks for it, and it is settled afterwards. */
+    private RaftNode turn() {
+        groups().touch(this);
+        sink().turn(this);
+        return node();
+    }
+
+    private RaftSink sink() {
+        return groups().sink();
+    }
+
+    private long now() {
+        return groups().now();
     }
 
     @Override
     public boolean propose(long term, Operation operation) {
-        return !stopped && node.propose(groups.now(), term, operation, turn());
+        return !stopped && turn().propose(now(), term, operation, sink());
     }
 
     /** See {@link RaftNode#proposeBatch}. */
     boolean proposeBatch(long term, EntryBatch entries) {
-        return !stopped && node.proposeBatch(groups.now(), term, entries, turn());
+        return !stopped && turn().proposeBatch(now(), term, entries, sink());
     }
 
     @Override
     public void forward(Operation operation) {
         if (!stopped) {
-            node.forward(groups.now(), operation, turn());
+            turn().forward(now(), operation, sink());
         }
     }
 
     @Override
     public void sendSnapshot(StateSnapshot state) {
         if (!stopped) {
-            node.sendSnapshot(groups.now(), state, turn());
+            turn().sendSnapshot(now(), state, sink());
         }
     }
 
     @Override
     public SnapshotResult snapshot(StateSnapshot state, boolean forced) {
-        return stopped ? SnapshotResult.CLOSED : node.snapshot(groups.now(), state, forced, turn());
-    }
-
-    @Override
-    public boolean needsSnapshot() {
-        return node.needsSnapshot();
+        return stopped ? SnapshotResult.CLOSED : turn().snapshot(now(), state, forced, sink());
     }
 
     @Override
     public boolean stepDown(int preferred, long online) {
-        return !stopped && node.stepDown(groups.now(), preferred, online, turn());
+        return !stopped && turn().stepDown(now(), preferred, online, sink());
     }
 
     @Override
     public void campaign() {
-        turn();
-        node.campaign(groups.now());
+        turn().campaign(now());
     }
 
     @Override
     public void campaignImmediately() {
-        turn();
-        node.campaignImmediately(groups.now());
+        turn().campaignImmediately(now());
     }
 
     @Override
     public void setObserver(boolean observer) {
-        turn();
-        node.setObserver(groups.now(), observer);
+        turn().setObserver(now(), observer);
     }
 
     @Override
     public void setOutOfResources(boolean exceeded) {
         if (!stopped) {
-            groups.touch(this);
-            node.setOutOfResources(exceeded);
+            groups().touch(this);
+            node().setOutOfResources(exceeded);
         }
     }
 
     /** See {@link RaftNode#proposeAddPeer}. */
     MembershipResult proposeAddPeer(int peer) {
-        return stopped ? MembershipResult.NOT_LEADER : node.proposeAddPeer(groups.now(), peer, turn());
+        return stopped ? MembershipResult.NOT_LEADER : turn().proposeAddPeer(now(), peer, sink());
     }
 
     @Override
     public MembershipResult proposeRemovePeer(int peer, long online) {
-        node.setOnline(online);
-        return node.proposeRemovePeer(groups.now(), peer, turn());
+        turn().setOnline(online);
+        return turn().proposeRemovePeer(now(), peer, sink());
     }
 
     @Override
     public void updateKnownPeers(long peers) {
         if (!stopped) {
-            node.updateKnownPeers(groups.now(), peers, turn());
+            turn().updateKnownPeers(now(), peers, sink());
         }
     }
 
     @Override
     public void proposeKnownPeers(long peers) {
         if (!stopped) {
-            node.proposeKnownPeers(groups.now(), peers, turn());
+            turn().proposeKnownPeers(now(), peers, sink());
         }
     }
 
     @Override
     public void adjustBootClusterSize(int clusterSize) {
-        turn();
-        node.adjustBootClusterSize(clusterSize);
+        turn().adjustBootClusterSize(clusterSize);
     }
 
     @Override
     public void adjustClusterSize(int clusterSize) {
-        node.adjustClusterSize(groups.now(), clusterSize, turn());
+        turn().adjustClusterSize(now(), clusterSize, sink());
     }
 
     @Override
     public void pauseApply() {
-        node.pauseApply(groups.now(), turn());
+        turn().pauseApply(now(), sink());
     }
 
     @Override
     public void resumeApply() {
         if (!stopped) {
-            node.resumeApply(groups.now(), turn());
+            turn().resumeApply(now(), sink());
         }
     }
 
     @Override
     public boolean drainAndReplaySnapshot() {
-        return !stopped && node.drainAndReplaySnapshot(groups.now(), turn());
+        return !stopped && turn().drainAndReplaySnapshot(now(), sink());
     }
 
     @Override
     public void stop() {
         if (!stopped) {
-            groups.parking().unpark(group);
+            groups().parking().unpark(group);
             stopped = true;
             running = false;
-            groups.forget(early);
+            groups().forget(early);
             early = null;
-            node.stop();
-            groups.remove(this);
+            node().stop();
+            groups().remove(this);
         }
     }
 
@@ -443,12 +462,7 @@ final class GroupMember implements RaftMember, Pulse {
     public void delete() {
         stop();
         server.deleteStorage(group.name);
-        groups.observer().forgotten(group.name, peer());
-    }
-
-    /** Whether the node leads, announced or not. */
-    boolean isRaftLeader() {
-        return node.role() == Role.LEADER;
+        groups().observer().forgotten(group.name, peer());
     }
 
     @Override

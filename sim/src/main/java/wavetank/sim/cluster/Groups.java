@@ -12,6 +12,7 @@ import wavetank.core.kernel.Event;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.Message;
+import wavetank.core.raft.RaftStorage;
 import wavetank.sim.loop.EventLoop;
 import wavetank.sim.net.Link;
 import wavetank.sim.net.Links;
@@ -428,7 +429,7 @@ final class Groups implements EventLoop.Handler {
         }
         for (int seat = 0; seat < group.size(); seat++) {
             GroupMember member = group.at(seat);
-            if (member != null && member.canAct() && member.deadline() <= now()) {
+            if (member != null && member.canAct() && member.wakeAt() <= now()) {
                 tick(member);
             }
         }
@@ -562,6 +563,24 @@ final class Groups implements EventLoop.Handler {
             if (member != null) {
                 touch(member);
             }
+        }
+    }
+
+    /** What lies of that group on that server's disk, or null. It may be changed, but not kept: a member that has rested has another. */
+    @Nullable
+    RaftStorage storage(Group group, int server) {
+        if (!group.hasSeat(server)) {
+            return null;
+        }
+        parking.unpark(group);
+        return group.storage(server);
+    }
+
+    /** That lies of the group on that server's disk from now on, or (null) nothing does. */
+    void store(Group group, int server, @Nullable RaftStorage storage) {
+        if (storage != null || group.hasSeat(server)) {
+            parking.unpark(group);
+            group.store(server, storage);
         }
     }
 

@@ -1,7 +1,5 @@
 package wavetank.sim.cluster;
 
-import static wavetank.core.kernel.Micros.NEVER;
-
 import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.Rest;
 import wavetank.core.raft.Role;
@@ -12,7 +10,7 @@ import wavetank.sim.net.Links;
 /**
  * Skips the heartbeats of groups at {@link Rest}. A group is parked at a heartbeat that is due and costs nothing from then on: it has no
  * wake-up and no messages under way. What its beats and answers would have changed by now is a function of the time, as all delays and
- * timeouts are; {@link #catchUp} puts it down when somebody looks, {@link #unpark} also puts what is under way back into the queue, at the
+ * timeouts are; it is worked out when somebody looks. {@link #unpark} wakes the members and puts what is under way back into the queue, at the
  * place where it would be, before anything happens to the group. A beat is answered before the next one, so one beat and the one before it are
  * all that counts.
  */
@@ -59,12 +57,8 @@ final class Parking {
         if (leader == null || !rests(group, leader)) {
             return false;
         }
-        group.parkedLeader = leader;
         group.parkedAt = loop.now();
-        period = Rest.period(leader.node());
-        group.caughtUpAt = -1;
-        group.sends(false);
-        skip(group, true);
+        group.beginRest(leader);
         parked++;
         return true;
     }
@@ -80,6 +74,7 @@ final class Parking {
     }
 
     private boolean rests(Group group, GroupMember leader) {
+        period = leader.timings().heartbeat();
         long running = 0;
         long there = 0;
         long back = 0;
@@ -88,7 +83,8 @@ final class Parking {
             if (member == null) {
                 continue;
             }
-            if (!member.isIdle()) {
+            if (!member.isIdle()
+                    || group.storage(member.peer()) != member.node().storage()) {
                 return false;
             }
             running |= 1L << member.peer();
@@ -116,20 +112,18 @@ final class Parking {
     private boolean follow(Group group, GroupMember leader, long delay) {
         for (int seat = 0; seat < group.size(); seat++) {
             GroupMember member = group.at(seat);
-            if (member != null && member != leader && !Rest.follows(member.node(), leader.node(), loop.now(), delay)) {
+            if (member != null && member != leader && !follows(group, leader, member, delay)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static void skip(Group group, boolean skips) {
-        for (int seat = 0; seat < group.size(); seat++) {
-            GroupMember member = group.at(seat);
-            if (member != null) {
-                member.node().skips(skips ? member : null);
-            }
-        }
+    /** The beat before this one went as all will, so that it need not be remembered. */
+    private boolean follows(Group group, GroupMember leader, GroupMember member, long delay) {
+        long heard = arrival(group, leader, member, loop.now() - period);
+        return Rest.follows(member.node(), leader.node(), delay)
+                && Rest.isInStep(member.node(), leader.node(), heard, arrival(group, member, leader, heard));
     }
 
     // ---- going on
@@ -140,15 +134,11 @@ final class Parking {
         if (leader == null) {
             return;
         }
-        group.sends(true);
-        group.caughtUpAt = -1; // now also with what is under way
-        catchUp(group);
         long beat = lastBeat(group);
         long past = pastMessages(group, leader, beat);
         events += pastBeats(group, beat) + past;
         messages += past;
-        skip(group, false);
-        group.parkedLeader = null;
+        group.endRest();
         parked--;
         release(group, leader, beat);
         groups.wakeAsOf(beat, group, beat + period);
@@ -180,6 +170,7 @@ final class Parking {
     private void send(Group group, GroupMember from, GroupMember to, Flight m, long departure, long arrival) {
         m.address(from, to, link(from, to));
         m.time = arrival;
+        group.order(from, m);
         group.flying++;
         loop.scheduleAsOf(departure, m);
     }
@@ -209,53 +200,25 @@ final class Parking {
 
     // ---- what has been skipped
 
-    /** Puts down what the skipped beats have changed in the group by now; it stays parked. */
-    void catchUp(Group group) {
-        GroupMember leader = group.parkedLeader;
-        if (leader == null || group.caughtUpAt == loop.moment()) {
-            return;
-        }
-        group.caughtUpAt = loop.moment();
+    /** When the last heartbeat came to that follower. */
+    long lastHeartbeat(Group group, int leader, int follower) {
         long beat = lastBeat(group);
-        Rest.beats(leader.node(), beat);
-        for (int seat = 0; seat < group.size(); seat++) {
-            GroupMember member = group.at(seat);
-            if (member != null && member != leader) {
-                catchUp(group, leader, member, beat);
-            }
-        }
+        long heard = arrival(group, leader, follower, beat);
+        return loop.isPast(heard, beat, group.id) ? heard : arrival(group, leader, follower, beat - period);
     }
 
-    private void catchUp(Group group, GroupMember leader, GroupMember member, long beat) {
-        long arrival = arrival(group, leader, member, beat);
-        group.arrives(leader, member, arrival);
-        boolean heard = loop.isPast(arrival, beat, group.id);
-        long answer = heard ? arrival(group, member, leader, arrival) : NEVER;
-        boolean answered = heard && loop.isPast(answer, arrival, group.id);
-        if (heard) {
-            Rest.hears(member.node(), arrival);
-            group.arrives(member, leader, answer);
-        }
-        if (answered) {
-            Rest.isAnswered(leader.node(), member.peer(), answer);
-        } else if (beat > group.parkedAt) {
-            catchUpBefore(group, leader, member, beat - period, heard);
-        }
-    }
-
-    /** The beat before, of which the last one has not yet replaced everything. */
-    private void catchUpBefore(Group group, GroupMember leader, GroupMember member, long beat, boolean heard) {
-        long arrival = arrival(group, leader, member, beat);
-        long answer = arrival(group, member, leader, arrival);
-        if (!heard) {
-            Rest.hears(member.node(), arrival);
-            group.arrives(member, leader, answer);
-        }
-        Rest.isAnswered(leader.node(), member.peer(), answer);
+    /** When the last answer of that follower came to the leader. */
+    long lastAnswer(Group group, int leader, int follower) {
+        long beat = lastBeat(group);
+        long heard = arrival(group, leader, follower, beat);
+        long answered = arrival(group, follower, leader, heard);
+        return loop.isPast(answered, heard, group.id)
+                ? answered
+                : arrival(group, follower, leader, arrival(group, leader, follower, beat - period));
     }
 
     /** The last heartbeat that was due; its wake-up was made at the one before. */
-    private long lastBeat(Group group) {
+    long lastBeat(Group group) {
         long beat = loop.now() - (loop.now() - group.parkedAt) % period;
         boolean due = beat == group.parkedAt || loop.isPast(beat, beat - period, group.id);
         return due ? beat : beat - period;
@@ -266,7 +229,11 @@ final class Parking {
     }
 
     private long arrival(Group group, GroupMember from, GroupMember to, long departure) {
-        return departure + group.delay(link(from, to), departure);
+        return arrival(group, from.peer(), to.peer(), departure);
+    }
+
+    private long arrival(Group group, int from, int to, long departure) {
+        return departure + group.delay(links.link(from, to), departure);
     }
 
     // ---- counting

@@ -5,6 +5,7 @@ import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.Message;
 import wavetank.core.raft.RaftEffects;
+import wavetank.core.raft.Role;
 import wavetank.core.raft.Write;
 import wavetank.sim.net.Link;
 import wavetank.sim.net.Links;
@@ -139,7 +140,7 @@ final class RaftSink implements RaftEffects {
         Group group = member.groupOf();
         for (int seat = 0; seat < group.size(); seat++) {
             GroupMember other = group.at(seat);
-            if (other != null && other.isRaftLeader() && reaches(other)) {
+            if (other != null && other.role() == Role.LEADER && reaches(other)) {
                 return other;
             }
         }

@@ -272,7 +272,7 @@ final class ServerProcess implements ServerWorld {
                 start.scaleUp(),
                 start.observer());
         RaftNode node = new RaftNode(options, storage, random);
-        GroupMember member = new GroupMember(group, machine, node, driver, groups);
+        GroupMember member = new GroupMember(group, machine, node, driver);
         assert group.member(machine.index()) == null : member + " runs already";
         groups.add(member);
         RaftSink sink = groups.sink();

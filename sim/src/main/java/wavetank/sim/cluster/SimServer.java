@@ -154,6 +154,10 @@ public final class SimServer {
         return incarnation;
     }
 
+    Groups groups() {
+        return groups;
+    }
+
     WallClock clock() {
         return clock;
     }
@@ -215,7 +219,7 @@ public final class SimServer {
     private List<Stored> stored() {
         List<Stored> all = new ArrayList<>();
         for (Group group : groups.all()) {
-            RaftStorage storage = group.storage(index);
+            RaftStorage storage = groups.storage(group, index);
             if (storage != null) {
                 all.add(new Stored(group.name, storage));
             }
@@ -226,14 +230,12 @@ public final class SimServer {
     @Nullable
     RaftStorage storage(String group) {
         Group found = groups.find(group);
-        return found == null ? null : found.storage(index);
+        return found == null ? null : groups.storage(found, index);
     }
 
     void putStorage(long now, String group, RaftStorage storage, boolean file) {
         storage.place(stores++, file);
-        Group owner = groups.group(group);
-        groups.parking().unpark(owner);
-        owner.store(index, storage);
+        groups.store(groups.group(group), index, storage);
         failWrites(storage);
         storage.syncedBy(now, syncs(storage.number(), now));
     }
@@ -328,7 +330,7 @@ public final class SimServer {
     void deleteStorage(String group) {
         Group found = groups.find(group);
         if (found != null) {
-            found.store(index, null);
+            groups.store(found, index, null);
         }
     }
 
@@ -351,7 +353,7 @@ public final class SimServer {
     /** The store directory is deleted. */
     void wipe() {
         disk.wipe();
-        groups.all().forEach(group -> group.store(index, null));
+        groups.all().forEach(group -> groups.store(group, index, null));
     }
 
     /** Something has come while the process is paused: the kernel keeps it. */

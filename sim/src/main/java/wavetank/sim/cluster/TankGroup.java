@@ -206,8 +206,7 @@ public final class TankGroup {
         RaftOptions options = new RaftOptions(
                 group.id, index, server.profile(), tank.spec().timings(), recovering, joined && !recovering, false);
         Above layer = new Above(index);
-        GroupMember member =
-                new GroupMember(group, server, new RaftNode(options, storage, tank.random()), layer, tank.groups());
+        GroupMember member = new GroupMember(group, server, new RaftNode(options, storage, tank.random()), layer);
         layer.member = member;
         tank.groups().add(member);
         RaftSink sink = tank.groups().sink();

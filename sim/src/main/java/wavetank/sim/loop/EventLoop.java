@@ -46,9 +46,6 @@ public final class EventLoop {
     private long now;
     private long steps;
 
-    /** How often the present has become one in which no event happened. */
-    private long stops;
-
     private boolean running;
 
     /** When the event of the present was scheduled; NEVER: everything up to {@link #now} has happened. */
@@ -78,11 +75,6 @@ public final class EventLoop {
     /** Events that have happened, those that the handler skipped among them. */
     public long steps() {
         return steps + handler.skipped();
-    }
-
-    /** The number of the present moment: the next event, or a later time, is another. */
-    public long moment() {
-        return steps + stops;
     }
 
     /** Whether an event of that group and time that was scheduled at {@code made} has happened by now. */
@@ -292,7 +284,6 @@ public final class EventLoop {
 
     private void reach(long time) {
         if (time >= now) {
-            stops++;
             now = time;
             turn = NEVER;
         }

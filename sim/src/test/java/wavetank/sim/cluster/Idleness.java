@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import wavetank.core.kernel.Purpose;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.raft.Message;
-import wavetank.core.raft.RaftNode;
 import wavetank.core.raft.RaftProfile;
 import wavetank.core.raft.RaftTimings;
 import wavetank.core.raft.RaftView;
@@ -351,14 +350,14 @@ final class Idleness {
             text.append(' ').append(group.digest()).append('\n');
             for (int server = 0; server < SERVERS; server++) {
                 if (group.runsOn(server)) {
-                    look((RaftNode) group.node(server), text);
+                    look(group.node(server), text);
                 }
             }
         }
         looks.add(text.toString());
     }
 
-    private void look(RaftNode node, StringBuilder text) {
+    private void look(RaftView node, StringBuilder text) {
         long now = tank.now();
         text.append(node.self())
                 .append(' ')
