@@ -19,6 +19,7 @@ public final class EntryBatch {
     private static final int MAX_ENTRIES = 65_535;
 
     private final Entry[] entries;
+    private final char count;
     private final int encodedSize;
 
     /** Whether all entries are commands, so that a commit has nothing to do with them. */
@@ -27,6 +28,7 @@ public final class EntryBatch {
     private EntryBatch(Entry[] entries) {
         this.entries = entries;
         assert entries.length <= MAX_ENTRIES : entries.length;
+        this.count = (char) entries.length;
         int size = OVERHEAD;
         boolean commands = true;
         for (Entry entry : entries) {
@@ -51,7 +53,7 @@ public final class EntryBatch {
     }
 
     public int count() {
-        return entries.length;
+        return count;
     }
 
     public Entry get(int i) {

@@ -20,7 +20,8 @@ public abstract class HostedNode implements RaftView, Pulse {
 
     /** The node of a member that is awake; after a rest it is another object, and so is its storage. */
     public final RaftNode node() {
-        return requireNonNull(node, "the member rests");
+        assert node != null : "the member rests";
+        return node;
     }
 
     /** It rests from now on, as do all of {@code running}, a set of peers; {@link Rest} has said that they may. */

@@ -111,7 +111,7 @@ public final class RaftNode extends RaftState {
 
     /** Whether {@link #flush} has something to do. */
     public boolean hasProposals() {
-        return role == Role.LEADER && !office.proposals.isEmpty();
+        return !office.proposals.isEmpty();
     }
 
     /** Appends and sends what is queued, batched as NATS does (512 entries or 256 KiB an append entry). */

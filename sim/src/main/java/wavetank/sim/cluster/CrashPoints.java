@@ -60,6 +60,9 @@ public final class CrashPoints {
 
     private final List<Trap> traps = new ArrayList<>();
 
+    /** Whether there has ever been a trap: asked at each write and each entry. */
+    private boolean isSet;
+
     /** The server whose last step this is: it acts, but is not heard. */
     private int doomed = NOBODY;
 
@@ -72,6 +75,7 @@ public final class CrashPoints {
     public Runnable set(SimServer server, Point point, int occurrence, Runnable death) {
         Trap trap = new Trap(server, point, occurrence, death);
         traps.add(trap);
+        isSet = true;
         return () -> traps.remove(trap);
     }
 
@@ -100,7 +104,7 @@ public final class CrashPoints {
     // ---- processes on their way
 
     void beforeWrite(SimServer server, Write what) {
-        if (!traps.isEmpty()) {
+        if (isSet) {
             reach(server, before(what));
         }
     }
@@ -114,7 +118,7 @@ public final class CrashPoints {
     }
 
     void afterWrite(SimServer server, Write what) {
-        if (!traps.isEmpty()) {
+        if (isSet) {
             reach(server, after(what));
         }
     }
@@ -129,7 +133,7 @@ public final class CrashPoints {
 
     /** What it says while it carries out an entry, such as that a message is stored, comes after that. */
     void beforeApply(SimServer server) {
-        if (!traps.isEmpty()) {
+        if (isSet) {
             reach(server, Point.BEFORE_COMMIT_APPLIED);
             doom(server);
         }
@@ -144,7 +148,7 @@ public final class CrashPoints {
     }
 
     void afterApply(SimServer server) {
-        if (!traps.isEmpty()) {
+        if (isSet) {
             reach(server, Point.AFTER_COMMIT_APPLIED);
         }
     }

@@ -8,13 +8,14 @@ import wavetank.core.kernel.RandomSource;
 import wavetank.core.raft.RaftStorage;
 import wavetank.core.raft.RestingGroup;
 import wavetank.sim.net.Link;
+import wavetank.sim.net.Links;
 
 /**
  * A RAFT group: its members, the order on its links, messages under way, one pending wake-up. Each server that ever ran a member has a seat;
  * seats are in order of the servers, and so is every walk over the members.
  */
 final class Group {
-    private static final long[] NONE = {};
+    private static final Lane[] NO_LANES = {};
     private static final @Nullable RaftStorage[] NO_STORAGES = {};
 
     /** Its number; a coordinate of its draws. */
@@ -34,8 +35,8 @@ final class Group {
     /** By seat: what lies on the disk of the server, if it has something. While the group is parked, members that run keep theirs. */
     private @Nullable RaftStorage[] storages = NO_STORAGES;
 
-    /** By {@link #lane}: when the last message on a link arrives: none overtakes it. Nothing while the group is parked: all have. */
-    private long[] lastArrival = NONE;
+    /** From each seat to each other one, in order of both; none while the group is parked. */
+    private Lane[] lanes = NO_LANES;
 
     /** Messages that have left and not arrived. */
     int flying;
@@ -93,16 +94,22 @@ final class Group {
 
     /** The member on that server runs now, or (null) runs no longer. */
     void put(int server, @Nullable GroupMember member) {
-        takeSeat(server);
         members[seat(server)] = member;
         if (member != null) {
             member.takeSeat(seat(server));
         }
+        for (Lane lane : lanes) {
+            if (lane.to == server) {
+                lane.receiver = member;
+            }
+        }
     }
 
-    private void takeSeat(int server) {
+    /** That server has a seat from now on. */
+    void takeSeat(int server, Links links) {
         if (!hasSeat(server)) {
             addSeat(server);
+            layLanes(links);
         }
     }
 
@@ -111,7 +118,6 @@ final class Group {
         int added = seat(server);
         @Nullable GroupMember[] moved = new GroupMember[old + 1];
         @Nullable RaftStorage[] movedStorages = new RaftStorage[old + 1];
-        long[] arrivals = new long[(old + 1) * (old + 1)];
         for (int seat = 0; seat < old; seat++) {
             int newSeat = seat + (seat < added ? 0 : 1);
             GroupMember member = members[seat];
@@ -120,13 +126,9 @@ final class Group {
             if (member != null) {
                 member.takeSeat(newSeat);
             }
-            for (int to = 0; to < old; to++) {
-                arrivals[newSeat * (old + 1) + to + (to < added ? 0 : 1)] = lastArrival[seat * old + to];
-            }
         }
         members = moved;
         storages = movedStorages;
-        lastArrival = arrivals;
         seated |= 1L << server;
     }
 
@@ -138,7 +140,6 @@ final class Group {
 
     /** That lies on that server's disk from now on, or (null) nothing does. */
     void store(int server, @Nullable RaftStorage storage) {
-        takeSeat(server);
         storages[seat(server)] = storage;
     }
 
@@ -162,29 +163,47 @@ final class Group {
 
     // ---- links
 
-    /** How long what leaves on that link at that time is under way, µs. */
-    long delay(Link link, long departure) {
-        return link.latency().sample(RandomSource.bits(RandomSource.stream(latencies, link.number()), departure));
+    /** What the draws of its messages' delays on that link have in common. */
+    long draws(Link link) {
+        return RandomSource.stream(latencies, link.number());
     }
 
-    /** A message arrives at its time, but not before the one that was sent before it. */
-    void order(GroupMember from, Flight m) {
-        int lane = lane(from, m.receiver);
-        m.time = Math.max(m.time, lastArrival[lane]);
-        lastArrival[lane] = m.time;
-    }
-
-    /** The connection between two servers is another one now: what was sent on the last one holds up nothing. */
-    void reconnected(int a, int b) {
-        if (lastArrival != NONE && hasSeat(a) && hasSeat(b)) {
-            lastArrival[seat(a) * members.length + seat(b)] = 0;
-            lastArrival[seat(b) * members.length + seat(a)] = 0;
+    /** Adds the lanes that are missing. */
+    private void layLanes(Links links) {
+        Lane[] all = new Lane[size() * (size() - 1)];
+        int laid = 0;
+        int kept = 0;
+        for (long froms = seated; froms != 0; froms &= froms - 1) {
+            int from = Long.numberOfTrailingZeros(froms);
+            for (long tos = seated & ~(1L << from); tos != 0; tos &= tos - 1) {
+                int to = Long.numberOfTrailingZeros(tos);
+                boolean isThere = kept < lanes.length && lanes[kept].from == from && lanes[kept].to == to;
+                all[laid++] = isThere ? lanes[kept++] : new Lane(this, from, to, links.link(from, to));
+            }
+        }
+        lanes = all;
+        for (int i = 1; i < all.length; i++) {
+            all[i - 1].next = all[i - 1].from == all[i].from ? all[i] : null;
         }
     }
 
-    /** The number of the link between two members, among those of the group. */
-    private int lane(GroupMember from, GroupMember to) {
-        return from.seat() * members.length + to.seat();
+    /** The first of the lanes that begin at that member; null = it is alone. */
+    @Nullable
+    Lane firstLane(GroupMember from) {
+        return lanes.length == 0 ? null : lanes[from.seat() * (size() - 1)];
+    }
+
+    /** The lane between two servers that have seats. */
+    Lane lane(int from, int to) {
+        return lanes[seat(from) * (size() - 1) + seat(to) - (to > from ? 1 : 0)];
+    }
+
+    /** The connection between two servers is another one now. */
+    void reconnected(int a, int b) {
+        if (parkedLeader == null && a != b && hasSeat(a) && hasSeat(b)) {
+            lane(a, b).reconnected();
+            lane(b, a).reconnected();
+        }
     }
 
     // ---- rest
@@ -196,16 +215,17 @@ final class Group {
         for (GroupMember member : members) {
             if (member != null) {
                 member.beginRest(common, running);
+                member.lastLane = null;
                 storages[member.seat()] = null;
             }
         }
         storages = running == seated ? NO_STORAGES : storages;
-        lastArrival = NONE;
+        lanes = NO_LANES;
         parkedLeader = leader;
     }
 
-    void endRest() {
-        lastArrival = new long[members.length * members.length];
+    void endRest(Links links) {
+        layLanes(links);
         storages = storages == NO_STORAGES ? new RaftStorage[members.length] : storages;
         for (GroupMember member : members) {
             if (member != null) {

@@ -1,7 +1,5 @@
 package wavetank.sim.cluster;
 
-import static wavetank.core.kernel.Micros.NEVER;
-
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -44,11 +42,12 @@ final class GroupMember extends HostedNode implements RaftMember {
     private boolean recovered;
     private boolean stopped;
 
-    /** In the list of those to be settled, and the next one there. */
+    /** In the list of those to be settled. */
     boolean dirty;
 
+    /** The lane of its last answer, which is that of the next one, mostly. */
     @Nullable
-    GroupMember nextDirty;
+    Lane lastLane;
 
     /** When its disk is done with what was written: nothing is sent before. */
     long diskReadyAt;
@@ -89,6 +88,14 @@ final class GroupMember extends HostedNode implements RaftMember {
         seat = (byte) newSeat;
     }
 
+    /** The lane to another server that has a seat. */
+    Lane laneTo(int other) {
+        if (lastLane == null || lastLane.to != other) {
+            lastLane = group.lane(peer, other);
+        }
+        return lastLane;
+    }
+
     /** Whether what it writes is synced before it says anything of it. */
     boolean syncsWrites() {
         return server.syncsWrites();
@@ -104,15 +111,6 @@ final class GroupMember extends HostedNode implements RaftMember {
         return running && !server.isPaused();
     }
 
-    boolean isStopped() {
-        return stopped;
-    }
-
-    /** Whether a message sent to it finds it: its subscriptions exist as soon as it does. */
-    boolean isListening() {
-        return !stopped && !making;
-    }
-
     void beginMaking() {
         making = true;
     }
@@ -121,6 +119,7 @@ final class GroupMember extends HostedNode implements RaftMember {
         making = false;
     }
 
+    /** Whether a message sent to it finds it: its subscriptions exist as soon as its files do. */
     boolean isMade() {
         return !making;
     }
@@ -176,13 +175,7 @@ final class GroupMember extends HostedNode implements RaftMember {
 
     /** Whether it runs and has nothing to do. */
     boolean isIdle() {
-        return isReady()
-                && isListening()
-                && !dirty
-                && recovered
-                && signals == null
-                && !mayApply()
-                && diskReadyAt <= now();
+        return isReady() && isMade() && !dirty && recovered && signals == null && !mayApply() && diskReadyAt <= now();
     }
 
     @Override
@@ -206,21 +199,13 @@ final class GroupMember extends HostedNode implements RaftMember {
 
     // ---- between node and layer above
 
-    /** Whether {@link #settle} would find nothing to do, and nobody watches it. It may say no in vain. */
+    /** Whether {@link #settle} would find nothing to do. It may say no in vain. */
     boolean isSettled() {
-        return cursor >= node().commit()
-                && signals == null
-                && recovered
-                && !node().hasProposals()
-                && !groups().isWatched();
+        return cursor >= node().commit() && signals == null && recovered && !node().hasProposals();
     }
 
-    /**
-     * Hands over what is due, in order, until nothing is; then sends what has been proposed, if the disk is not busy.
-     *
-     * @return when it wants to be woken up; {@link wavetank.core.kernel.Micros#NEVER}: not by time
-     */
-    long settle(RaftSink sink) {
+    /** Hands over what is due, in order, until nothing is; then sends what has been proposed, if the disk is not busy. */
+    void settle(RaftSink sink) {
         while (running) {
             Signals waiting = signals;
             if (waiting != null && (cursor >= waiting.commit() || !mayApply())) {
@@ -237,10 +222,9 @@ final class GroupMember extends HostedNode implements RaftMember {
                 if (groups().isWatched()) {
                     groups().observer().settled(now(), group.name, this);
                 }
-                return server.isPaused() ? NEVER : wakeAt();
+                return;
             }
         }
-        return NEVER;
     }
 
     /**
@@ -250,6 +234,11 @@ final class GroupMember extends HostedNode implements RaftMember {
     long wakeAt() {
         long timers = node().deadline();
         return node().hasProposals() ? Math.min(timers, diskReadyAt) : timers;
+    }
+
+    /** Whether {@link #wakeAt} may lie before that time; mostly, no election timeout need be drawn to know that it does not. */
+    boolean mayWakeBefore(long time) {
+        return node().isDueBefore(time) || node().hasProposals();
     }
 
     /** The log has been cut, maybe below what was handed over. */
@@ -293,19 +282,21 @@ final class GroupMember extends HostedNode implements RaftMember {
     }
 
     private void applyNext(RaftSink sink) {
+        Groups groups = groups();
+        RaftNode node = node();
+        long now = groups.now();
         long index = ++cursor;
-        group.fold(index * 31 + node().termAt(index));
-        EntryBatch entries = node().entriesAt(index);
-        if (groups().isWatched()) {
-            groups().observer().applying(now(), group.name, this, index, entries, driver);
+        group.fold(index * 31 + node.termAt(index));
+        EntryBatch entries = node.entriesAt(index);
+        if (groups.isWatched()) {
+            groups.observer().applying(now, group.name, this, index, entries, driver);
         }
-        CrashPoints crashes = groups().crashes();
-        crashes.beforeApply(server);
-        driver.apply(now(), index, entries);
-        crashes.afterApply(server);
+        groups.crashes().beforeApply(server);
+        driver.apply(now, index, entries);
+        groups.crashes().afterApply(server);
         if (!stopped) {
             sink.turn(this);
-            node().applied(now(), index, sink);
+            node.applied(now, index, sink);
         }
     }
 
@@ -468,10 +459,5 @@ final class GroupMember extends HostedNode implements RaftMember {
     @Override
     public String toString() {
         return group.name + "@" + server.name();
-    }
-
-    @Nullable
-    RaftDriver driver() {
-        return driver;
     }
 }

@@ -30,6 +30,7 @@ final class Groups implements EventLoop.Handler {
     private final CrashPoints crashes = new CrashPoints();
     private final Overload overload = new Overload(this);
     private final RaftSink sink;
+    private final Links links;
     private final DiskTimes disk;
     private final RandomSource random;
     private final List<Group> groups = new ArrayList<>();
@@ -44,9 +45,8 @@ final class Groups implements EventLoop.Handler {
     private final Deque<Signals> spareSignals = new ArrayDeque<>();
 
     /** Those to be settled when the present event is over, in order. */
-    private @Nullable GroupMember firstDirty;
+    private final ArrayDeque<GroupMember> dirty = new ArrayDeque<>();
 
-    private @Nullable GroupMember lastDirty;
     private ClusterObserver observer = ClusterObserver.NOBODY;
 
     /** Whether somebody looks: what is said of single messages and log lines is said to nobody else. */
@@ -69,8 +69,9 @@ final class Groups implements EventLoop.Handler {
 
     Groups(Links links, RandomSource random, DiskTimes disk) {
         this.random = random;
+        this.links = links;
         this.disk = disk;
-        this.sink = new RaftSink(this, links, pool, disk);
+        this.sink = new RaftSink(this, loop, pool, disk);
         this.parking = new Parking(this, loop, links, pool);
         this.impaired = new ImpairedLinks(loop, pool, random);
         this.wiring = new Wiring(this, links, impaired);
@@ -153,7 +154,7 @@ final class Groups implements EventLoop.Handler {
 
     @Override
     public boolean isSettled() {
-        return firstDirty == null;
+        return dirty.isEmpty();
     }
 
     @Override
@@ -225,19 +226,19 @@ final class Groups implements EventLoop.Handler {
     }
 
     /** A message leaves at {@code departure} that would arrive at its own time if nothing were wrong. */
-    void sendInSpite(GroupMember sender, Flight m, long departure) {
+    void sendInSpite(Flight m, long departure) {
         if (loses(m)) {
             pool.give(m);
             return;
         }
         if (keepsOrder) {
-            sender.groupOf().order(sender, m);
+            m.time = m.lane.inOrder(m.time);
         }
-        sender.groupOf().flying++;
-        if (m.way.isPlain(now())) {
+        m.lane.group.flying++;
+        if (m.lane.link.isPlain(now())) {
             loop.schedule(m);
         } else if (keepsOrder) {
-            impaired.send(m.way, m, departure, m.encodedSize());
+            impaired.send(m.lane.link, m, departure, m.encodedSize());
         } else {
             sendDatagram(m, departure);
         }
@@ -249,7 +250,7 @@ final class Groups implements EventLoop.Handler {
             drop(m);
         }
         if (twin != null) {
-            twin.receiver.groupOf().flying++;
+            twin.lane.group.flying++;
             if (!impaired.sendDatagram(twin, departure)) {
                 drop(twin);
             }
@@ -280,17 +281,10 @@ final class Groups implements EventLoop.Handler {
     /** Something may have changed for this member: it is settled when the present event is over. */
     void touch(GroupMember member) {
         parking.unpark(member.groupOf());
-        if (member.dirty) {
-            return;
+        if (!member.dirty) {
+            member.dirty = true;
+            dirty.add(member);
         }
-        member.dirty = true;
-        GroupMember last = lastDirty;
-        if (last == null) {
-            firstDirty = member;
-        } else {
-            last.nextDirty = member;
-        }
-        lastDirty = member;
     }
 
     /** A member is there from now on. */
@@ -317,15 +311,15 @@ final class Groups implements EventLoop.Handler {
         } else {
             wake((Wake) event);
         }
-        if (firstDirty != null) {
+        if (!dirty.isEmpty()) {
             settled();
         }
     }
 
     private void arrive(Flight m) {
-        GroupMember member = m.receiver;
-        if (member.isReady() && m.way.delivers(m.connection, now())) {
-            member.groupOf().flying--;
+        GroupMember member = m.lane.receiver;
+        if (member != null && member.isReady() && m.lane.link.delivers(m.connection, m.time)) {
+            m.lane.group.flying--;
             deliver(member, m);
         } else {
             arriveInSpite(m);
@@ -334,10 +328,10 @@ final class Groups implements EventLoop.Handler {
 
     /** Something is in the way: whoever is to take it is not there or not at it yet, or the link is not as it was. */
     private void arriveInSpite(Flight m) {
-        GroupMember member = m.taker();
+        GroupMember member = m.lane.receiver;
         if (member == null || isLate(m)) {
             drop(m);
-        } else if (m.way.isBlocked(now())) {
+        } else if (m.lane.link.isBlocked(now())) {
             hold(m);
         } else if (member.server().isPaused()) {
             m.connection = RECEIVED;
@@ -352,7 +346,7 @@ final class Groups implements EventLoop.Handler {
 
     /** It is the turn of a message that has waited at its receiver. */
     void takeIn(Flight m) {
-        GroupMember member = m.taker();
+        GroupMember member = m.lane.receiver;
         if (member == null) {
             drop(m);
         } else {
@@ -369,17 +363,17 @@ final class Groups implements EventLoop.Handler {
 
     /** The connection that it left on has been closed. */
     private static boolean isLate(Flight m) {
-        return m.connection != m.way.connection() && m.connection != RECEIVED;
+        return m.connection != m.lane.link.connection() && m.connection != RECEIVED;
     }
 
     private void drop(Flight m) {
-        m.receiver.groupOf().flying--;
+        m.lane.group.flying--;
         pool.give(m);
     }
 
     /** A cut link keeps what comes while its connection stands. */
     private void hold(Flight m) {
-        Link link = m.way;
+        Link link = m.lane.link;
         long openAt = link.openAt();
         if (!link.isConnected()) {
             drop(m);
@@ -408,10 +402,17 @@ final class Groups implements EventLoop.Handler {
     /** What a message has set off. The compiler, which has had its fill with the step, makes this one call instead of many. */
     private void follow(GroupMember member, Flight m) {
         pool.give(m);
-        if (!member.isSettled()) {
-            wakeBy(member.groupOf(), member.settle(sink));
+        if (watched || !member.isSettled()) {
+            member.settle(sink);
+            wakeInTime(member);
         } else if (member.node().isDueBefore(member.groupOf().wakeAt)) {
             wakeBy(member.groupOf(), member.node().deadline());
+        }
+    }
+
+    private void wakeInTime(GroupMember member) {
+        if (member.mayWakeBefore(member.groupOf().wakeAt) && member.canAct()) {
+            wakeBy(member.groupOf(), member.wakeAt());
         }
     }
 
@@ -482,29 +483,19 @@ final class Groups implements EventLoop.Handler {
 
     @Override
     public void settled() {
-        for (GroupMember member = nextDirty(); member != null; member = nextDirty()) {
+        for (GroupMember member = dirty.poll(); member != null; member = dirty.poll()) {
+            member.dirty = false;
             settle(member);
         }
     }
 
     private void settle(GroupMember member) {
         try {
-            wakeBy(member.groupOf(), member.settle(sink));
+            member.settle(sink);
+            wakeInTime(member);
         } catch (CrashPoints.Death death) {
             death.happen();
         }
-    }
-
-    /** Takes the first of those that are to be settled. */
-    private @Nullable GroupMember nextDirty() {
-        GroupMember member = firstDirty;
-        if (member != null) {
-            firstDirty = member.nextDirty;
-            lastDirty = firstDirty == null ? null : lastDirty;
-            member.nextDirty = null;
-            member.dirty = false;
-        }
-        return member;
     }
 
     // ---- servers
@@ -580,6 +571,7 @@ final class Groups implements EventLoop.Handler {
     void store(Group group, int server, @Nullable RaftStorage storage) {
         if (storage != null || group.hasSeat(server)) {
             parking.unpark(group);
+            group.takeSeat(server, links);
             group.store(server, storage);
         }
     }

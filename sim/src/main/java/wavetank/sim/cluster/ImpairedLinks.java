@@ -127,7 +127,7 @@ final class ImpairedLinks {
 
     /** A RAFT message leaves as a datagram; whether it gets anywhere. A second one of the same may be on its way then, too. */
     boolean sendDatagram(Flight m, long departure) {
-        Link link = m.way;
+        Link link = m.lane.link;
         Impairment wrong = link.impairment();
         long number = link.nextSent();
         if (isLost(link, number, 0) || !link.hasRoom(departure)) {
@@ -144,7 +144,7 @@ final class ImpairedLinks {
     /** What comes twice, as a cell of its own; null: it comes once. */
     @Nullable
     Flight twin(Flight m) {
-        Link link = m.way;
+        Link link = m.lane.link;
         double duplicate = link.impairment().duplicate();
         if (duplicate == 0 || draw(link, link.nextSent(), TWICE) >= duplicate) {
             return null;

@@ -138,7 +138,7 @@ final class Parking {
         long past = pastMessages(group, leader, beat);
         events += pastBeats(group, beat) + past;
         messages += past;
-        group.endRest();
+        group.endRest(links);
         parked--;
         release(group, leader, beat);
         groups.wakeAsOf(beat, group, beat + period);
@@ -168,9 +168,8 @@ final class Parking {
     }
 
     private void send(Group group, GroupMember from, GroupMember to, Flight m, long departure, long arrival) {
-        m.address(from, to, link(from, to));
-        m.time = arrival;
-        group.order(from, m);
+        m.address(group.lane(from.peer(), to.peer()));
+        m.time = m.lane.inOrder(arrival);
         group.flying++;
         loop.scheduleAsOf(departure, m);
     }
@@ -233,7 +232,8 @@ final class Parking {
     }
 
     private long arrival(Group group, int from, int to, long departure) {
-        return departure + group.delay(links.link(from, to), departure);
+        Link link = links.link(from, to);
+        return departure + link.delay(group.draws(link), departure);
     }
 
     // ---- counting

@@ -7,13 +7,12 @@ import wavetank.core.raft.Message;
 import wavetank.core.raft.RaftEffects;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.Write;
-import wavetank.sim.net.Link;
-import wavetank.sim.net.Links;
+import wavetank.sim.loop.EventLoop;
 
 /** Makes the effects of RAFT nodes happen: fills cells and sends them, charges the disk, notes what the layer above must hear. */
 final class RaftSink implements RaftEffects {
     private final Groups groups;
-    private final Links links;
+    private final EventLoop loop;
     private final MessagePool pool;
     private final DiskTimes disk;
     private final CrashPoints crashes;
@@ -25,9 +24,9 @@ final class RaftSink implements RaftEffects {
     private long syncedAt;
 
     @SuppressWarnings("NullAway.Init") // turn() comes before anything else
-    RaftSink(Groups groups, Links links, MessagePool pool, DiskTimes disk) {
+    RaftSink(Groups groups, EventLoop loop, MessagePool pool, DiskTimes disk) {
         this.groups = groups;
-        this.links = links;
+        this.loop = loop;
         this.pool = pool;
         this.disk = disk;
         this.crashes = groups.crashes();
@@ -44,8 +43,8 @@ final class RaftSink implements RaftEffects {
     public void voteRequest(long term, long lastTerm, long lastIndex) {
         Group group = member.groupOf();
         group.fold(term * 7 + member.peer());
-        for (int seat = 0; seat < group.size(); seat++) {
-            Flight m = letter(Message.VOTE_REQUEST, group.at(seat));
+        for (Lane lane = group.firstLane(member); lane != null; lane = lane.next) {
+            Flight m = letter(Message.VOTE_REQUEST, lane);
             if (m != null) {
                 m.term = term;
                 m.prevTerm = lastTerm;
@@ -57,7 +56,7 @@ final class RaftSink implements RaftEffects {
 
     @Override
     public void voteResponse(int to, long term, boolean granted, boolean empty) {
-        Flight m = letter(Message.VOTE_RESPONSE, member.groupOf().member(to));
+        Flight m = letter(Message.VOTE_RESPONSE, member.laneTo(to));
         if (m != null) {
             m.term = term;
             m.success = granted;
@@ -69,8 +68,8 @@ final class RaftSink implements RaftEffects {
     @Override
     public void appendEntry(long term, long commit, long prevTerm, long prevIndex, EntryBatch entries) {
         Group group = member.groupOf();
-        for (int seat = 0; seat < group.size(); seat++) {
-            Flight m = letter(Message.APPEND_ENTRY, group.at(seat));
+        for (Lane lane = group.firstLane(member); lane != null; lane = lane.next) {
+            Flight m = letter(Message.APPEND_ENTRY, lane);
             if (m != null) {
                 m.term = term;
                 m.commit = commit;
@@ -92,7 +91,7 @@ final class RaftSink implements RaftEffects {
             long prevIndex,
             EntryBatch entries,
             long leaderTerm) {
-        Flight m = letter(Message.CATCHUP_ENTRY, member.groupOf().member(to));
+        Flight m = letter(Message.CATCHUP_ENTRY, member.laneTo(to));
         if (m != null) {
             m.inbox = inbox;
             m.term = term;
@@ -107,7 +106,7 @@ final class RaftSink implements RaftEffects {
 
     @Override
     public void appendResponse(int to, long term, long index, boolean success, long inbox) {
-        Flight m = letter(Message.APPEND_RESPONSE, member.groupOf().member(to));
+        Flight m = letter(Message.APPEND_RESPONSE, member.laneTo(to));
         if (m != null) {
             m.term = term;
             m.index = index;
@@ -119,7 +118,7 @@ final class RaftSink implements RaftEffects {
 
     @Override
     public void forwardProposal(EntryBatch entries) {
-        Flight m = letter(Message.PROPOSAL, announcedLeader());
+        Flight m = letter(Message.PROPOSAL, toLeader());
         if (m != null) {
             m.entries = entries;
             send(m);
@@ -128,7 +127,7 @@ final class RaftSink implements RaftEffects {
 
     @Override
     public void forwardRemovePeer(int peer) {
-        Flight m = letter(Message.REMOVE_PEER, announcedLeader());
+        Flight m = letter(Message.REMOVE_PEER, toLeader());
         if (m != null) {
             m.index = peer;
             send(m);
@@ -136,49 +135,37 @@ final class RaftSink implements RaftEffects {
     }
 
     /** Who listens to proposals: a leader subscribes when it takes office. */
-    private @Nullable GroupMember announcedLeader() {
-        Group group = member.groupOf();
-        for (int seat = 0; seat < group.size(); seat++) {
-            GroupMember other = group.at(seat);
-            if (other != null && other.role() == Role.LEADER && reaches(other)) {
-                return other;
+    private @Nullable Lane toLeader() {
+        for (Lane lane = member.groupOf().firstLane(member); lane != null; lane = lane.next) {
+            if (lane.receiver != null && lane.receiver.role() == Role.LEADER && lane.isOpen()) {
+                return lane;
             }
         }
         return null;
     }
 
-    private boolean reaches(GroupMember other) {
-        return other != member
-                && other.isListening()
-                && links.link(member.peer(), other.peer()).isConnected();
-    }
-
-    /** An addressed message that says nothing yet; null = it would not find that member. */
-    private @Nullable Flight letter(byte kind, @Nullable GroupMember to) {
-        if (to == null || to == member || !to.isListening()) {
-            return null;
-        }
-        Link way = links.link(member.peer(), to.peer());
-        if (!way.isConnected()) {
+    /** An addressed message that says nothing yet; null = it would find nobody. */
+    private @Nullable Flight letter(byte kind, @Nullable Lane lane) {
+        if (lane == null || !lane.isOpen()) {
             return null;
         }
         Flight m = pool.take();
         m.kind = kind;
-        m.address(member, to, way);
+        m.address(lane);
         return m;
     }
 
     private void send(Flight m) {
-        Group group = member.groupOf();
-        long now = groups.now();
-        long departure = Math.max(now, member.diskReadyAt);
-        m.time = departure + group.delay(m.way, departure);
-        if (groups.delivers() && m.way.isPlain(now)) {
-            group.order(member, m);
-            group.flying++;
-            groups.schedule(m);
+        Lane lane = m.lane;
+        long departure = Math.max(loop.now(), member.diskReadyAt);
+        long arrival = lane.arrival(departure);
+        if (groups.delivers() && lane.link.isPlain(loop.now())) {
+            m.time = lane.inOrder(arrival);
+            lane.group.flying++;
+            loop.schedule(m);
         } else {
-            groups.sendInSpite(member, m, departure);
+            m.time = arrival;
+            groups.sendInSpite(m, departure);
         }
     }
 
@@ -212,15 +199,15 @@ final class RaftSink implements RaftEffects {
         if (member.syncsWrites()) {
             syncOncePerStep();
         } else {
-            disk.occupy(member, groups.now(), disk.write(member));
+            disk.occupy(member, loop.now(), disk.write(member));
         }
     }
 
     /** With {@code sync_interval: always} an answer waits for a sync; what is written in one step shares it. */
     private void syncOncePerStep() {
-        if (syncedFor != member || syncedAt != groups.now()) {
+        if (syncedFor != member || syncedAt != loop.now()) {
             syncedFor = member;
-            syncedAt = groups.now();
+            syncedAt = loop.now();
             sync();
         }
     }
@@ -232,7 +219,7 @@ final class RaftSink implements RaftEffects {
     }
 
     private void sync() {
-        disk.occupy(member, groups.now(), disk.sync(member));
+        disk.occupy(member, loop.now(), disk.sync(member));
     }
 
     // ---- upward

@@ -74,6 +74,7 @@ public final class RaftTank {
     private final RandomSource random;
     private final Links links;
     private final Groups groups;
+    private final EventLoop loop;
     private final List<SimServer> servers = new ArrayList<>();
     private final List<TankGroup> tankGroups = new ArrayList<>();
 
@@ -86,6 +87,7 @@ public final class RaftTank {
                 links,
                 random,
                 new DiskTimes(random, spec.disk().write(), spec.disk().sync()));
+        this.loop = groups.loop();
         groups.playApart(true);
         WallClock clock = new WallClock(ClusterSpec.of(spec.seed(), List.of()).epoch());
         for (int i = 0; i < spec.servers(); i++) {
@@ -114,22 +116,22 @@ public final class RaftTank {
     // ---- time
 
     public long now() {
-        return groups.now();
+        return loop.now();
     }
 
     /** Lets one event happen, if there is one up to {@code time}. */
     public boolean step(long time) {
-        return groups.loop().step(time);
+        return loop.step(time);
     }
 
     /** Lets everything happen up to and at {@code time}, which then is the present. */
     public void runUntil(long time) {
-        groups.loop().runUntil(time);
+        loop.runUntil(time);
     }
 
     /** Lets things happen until {@code done} holds or for {@code micros}; whether it holds. */
     public boolean runUntil(long micros, BooleanSupplier done) {
-        return groups.loop().runUntil(now() + micros, done);
+        return loop.runUntil(now() + micros, done);
     }
 
     /** Runs until each group has an announced leader that all its running members know; half a minute at most. */
@@ -139,7 +141,7 @@ public final class RaftTank {
 
     /** Events that have happened. */
     public long events() {
-        return groups.loop().steps();
+        return loop.steps();
     }
 
     /** RAFT messages delivered. */
@@ -301,7 +303,7 @@ public final class RaftTank {
     }
 
     EventLoop loop() {
-        return groups.loop();
+        return loop;
     }
 
     Groups groups() {

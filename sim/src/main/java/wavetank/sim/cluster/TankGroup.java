@@ -243,12 +243,12 @@ public final class TankGroup {
         public void apply(long now, long index, EntryBatch entries) {
             applied++;
             GroupMember below = member;
-            if (below != null && isLong(below.view())) {
+            if (below != null && isLong(below.node())) {
                 below.snapshot(COUNTERS, false);
             }
         }
 
-        private boolean isLong(RaftView node) {
+        private boolean isLong(RaftNode node) {
             long since = Math.max(node.snapshotIndex(), node.firstIndex() - 1);
             return node.applied() - since >= tank.spec().snapshotEvery();
         }

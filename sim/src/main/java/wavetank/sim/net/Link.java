@@ -6,6 +6,7 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
 import wavetank.core.kernel.Micros;
+import wavetank.core.kernel.RandomSource;
 
 /**
  * One way from a server to another: whether there is a connection, how long messages take, what is cut. A cut link keeps what comes in order (TCP) until it
@@ -87,6 +88,11 @@ public final class Link {
 
     public Latency latency() {
         return latency;
+    }
+
+    /** How long what leaves at that time is under way, µs. {@code draws}: what the draws of its sender on this link have in common. */
+    public long delay(long draws, long departure) {
+        return latency.sample(RandomSource.bits(draws, departure));
     }
 
     public void setLatency(Latency value) {

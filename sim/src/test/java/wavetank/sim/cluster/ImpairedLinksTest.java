@@ -100,7 +100,7 @@ final class ImpairedLinksTest {
     private boolean isSentAt(long time) {
         Flight message = new MessagePool().take();
         message.kind = Message.VOTE_REQUEST;
-        message.way = link;
+        message.address(new Lane(new Group(0, "G", new RandomSource(1)), 0, 1, link));
         return impaired.sendDatagram(message, time);
     }
 
