@@ -1,16 +1,17 @@
 package wavetank.sim.scenario.file;
 
+import static wavetank.sim.scenario.file.ActionKeys.TARGET;
+import static wavetank.sim.scenario.file.ActionKeys.onServers;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.scenario.Action;
 import wavetank.sim.scenario.FaultWords.CrashPoint;
 import wavetank.sim.scenario.FaultWords.Unsynced;
-import wavetank.sim.scenario.Selector;
 import wavetank.sim.scenario.ServerProfile;
 import wavetank.sim.scenario.phrase.Names;
 import wavetank.sim.scenario.yaml.Fields;
@@ -21,8 +22,6 @@ import wavetank.sim.scenario.yaml.MapForm;
 
 /** The table of actions: process and clock here, the others from their own classes. */
 final class ActionForms {
-    static final Key<Selector> TARGET = Key.required("target", Basics.SELECTOR, "Which servers.");
-
     private static final Key<CrashPoint> DURING =
             Key.optional("during", Forms.choice("crash point", CrashPoint.class), "Instant between two disk effects.");
     private static final Key<Integer> OCCURRENCE =
@@ -107,23 +106,6 @@ final class ActionForms {
                         "Slow handlers.",
                         f -> new Action.Overload(f.get(TARGET), f.get(FACTOR, 10.0)),
                         FACTOR));
-    }
-
-    /** An action whose value is its target or a map with {@code target}. */
-    static Key<Action> onServers(String word, String about, Function<Fields, Action> make, Key<?>... own) {
-        List<Key<?>> keys = new ArrayList<>();
-        keys.add(TARGET);
-        keys.addAll(List.of(own));
-        MapForm<Action> form = withHints(MapForm.of(make, keys).orJust(TARGET));
-        return Key.optional(word, form.hint("servers", "here it is called 'target'"), about);
-    }
-
-    /** What people may write into an action and belongs beside it. */
-    static <T> MapForm<T> withHints(MapForm<T> form) {
-        for (String key : List.of("at", "after", "when", "for", "every", "as", "via", "expect", "note", "answers")) {
-            form.hint(key, "it stands beside the action, not inside it");
-        }
-        return form;
     }
 
     private static Optional<Action.Crash> crash(Fields f) {

@@ -1,7 +1,10 @@
 package wavetank.sim.scenario.file;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import wavetank.sim.scenario.CommandLine;
 import wavetank.sim.scenario.Condition;
 import wavetank.sim.scenario.Latency;
@@ -36,6 +39,10 @@ final class Basics {
     static final Form<ServerProfile> PROFILE = Forms.choice("server profile", ServerProfile.class);
     static final Form<Double> SHARE = Forms.decimal(0, 1);
     static final Form<Rate> RATE = Forms.parsed(Rates::parse, "100/s");
+
+    private static final Pattern SUBJECT = Pattern.compile("(?!\\.)[^\\s]*[^\\s.]");
+    static final Form<String> SUBJECT_PATTERN = Forms.parsed(Basics::subject, "orders.>");
+    static final Form<Integer> MAX_INT = Forms.count(-1, Integer.MAX_VALUE);
 
     static final Form<Latency> LATENCY = Forms.of(
             Basics::latency,
@@ -84,6 +91,25 @@ final class Basics {
             Basics::command, new Schema.Text(List.of(), List.of("nats stream report", "nats server report jetstream")));
 
     private Basics() {}
+
+    @SafeVarargs
+    static <T> Form<T> words(String what, Map.Entry<String, T>... words) {
+        Map<String, T> inOrder = new LinkedHashMap<>();
+        for (Map.Entry<String, T> word : words) {
+            inOrder.put(word.getKey(), word.getValue());
+        }
+        return Forms.choice(what, inOrder);
+    }
+
+    private static String subject(String text) {
+        int rest = text.indexOf('>');
+        boolean restIsLast = rest < 0 || text.equals(">") || (rest == text.length() - 1 && text.endsWith(".>"));
+        if (!SUBJECT.matcher(text).matches() || text.contains("..") || !restIsLast) {
+            throw new TextException(
+                    0, "bad subject '" + text + "' (tokens between dots, such as orders.new, orders.*, orders.>)");
+        }
+        return text;
+    }
 
     static long nanos(long micros) {
         return micros * 1_000;

@@ -20,7 +20,7 @@ final class ConsumerForms {
             Key.optional("name", Forms.parsed(text -> Names.asset("consumer", text)), "Name of the consumer.");
     private static final Key<AckPolicy> ACK = Key.optional(
             "ack",
-            StreamForms.words(
+            Basics.words(
                     "ack",
                     Map.entry("explicit", AckPolicy.EXPLICIT),
                     Map.entry("all", AckPolicy.ALL),
@@ -30,7 +30,7 @@ final class ConsumerForms {
     private static final Key<Boolean> EPHEMERAL = Key.optional("ephemeral", Forms.yesNo(), "Default no.");
     private static final Key<Boolean> PUSH = Key.optional("push", Forms.yesNo(), "Default no: pull.");
     private static final Key<List<String>> FILTER =
-            Key.optional("filter", Forms.oneOrMore(StreamForms.SUBJECT_PATTERN), "Subjects that it gets.");
+            Key.optional("filter", Forms.oneOrMore(Basics.SUBJECT_PATTERN), "Subjects that it gets.");
     private static final Key<Long> ACK_WAIT =
             Key.optional("ack wait", Basics.POSITIVE_DURATION, "Until a message is sent again.");
     private static final Key<List<Long>> BACKOFF = Key.optional(
@@ -38,11 +38,9 @@ final class ConsumerForms {
             Forms.oneOrMore(Basics.POSITIVE_DURATION),
             "In place of 'ack wait': until it is sent for the second time, the third, and so on.");
     private static final Key<Integer> MAX_DELIVER =
-            Key.optional("max deliver", StreamForms.MAX_INT, "How often a message is sent.");
+            Key.optional("max deliver", Basics.MAX_INT, "How often a message is sent.");
     private static final Key<Integer> MAX_ACK_PENDING = Key.optional(
-            "max ack pending",
-            StreamForms.MAX_INT,
-            "How many messages may wait for their acknowledgment; default 1000.");
+            "max ack pending", Basics.MAX_INT, "How many messages may wait for their acknowledgment; default 1000.");
     private static final Key<Long> UNPROCESSED = Key.optional(
             "unprocessed",
             Forms.whole(0, Long.MAX_VALUE),

@@ -79,7 +79,7 @@ final class DiskActionForms {
         List<Key<?>> keys = new ArrayList<>();
         keys.add(SERVERS);
         keys.addAll(List.of(own));
-        MapForm<Action> form = ActionForms.withHints(MapForm.of(make, keys).orJust(SERVERS));
+        MapForm<Action> form = ActionKeys.withHints(MapForm.of(make, keys).orJust(SERVERS));
         return Key.optional(word, form.hint("target", "here it is called 'servers'"), about);
     }
 

@@ -84,10 +84,10 @@ final class NetworkActionForms {
                             .orJust(GROUPS)
                             .hint("target", "here it is called 'groups'")),
                     "Groups of servers lose each other."),
-            ActionForms.onServers(
+            ActionKeys.onServers(
                     "isolate",
                     "Loses everybody.",
-                    f -> new Action.Isolate(f.get(ActionForms.TARGET), direction(f), mode(f), f.get(CLIENTS, false)),
+                    f -> new Action.Isolate(f.get(ActionKeys.TARGET), direction(f), mode(f), f.get(CLIENTS, false)),
                     DIRECTION,
                     MODE,
                     CLIENTS),
@@ -107,11 +107,11 @@ final class NetworkActionForms {
                                     NetworkForms.LOSS)
                             .orJust(SLOW_TARGET)),
                     "Links get other parameters."),
-            ActionForms.onServers("clog", "Links stall.", f -> new Action.Clog(f.get(ActionForms.TARGET))),
-            ActionForms.onServers(
+            ActionKeys.onServers("clog", "Links stall.", f -> new Action.Clog(f.get(ActionKeys.TARGET))),
+            ActionKeys.onServers(
                     "swizzle",
                     "Links stall one by one.",
-                    f -> new Action.Swizzle(f.get(ActionForms.TARGET), f.get(OVER, 5 * Micros.SECOND)),
+                    f -> new Action.Swizzle(f.get(ActionKeys.TARGET), f.get(OVER, 5 * Micros.SECOND)),
                     OVER),
             Key.optional(
                     "drop",
@@ -127,7 +127,7 @@ final class NetworkActionForms {
     private NetworkActionForms() {}
 
     private static <T> MapForm<T> hinted(MapForm<T> form) {
-        return ActionForms.withHints(form);
+        return ActionKeys.withHints(form);
     }
 
     private static Direction direction(Fields f) {

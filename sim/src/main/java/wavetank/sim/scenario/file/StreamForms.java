@@ -1,14 +1,12 @@
 package wavetank.sim.scenario.file;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 import wavetank.core.api.ApiTime;
 import wavetank.core.api.ConsumerLimits;
 import wavetank.core.api.Discard;
@@ -27,7 +25,6 @@ import wavetank.sim.scenario.Topology;
 import wavetank.sim.scenario.phrase.Fills;
 import wavetank.sim.scenario.phrase.Names;
 import wavetank.sim.scenario.text.Sizes;
-import wavetank.sim.scenario.text.TextException;
 import wavetank.sim.scenario.yaml.Fields;
 import wavetank.sim.scenario.yaml.Form;
 import wavetank.sim.scenario.yaml.Forms;
@@ -49,9 +46,6 @@ final class StreamForms {
     /** Bytes that a stored message takes besides its payload, at least. */
     private static final int MESSAGE_OVERHEAD = 30;
 
-    private static final Pattern SUBJECT = Pattern.compile("(?!\\.)[^\\s]*[^\\s.]");
-    static final Form<String> SUBJECT_PATTERN = Forms.parsed(StreamForms::subject, "orders.>");
-    static final Form<Integer> MAX_INT = Forms.count(-1, Integer.MAX_VALUE);
     private static final Form<Long> MAX_LONG = Forms.whole(-1, Long.MAX_VALUE);
     private static final Form<Long> MAX_SIZE =
             Forms.parsed(text -> text.equals("-1") ? -1 : Sizes.parse(text), "1GiB", "-1");
@@ -70,7 +64,7 @@ final class StreamForms {
     private static final Key<Long> START =
             Key.optional("opt_start_seq", Forms.whole(0, Long.MAX_VALUE), "First sequence that is copied.");
     private static final Key<String> SOURCE_FILTER =
-            Key.optional("filter_subject", SUBJECT_PATTERN, "Subjects that are copied.");
+            Key.optional("filter_subject", Basics.SUBJECT_PATTERN, "Subjects that are copied.");
     private static final Key<List<SubjectTransform>> TRANSFORMS =
             Key.optional("subject_transforms", Forms.list(TRANSFORM), "New subjects of the copies.");
     private static final Key<String> EXTERNAL_API = Key.required("api", Forms.text(), "Prefix of its API.");
@@ -96,7 +90,7 @@ final class StreamForms {
             PLACEMENT_TAGS);
     private static final Key<Long> INACTIVE = Key.optional("inactive_threshold", NANOS, "Idle time of an ephemeral.");
     private static final Key<Integer> MAX_ACK_PENDING =
-            Key.optional("max_ack_pending", MAX_INT, "Unacknowledged messages.");
+            Key.optional("max_ack_pending", Basics.MAX_INT, "Unacknowledged messages.");
     private static final Form<ConsumerLimits> LIMITS = MapForm.of(
             f -> new ConsumerLimits(f.get(INACTIVE, 0L), f.get(MAX_ACK_PENDING, 0)), INACTIVE, MAX_ACK_PENDING);
 
@@ -106,16 +100,16 @@ final class StreamForms {
     private static final Key<Placement> PLACED = Key.optional("placement", PLACEMENT, "Where replicas may live.");
 
     private static final List<Setting<?>> SETTINGS = List.of(
-            setting("subjects", Forms.oneOrMore(SUBJECT_PATTERN), "What it captures.", (c, v) -> c.subjects = v),
+            setting("subjects", Forms.oneOrMore(Basics.SUBJECT_PATTERN), "What it captures.", (c, v) -> c.subjects = v),
             new Setting<>(REPLICAS, (c, v) -> c.numReplicas = v),
             setting(
                     "storage",
-                    words("storage", Map.entry("file", Storage.FILE), Map.entry("memory", Storage.MEMORY)),
+                    Basics.words("storage", Map.entry("file", Storage.FILE), Map.entry("memory", Storage.MEMORY)),
                     "Default file.",
                     (c, v) -> c.storage = v),
             setting(
                     "retention",
-                    words(
+                    Basics.words(
                             "retention",
                             Map.entry("limits", Retention.LIMITS),
                             Map.entry("interest", Retention.INTEREST),
@@ -124,7 +118,7 @@ final class StreamForms {
                     (c, v) -> c.retention = v),
             setting(
                     "discard",
-                    words("discard", Map.entry("old", Discard.OLD), Map.entry("new", Discard.NEW)),
+                    Basics.words("discard", Map.entry("old", Discard.OLD), Map.entry("new", Discard.NEW)),
                     "What a full stream refuses; default old.",
                     (c, v) -> c.discard = v),
             setting("max_msgs", MAX_LONG, "Messages it keeps.", (c, v) -> c.maxMsgs = v),
@@ -132,7 +126,7 @@ final class StreamForms {
             setting("max_age", NANOS, "How long it keeps them.", (c, v) -> c.maxAgeNanos = v),
             setting("max_msgs_per_subject", MAX_LONG, "Messages per subject.", (c, v) -> c.maxMsgsPerSubject = v),
             setting("max_msg_size", Basics.MESSAGE_SIZE, "Largest message.", (c, v) -> c.maxMsgSize = v),
-            setting("max_consumers", MAX_INT, "Consumers it may have.", (c, v) -> c.maxConsumers = v),
+            setting("max_consumers", Basics.MAX_INT, "Consumers it may have.", (c, v) -> c.maxConsumers = v),
             setting("duplicate_window", NANOS, "How long ids are kept.", (c, v) -> c.duplicateWindowNanos = v),
             setting("description", Forms.text(), "Words about it.", (c, v) -> c.description = v),
             setting("mirror", COPY, "The stream it mirrors.", (c, v) -> c.mirror = v),
@@ -140,7 +134,7 @@ final class StreamForms {
             new Setting<>(PLACED, (c, v) -> c.placement = v),
             setting(
                     "compression",
-                    words("compression", Map.entry("none", "none"), Map.entry("s2", "s2")),
+                    Basics.words("compression", Map.entry("none", "none"), Map.entry("s2", "s2")),
                     "Of message blocks.",
                     (c, v) -> c.compression = v),
             setting("first_seq", Forms.whole(0, Long.MAX_VALUE), "First sequence.", (c, v) -> c.firstSeq = v),
@@ -165,7 +159,7 @@ final class StreamForms {
                     (c, v) -> c.subjectDeleteMarkerTtlNanos = v),
             setting(
                     "persist_mode",
-                    words("persist_mode", Map.entry("default", "default"), Map.entry("async", "async")),
+                    Basics.words("persist_mode", Map.entry("default", "default"), Map.entry("async", "async")),
                     "async ignores sync_interval: always.",
                     (c, v) -> c.persistMode = v),
             setting("consumer_limits", LIMITS, "Limits of its consumers.", (c, v) -> c.consumerLimits = v),
@@ -213,25 +207,6 @@ final class StreamForms {
 
     private static Setting<Boolean> flag(String name, String about, BiConsumer<StreamConfig.Builder, Boolean> set) {
         return setting(name, Forms.yesNo(), about, set);
-    }
-
-    @SafeVarargs
-    static <T> Form<T> words(String what, Map.Entry<String, T>... words) {
-        Map<String, T> inOrder = new LinkedHashMap<>();
-        for (Map.Entry<String, T> word : words) {
-            inOrder.put(word.getKey(), word.getValue());
-        }
-        return Forms.choice(what, inOrder);
-    }
-
-    private static String subject(String text) {
-        int rest = text.indexOf('>');
-        boolean restIsLast = rest < 0 || text.equals(">") || (rest == text.length() - 1 && text.endsWith(".>"));
-        if (!SUBJECT.matcher(text).matches() || text.contains("..") || !restIsLast) {
-            throw new TextException(
-                    0, "bad subject '" + text + "' (tokens between dots, such as orders.new, orders.*, orders.>)");
-        }
-        return text;
     }
 
     private static SortedMap<String, String> metadata(Value value) {
