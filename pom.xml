@@ -18,6 +18,7 @@
   <modules>
     <module>core</module>
     <module>sim</module>
+    <module>launcher</module>
     <module>bench</module>
   </modules>
 
@@ -39,6 +40,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <jline.version>3.30.16</jline.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <asm.version>9.9</asm.version>
     <jmh.version>1.37</jmh.version>
 
     <junit.version>5.14.4</junit.version>
@@ -217,6 +219,20 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.8.1</version>
+          <executions>
+            <execution>
+              <!-- What the launcher puts on the class path. -->
+              <id>lib</id>
+              <phase>package</phase>
+              <goals>
+                <goal>copy-dependencies</goal>
+              </goals>
+              <configuration>
+                <includeScope>runtime</includeScope>
+                <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
