@@ -374,7 +374,7 @@ final class Groups implements EventLoop.Handler {
     /** A cut link keeps what comes while its connection stands. */
     private void hold(Flight m) {
         Link link = m.lane.link;
-        long openAt = link.openAt();
+        long openAt = link.nextAttempt(now());
         if (!link.isConnected()) {
             drop(m);
         } else if (openAt == NEVER) {

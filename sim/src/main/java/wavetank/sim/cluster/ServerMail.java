@@ -149,7 +149,7 @@ final class ServerMail {
             return;
         }
         Event again = EventLoop.task(() -> onLink(link, connection, to, arrival));
-        long openAt = link.openAt();
+        long openAt = link.nextAttempt(cluster.now());
         if (openAt == NEVER) {
             link.stall(again);
         } else {

@@ -61,7 +61,7 @@ final class Wiring {
         disturb(from, to);
         Link link = links.link(from, to);
         for (Event event : link.heal(groups.now())) {
-            event.time = link.openAt();
+            event.time = link.nextAttempt(groups.now());
             groups.loop().schedule(event);
         }
     }

@@ -148,9 +148,12 @@ public final class Link {
         return cutSince;
     }
 
-    /** When it lets messages through after it has been healed; {@link Micros#NEVER} while it is cut. */
-    public long openAt() {
-        return blockedUntil;
+    /**
+     * When what cannot pass at {@code now} tries again; {@link Micros#NEVER}: it is to be {@linkplain #stall stalled}. A link that is cut again before it has
+     * opened keeps to that attempt, for what waits for it is older.
+     */
+    public long nextAttempt(long now) {
+        return now < openAt ? openAt : blockedUntil;
     }
 
     /** One fault more cuts it; {@code loses}: what is sent is lost and must be sent again, it does not wait on the way. */
@@ -185,7 +188,7 @@ public final class Link {
     /**
      * One fault less cuts it. When none is left, it opens: at the next retransmission if anything was lost.
      *
-     * @return what waited, in order, to be delivered at {@link #openAt}; empty while it is still cut
+     * @return what waited, in order, to be delivered at the {@link #nextAttempt}; empty while it is still cut
      */
     public Deque<Event> heal(long now) {
         assert cuts > 0 : number + " is not cut";
@@ -193,7 +196,7 @@ public final class Link {
             return new ArrayDeque<>();
         }
         Deque<Event> waiting = takeStalled();
-        if (waiting != null) {
+        if (waiting != null && openAt <= now) {
             openAt = lostAt == Micros.NEVER ? now : nextRetransmission(lostAt, now);
         }
         blockedUntil = openAt;
