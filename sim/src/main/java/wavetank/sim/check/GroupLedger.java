@@ -23,7 +23,7 @@ final class GroupLedger {
     private final PeerChanges changes;
     private final Entries entries;
 
-    /** By server that has lost its log or part of it, or was reset: what it may have acknowledged before: its term then and last index. */
+    /** By server that has lost its log or part of it, or was reset: what it may have acknowledged before: its highest term and last index until then. */
     private final long[] termAtLoss;
 
     private final long[] lastAtLoss;
@@ -69,8 +69,8 @@ final class GroupLedger {
     private void leaveBehind(int server) {
         MemberWatch watch = watches[server];
         if (watch != null) {
-            termAtLoss[server] = ballots.term(server);
-            lastAtLoss[server] = watch.last;
+            termAtLoss[server] = Math.max(termAtLoss[server], ballots.term(server));
+            lastAtLoss[server] = Math.max(lastAtLoss[server], watch.last);
             watches[server] = null;
         }
     }
@@ -313,7 +313,7 @@ final class GroupLedger {
     private boolean holds(int server, long index, long term) {
         MemberWatch watch = watches[server];
         boolean has = watch != null && (watch.view.snapshotIndex() >= index || watch.view.termAt(index) == term);
-        return has || (termAtLoss[server] == term && lastAtLoss[server] >= index);
+        return has || (termAtLoss[server] >= term && lastAtLoss[server] >= index);
     }
 
     private long holders(long index, long term) {

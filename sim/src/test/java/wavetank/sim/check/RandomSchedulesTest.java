@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -95,6 +96,19 @@ class RandomSchedulesTest {
         Statistics.collect(kind(violations));
         assertThat(violations).allMatch(violation -> BROKEN_BY_CHANGES.contains(violation.invariant()));
         Statistics.coverage(coverage -> coverage.check("none").percentage(part -> part < 95));
+    }
+
+    /** The leader is paused while an answer is under way; the follower stands for later terms, then loses the entry. */
+    @Example
+    void whatAMemberAcknowledgedTermsBeforeItLostItHasCounted() {
+        List<Step> steps = List.of(
+                new Step(Kind.LOSE_MESSAGES, 0, 85, 44),
+                new Step(Kind.POWER_OFF, 1, 1, 4_818),
+                new Step(Kind.PAUSE, 0, 0, 12_586),
+                new Step(Kind.POWER_OFF, 2, 0, 6_373),
+                new Step(Kind.RESUME, 0, 0, 719));
+        assertThat(SchedulePlayer.play(new Schedule(RaftProfile.V2_14_5, 3, 294_171, Schedule.Weather.SLOW, steps)))
+                .isEmpty();
     }
 
     private static String kind(List<Violation> violations) {
