@@ -1,75 +1,52 @@
 package wavetank.core.raft;
 
-import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
-import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
 
-/** The commit that came with each entry of a log: how far it lies below the index before the entry, by slot of the log's ring. */
+/**
+ * The commit that came with each entry of a log, by slot: how far it lies below the index before the entry. That is how many append entries were in flight,
+ * so one byte each does, mostly; more are taken when they are needed.
+ */
 final class CarriedCommits {
-    private static final int FAR = Character.MAX_VALUE;
+    /** By digit of base 256, the lowest first, and by slot. */
+    private byte[][] digits;
 
-    /** By slot; {@link #FAR} = look into {@link #far}. */
-    private char[] behind;
-
-    /** Commits that lie too far behind, or ahead, by index. Only looked up. */
-    private @Nullable Long2LongOpenHashMap far;
-
-    /** Of a ring of that many slots: all came with the commit of the index before them. */
+    /** Of so many slots: all came with the commit of the index before them. */
     CarriedCommits(int slots) {
-        behind = new char[slots];
+        digits = new byte[1][slots];
     }
 
-    private int slot(long index) {
-        return (int) index & (behind.length - 1);
-    }
-
-    long at(long index) {
-        int distance = behind[slot(index)];
-        return distance == FAR ? farAt(index) : index - 1 - distance;
-    }
-
-    private long farAt(long index) {
-        if (far == null) {
-            throw new AssertionError("no commit kept for index " + index);
+    long distance(int slot) {
+        long distance = 0;
+        for (int digit = 0; digit < digits.length; digit++) {
+            distance |= Byte.toUnsignedLong(digits[digit][slot]) << digit * Byte.SIZE;
         }
-        return far.get(index);
+        return distance;
     }
 
-    void put(long index, long commit) {
-        long distance = index - 1 - commit;
-        if (distance >= 0 && distance < FAR) {
-            behind[slot(index)] = (char) distance;
-            return;
-        }
-        behind[slot(index)] = (char) FAR;
-        if (far == null) {
-            far = new Long2LongOpenHashMap();
-        }
-        far.put(index, commit);
-    }
-
-    /** The log no longer has these entries. {@code all}: nor any other. */
-    void forget(long from, long to, boolean all) {
-        if (all) {
-            far = null;
-        }
-        for (long index = from; far != null && index <= to; index++) {
-            far.remove(index);
+    void put(int slot, long distance) {
+        long rest = distance;
+        for (int digit = 0; digit < digits.length || rest != 0; digit++) {
+            if (digit == digits.length) {
+                digits = Arrays.copyOf(digits, digit + 1);
+                digits[digit] = new byte[digits[0].length];
+            }
+            digits[digit][slot] = (byte) rest;
+            rest >>>= Byte.SIZE;
         }
     }
 
-    /** The ring, which holds these entries, has another number of slots. */
-    void resize(int slots, long first, long last) {
-        char[] old = behind;
-        behind = new char[slots];
-        for (long index = first; index <= last; index++) {
-            behind[slot(index)] = old[(int) index & (old.length - 1)];
+    /** The first {@code dropped} are gone, and the {@code kept} behind them move up. */
+    void dropFirst(int dropped, int kept) {
+        for (byte[] bySlot : digits) {
+            System.arraycopy(bySlot, dropped, bySlot, 0, kept);
         }
     }
 
-    CarriedCommits copy() {
+    /** A copy with so many slots. */
+    CarriedCommits resized(int slots) {
         CarriedCommits copy = new CarriedCommits(0);
-        copy.behind = behind.clone();
-        copy.far = far == null ? null : new Long2LongOpenHashMap(far);
+        copy.digits = new byte[digits.length][];
+        Arrays.setAll(copy.digits, digit -> Arrays.copyOf(digits[digit], slots));
         return copy;
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The append entries of one member, by index: a ring of references to entries that all members share, their terms as runs, and for each
+ * The append entries of one member, by index: references to entries that all members share, their terms as runs, and for each
  * the commit that came with it. The log covers indices {@code first} to {@code last}; an empty one remembers the index it goes on from.
  *
  * <p>Entries, terms and commits are what the real log holds; bytes are what its store would account for them.
@@ -18,16 +18,20 @@ final class RaftLog implements Harm.Records {
     /** {@code memstore.go memStoreMsgSizeRaw}. */
     static final int MEMORY_RECORD = 16;
 
-    private static final int SMALLEST_RING = 2;
+    private static final int FEWEST_SLOTS = 2;
     private static final int SHORT = 64;
     private static final int WORTH_SHRINKING = 1024;
+
+    /** A long log grows by that part of itself: three of them then take less than 16 bytes an entry. */
+    private static final int SPARE_PART = 16;
 
     private long first = 1;
     private long last;
     private long bytes;
     private byte recordOverhead = FILE_RECORD;
 
-    private @Nullable EntryBatch[] ring = new EntryBatch[SMALLEST_RING];
+    /** From {@link #first} on. A snapshot leaves few entries, which then move up. */
+    private @Nullable EntryBatch[] slots = new EntryBatch[FEWEST_SLOTS];
 
     /** The commits that came with the entries; null: each came with that of the index before it, since they came one by one. */
     private @Nullable CarriedCommits commits;
@@ -116,7 +120,7 @@ final class RaftLog implements Harm.Records {
 
     EntryBatch entriesAt(long index) {
         assert holds(index) : missing(index);
-        EntryBatch entries = ring[slot(index)];
+        EntryBatch entries = slots[slot(index)];
         if (entries == null) {
             throw new AssertionError(missing(index));
         }
@@ -130,7 +134,7 @@ final class RaftLog implements Harm.Records {
     /** The commit that the append entry at {@code index} carried. */
     long commitAt(long index) {
         assert holds(index) : missing(index);
-        return commits == null ? index - 1 : commits.at(index);
+        return index - 1 - (commits == null ? 0 : commits.distance(slot(index)));
     }
 
     /**
@@ -145,11 +149,11 @@ final class RaftLog implements Harm.Records {
             runTerm = prevTerm;
         }
         assert prevIndex == last : gap(prevIndex);
-        if (last - first + 1 == ring.length) {
-            resize(ring.length * 2);
+        if (last - first + 1 == slots.length) {
+            resize(slots.length + Math.max(Math.min(slots.length, SHORT), slots.length / SPARE_PART));
         }
         last++;
-        ring[slot(last)] = entries;
+        slots[slot(last)] = entries;
         noteCommit(last, commit);
         if (term != runTerm) {
             beginRun(last, term);
@@ -165,10 +169,10 @@ final class RaftLog implements Harm.Records {
 
     private void noteCommit(long index, long commit) {
         if (commits == null && commit != index - 1) {
-            commits = new CarriedCommits(ring.length);
+            commits = new CarriedCommits(slots.length);
         }
         if (commits != null) {
-            commits.put(index, commit);
+            commits.put(slot(index), index - 1 - commit);
         }
     }
 
@@ -301,12 +305,14 @@ final class RaftLog implements Harm.Records {
 
     /** Bytes are counted over what is dropped or over what stays, whichever is less. */
     private void dropUpTo(long index) {
-        long dropped = index - first + 1;
-        bytes = dropped > last - index ? bytesOf(index + 1, last) : bytes - bytesOf(first, index);
+        int dropped = slot(index) + 1;
+        int kept = (int) (last - index);
+        bytes = dropped > kept ? bytesOf(index + 1, last) : bytes - bytesOf(first, index);
         if (commits != null) {
-            commits.forget(first, index, index == last);
+            commits.dropFirst(dropped, kept);
         }
-        clearSlots(slot(first), (int) dropped);
+        System.arraycopy(slots, dropped, slots, 0, kept);
+        Arrays.fill(slots, kept, kept + dropped, null);
         first = index + 1;
     }
 
@@ -318,18 +324,9 @@ final class RaftLog implements Harm.Records {
         return sum;
     }
 
-    private void clearSlots(int from, int count) {
-        int straight = Math.min(count, ring.length - from);
-        Arrays.fill(ring, from, from + straight, null);
-        Arrays.fill(ring, 0, count - straight, null);
-    }
-
     private void drop(long index) {
         bytes -= size(index);
-        if (commits != null) {
-            commits.forget(index, index, index == first);
-        }
-        ring[slot(index)] = null;
+        slots[slot(index)] = null;
     }
 
     private void restartAfter(long index) {
@@ -349,31 +346,25 @@ final class RaftLog implements Harm.Records {
         cutTail = null;
     }
 
-    /** Gives room back that was not needed since the last compaction either: a log that fills up again and again keeps its ring. */
+    /** Gives room back that was not needed since the last compaction either: a log that fills up again and again keeps its slots. */
     private void shrink(long held) {
-        if (ring.length >= WORTH_SHRINKING && held * 8 < ring.length) {
-            resize(Math.max(SMALLEST_RING, Integer.highestOneBit((int) held) * 2));
+        if (slots.length >= WORTH_SHRINKING && held * 8 < slots.length) {
+            resize(Math.max(FEWEST_SLOTS, (int) held));
         }
     }
 
     private void resize(int capacity) {
-        @Nullable EntryBatch[] entries = new EntryBatch[capacity];
-        for (long index = first; index <= last; index++) {
-            entries[(int) index & (capacity - 1)] = ring[slot(index)];
-        }
-        ring = entries;
-        if (commits != null) {
-            commits.resize(capacity, first, last);
-        }
+        slots = Arrays.copyOf(slots, capacity);
+        commits = commits == null ? null : commits.resized(capacity);
     }
 
     private int slot(long index) {
-        return (int) index & (ring.length - 1);
+        return (int) (index - first);
     }
 
     /** Whether both hold the same, synced or not, and so little that it costs next to nothing to find that out, and to copy one. */
     boolean isShortAndSameAs(RaftLog that) {
-        boolean same = that.ring.length <= SHORT
+        boolean same = that.slots.length <= SHORT
                 && first == that.first
                 && last == that.last
                 && recordOverhead == that.recordOverhead
@@ -401,8 +392,8 @@ final class RaftLog implements Harm.Records {
         last = that.last;
         bytes = that.bytes;
         recordOverhead = that.recordOverhead;
-        ring = Arrays.copyOf(that.ring, that.ring.length);
-        commits = that.commits == null ? null : that.commits.copy();
+        slots = Arrays.copyOf(that.slots, that.slots.length);
+        commits = that.commits == null ? null : that.commits.resized(slots.length);
         runStart = that.runStart;
         runTerm = that.runTerm;
         olderRuns = that.olderRuns == null ? null : that.olderRuns.copy();
