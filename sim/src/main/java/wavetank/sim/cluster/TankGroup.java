@@ -171,7 +171,7 @@ public final class TankGroup {
         member(server).snapshot(Above.COUNTERS, true);
     }
 
-    /** What lies on the disk of a server that does not run, or null. */
+    /** What lies on the disk of that server, or null; of one that runs, it is not to be kept while time passes. */
     public @Nullable RaftStorage storage(int server) {
         return tank.storage(group.name, server);
     }

@@ -10,9 +10,13 @@ import java.util.TreeMap;
 import wavetank.core.kernel.Purpose;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.raft.Message;
+import wavetank.core.raft.RaftNode;
 import wavetank.core.raft.RaftProfile;
+import wavetank.core.raft.RaftStorage;
 import wavetank.core.raft.RaftTimings;
 import wavetank.core.raft.RaftView;
+import wavetank.core.raft.Unsynced;
+import wavetank.core.raft.Write;
 import wavetank.sim.net.Latency;
 
 /**
@@ -50,7 +54,7 @@ final class Idleness {
     }
 
     private static final int SERVERS = 6;
-    private static final int KINDS = 15;
+    private static final int KINDS = 17;
 
     /** Time between two heartbeats, µs. */
     private final long beat;
@@ -152,6 +156,17 @@ final class Idleness {
 
     List<String> looks() {
         return looks;
+    }
+
+    /** The nodes that run, awake. */
+    List<RaftNode> nodes() {
+        tank.skipHeartbeats(false);
+        List<RaftNode> nodes = new ArrayList<>();
+        for (int server = 0; server < SERVERS; server++) {
+            tank.groups().membersOf(server).forEach(member -> nodes.add(member.node()));
+        }
+        look();
+        return nodes;
     }
 
     /** How many events were skipped. */
@@ -256,7 +271,16 @@ final class Idleness {
             case 11 -> reconnectAll();
             case 12 -> snapshotOrPauseApply(group, a, number);
             case 13 -> changeMembers(group, a, number);
+            case 14 -> tank.powerOff(a, Unsynced.values()[(int) number % Unsynced.values().length]);
+            case 15 -> loseSyncs(group, a);
             default -> look();
+        }
+    }
+
+    private void loseSyncs(TankGroup group, int server) {
+        RaftStorage storage = group.storage(server);
+        if (storage != null) {
+            storage.loseSyncs(tank.now(), Write.LOG, 2);
         }
     }
 
@@ -375,6 +399,10 @@ final class Idleness {
         text.append(node.clusterSize()).append(" deadline ").append(node.deadline());
         text.append(node.isCurrent(now) ? " current" : "").append(node.isHealthy(now) ? " healthy" : "");
         text.append(node.hasQuorum(now) ? " quorum" : "").append(node.isCatchingUp() ? " catching up" : "");
+        text.append(List.of(node.created(), node.appliedAt(), node.voters(), node.heardCommit(), node.processed()));
+        text.append(List.of(node.firstIndex(), node.logBytes(), node.termAt(node.firstIndex()), node.decreedPeers()));
+        text.append(List.of(node.hadLeader(), node.isObserver(), node.isPaused(), node.isChanging()));
+        text.append(node.isLeader() ? node.leaderSince() : -1);
         for (int peer = 0; peer < SERVERS; peer++) {
             text.append(' ')
                     .append(node.lastHeard(peer))

@@ -11,10 +11,19 @@ import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import wavetank.core.raft.RaftView;
 
 /** Whether heartbeats of groups at rest are skipped or played: nothing that anybody can see depends on it. */
 class SkippedHeartbeatsTest {
     private static final int STEPS = 12;
+
+    /** Spare room, caches, what a past office leaves behind, and what has several forms: what it says is among the looks. */
+    private static final String[] KEPT_OTHERWISE = {
+        ".*office.(acks|proposals|peerState|served|activeAt|leaderSince|votes|emptyVotes)",
+        ".*electionAt",
+        ".*members.(progress|onlyKnown|onlyHeard)",
+        ".*log.(slots|commits|olderRuns|runStart|runTerm)"
+    };
 
     @Property(tries = 60)
     void whatIsSkippedIsAsIfItHadHappened(@ForAll long seed, @ForAll Idleness.Scale scale) {
@@ -25,6 +34,32 @@ class SkippedHeartbeatsTest {
     @Tag("campaign")
     void whatIsSkippedIsAsIfItHadHappenedInManySchedules(@ForAll long seed, @ForAll Idleness.Scale scale) {
         compare(scale, seed);
+    }
+
+    /** So that a new field of a node, its log or its storage cannot be forgotten in {@code RestingNode}. */
+    @Property(tries = 40)
+    void aNodeThatHasRestedHasTheFieldsOfOneThatHasNot(@ForAll long seed, @ForAll Idleness.Scale scale) {
+        Idleness rested = Idleness.play(scale, seed, STEPS, true, false);
+        Idleness played = Idleness.play(scale, seed, STEPS, false, false);
+        assertThat(rested.nodes())
+                .usingRecursiveComparison()
+                .ignoringFieldsMatchingRegexes(KEPT_OTHERWISE)
+                .isEqualTo(played.nodes());
+        assertThat(rested.looks()).isEqualTo(played.looks());
+    }
+
+    @Test
+    void aViewThatIsKeptFollowsItsMemberThroughRests() {
+        RaftTank tank = atRest();
+        TankGroup group = tank.addGroup(0b111);
+        RaftView kept = group.node(0);
+        for (int entries = 1; entries <= 3; entries++) {
+            tank.runUntil(tank.now() + MINUTE);
+            assertThat(handledIn(tank, HOUR)).isZero();
+            assertThat(kept.applied()).isEqualTo(entries);
+            group.propose(() -> 1);
+            group.flush();
+        }
     }
 
     @Test
