@@ -1,13 +1,18 @@
 package wavetank.bench;
 
 import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import wavetank.core.raft.Entry;
+import wavetank.core.raft.EntryBatch;
 import wavetank.sim.cluster.RaftTank;
+import wavetank.sim.cluster.TankGroup;
 
 /**
  * What a group of three peers at rest takes of the heap, names and logs included, by class: the virtual machine's own count of live objects with some groups
@@ -17,7 +22,11 @@ import wavetank.sim.cluster.RaftTank;
 public final class GroupHeap {
     private static final int SERVERS = 5;
     private static final int FIRST = 64;
-    private static final int MORE = 20_000;
+    private static final int MORE = 10_000;
+    private static final int ENTRIES = 300_000;
+
+    /** The classes of a text. */
+    private static final Set<String> NAMES = Set.of(String.class.getName(), byte[].class.getName());
 
     /** Bytes a group below which a class is not worth a line. */
     private static final double LITTLE = 0.5;
@@ -25,28 +34,60 @@ public final class GroupHeap {
     private GroupHeap() {}
 
     public static void main(String[] args) throws JMException {
-        Map<String, Double> bytes = perGroup(MORE);
+        Map<String, Double> bytes = perGroup(true);
         bytes.entrySet().stream()
                 .filter(entry -> Math.abs(entry.getValue()) >= LITTLE)
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .forEach(entry -> print(entry.getValue(), entry.getKey()));
-        print(bytes.values().stream().mapToDouble(Double::doubleValue).sum(), "in all");
+        print(sum(bytes), "in all");
+        bytes.keySet().removeAll(NAMES);
+        print(sum(bytes), "without its name");
+        print(sum(perGroup(false)), "in all while it is awake");
+        for (int inFlight : new int[] {1, 100, 500}) {
+            print(perEntry(inFlight), "an entry in three logs, itself apart, with " + inFlight + " in flight");
+        }
+    }
+
+    private static double sum(Map<String, Double> bytes) {
+        return bytes.values().stream().mapToDouble(Double::doubleValue).sum();
     }
 
     private static void print(double bytes, String what) {
         System.out.printf(Locale.ROOT, "%8.1f  %s%n", bytes, what);
     }
 
-    /** Bytes a group by class, as the mean of so many. */
-    static Map<String, Double> perGroup(int groups) throws JMException {
+    /** Bytes a group by class, as the mean of many. {@code rests}: whether their heartbeats are skipped. */
+    private static Map<String, Double> perGroup(boolean rests) throws JMException {
         RaftTank tank = Tanks.of(SERVERS);
-        Tanks.settled(tank, SERVERS, FIRST);
-        live();
-        Map<String, Long> before = live();
+        tank.skipHeartbeats(rests);
+        addIdle(tank, FIRST);
+        return growth(MORE, () -> addIdle(tank, MORE));
+    }
+
+    private static void addIdle(RaftTank tank, int groups) {
         Tanks.settled(tank, SERVERS, groups);
         tank.runUntil(tank.now() + Tanks.REST);
+    }
+
+    private static double perEntry(int inFlight) throws JMException {
+        RaftTank tank = new RaftTank(RaftTank.Spec.of(Tanks.SEED, SERVERS).withSnapshotEvery(Integer.MAX_VALUE));
+        TankGroup group = Tanks.settled(tank, SERVERS, 1).get(0);
+        EntryBatch[] entry = {EntryBatch.of(new Entry.Command(() -> 0))};
+        return sum(growth(ENTRIES, () -> {
+            for (int done = 0; done < ENTRIES; done += inFlight) {
+                Tanks.replicate(tank, group, entry, inFlight);
+            }
+        }));
+    }
+
+    /** By class: the bytes that each of so many things takes which are added to what {@code work} holds. */
+    private static Map<String, Double> growth(int count, Runnable work) throws JMException {
+        live();
+        Map<String, Long> before = live();
+        work.run();
         Map<String, Double> each = new TreeMap<>();
-        live().forEach((name, bytes) -> each.put(name, (bytes - before.getOrDefault(name, 0L)) / (double) groups));
+        live().forEach((name, bytes) -> each.put(name, (bytes - before.getOrDefault(name, 0L)) / (double) count));
+        Reference.reachabilityFence(work);
         return each;
     }
 
