@@ -92,8 +92,9 @@ final class Group {
         return Long.bitCount(seated & ((1L << server) - 1));
     }
 
-    /** The member on that server runs now, or (null) runs no longer. */
+    /** The member on that server, which has a seat, runs now, or (null) runs no longer. */
     void put(int server, @Nullable GroupMember member) {
+        assert hasSeat(server) : server;
         members[seat(server)] = member;
         if (member != null) {
             member.takeSeat(seat(server));

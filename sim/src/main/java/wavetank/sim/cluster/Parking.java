@@ -75,7 +75,6 @@ final class Parking {
 
     private boolean rests(Group group, GroupMember leader) {
         period = leader.timings().heartbeat();
-        long running = 0;
         long there = 0;
         long back = 0;
         for (int seat = 0; seat < group.size(); seat++) {
@@ -87,7 +86,6 @@ final class Parking {
                     || group.storage(member.peer()) != member.node().storage()) {
                 return false;
             }
-            running |= 1L << member.peer();
             if (member != leader) {
                 if (!isClear(leader, member) || !isClear(member, leader)) {
                     return false;
@@ -97,7 +95,7 @@ final class Parking {
             }
         }
         group.parkedRoundTrip = there + back;
-        return Rest.leads(leader.node(), loop.now(), running, there + back) && follow(group, leader, there);
+        return Rest.leads(leader.node(), loop.now(), group.running(), there + back) && follow(group, leader, there);
     }
 
     /** Messages get through, and none arrives at the very time at which it leaves, when its place among others of that time would be open. */
