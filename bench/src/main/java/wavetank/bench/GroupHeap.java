@@ -84,10 +84,13 @@ public final class GroupHeap {
     private static Map<String, Double> growth(int count, Runnable work) throws JMException {
         live();
         Map<String, Long> before = live();
-        work.run();
         Map<String, Double> each = new TreeMap<>();
-        live().forEach((name, bytes) -> each.put(name, (bytes - before.getOrDefault(name, 0L)) / (double) count));
-        Reference.reachabilityFence(work);
+        try {
+            work.run();
+            live().forEach((name, bytes) -> each.put(name, (bytes - before.getOrDefault(name, 0L)) / (double) count));
+        } finally {
+            Reference.reachabilityFence(work);
+        }
         return each;
     }
 
