@@ -12,7 +12,11 @@ final class CarriedCommits {
 
     /** Of so many slots: all came with the commit of the index before them. */
     CarriedCommits(int slots) {
-        digits = new byte[1][slots];
+        this(new byte[1][slots]);
+    }
+
+    private CarriedCommits(byte[][] digits) {
+        this.digits = digits;
     }
 
     long distance(int slot) {
@@ -44,9 +48,8 @@ final class CarriedCommits {
 
     /** A copy with so many slots. */
     CarriedCommits resized(int slots) {
-        CarriedCommits copy = new CarriedCommits(0);
-        copy.digits = new byte[digits.length][];
-        Arrays.setAll(copy.digits, digit -> Arrays.copyOf(digits[digit], slots));
-        return copy;
+        byte[][] copy = new byte[digits.length][];
+        Arrays.setAll(copy, digit -> Arrays.copyOf(digits[digit], slots));
+        return new CarriedCommits(copy);
     }
 }

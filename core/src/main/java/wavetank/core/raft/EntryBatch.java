@@ -19,7 +19,10 @@ public final class EntryBatch {
     private static final int MAX_ENTRIES = 65_535;
 
     private final Entry[] entries;
+
+    /** Their number, so that a follower need not fetch the array for it. */
     private final char count;
+
     private final int encodedSize;
 
     /** Whether all entries are commands, so that a commit has nothing to do with them. */

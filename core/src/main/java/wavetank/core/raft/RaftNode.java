@@ -116,7 +116,7 @@ public final class RaftNode extends RaftState {
 
     /** Appends and sends what is queued, batched as NATS does (512 entries or 256 KiB an append entry). */
     public void flush(long now, RaftEffects out) {
-        if (!office.proposals.isEmpty()) {
+        if (hasProposals()) {
             Leadership.flush(this, now, out);
         }
     }

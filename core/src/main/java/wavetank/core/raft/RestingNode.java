@@ -69,7 +69,7 @@ final class RestingNode {
         this.appliedAt = n.appliedAt;
         this.peculiar = Peculiar.of(n, group, leads() ? running : Membership.bit(group.leader));
         this.initializing = n.initializing;
-        this.log = n.log.isShortAndSameAs(group.log) ? group.log : n.log;
+        this.log = leads() || n.log.isShortAndSameAs(group.log) ? group.log : n.log;
         this.snapshot = n.disk.snapshot;
         this.unsynced = (int) n.log.unsynced();
         this.nextSync = n.disk.syncs.next();

@@ -60,9 +60,6 @@ public final class CrashPoints {
 
     private final List<Trap> traps = new ArrayList<>();
 
-    /** Whether there has ever been a trap: asked at each write and each entry. */
-    private boolean isSet;
-
     /** The server whose last step this is: it acts, but is not heard. */
     private int doomed = NOBODY;
 
@@ -75,7 +72,6 @@ public final class CrashPoints {
     public Runnable set(SimServer server, Point point, int occurrence, Runnable death) {
         Trap trap = new Trap(server, point, occurrence, death);
         traps.add(trap);
-        isSet = true;
         return () -> traps.remove(trap);
     }
 
@@ -104,7 +100,7 @@ public final class CrashPoints {
     // ---- processes on their way
 
     void beforeWrite(SimServer server, Write what) {
-        if (isSet) {
+        if (!traps.isEmpty()) {
             reach(server, before(what));
         }
     }
@@ -118,7 +114,7 @@ public final class CrashPoints {
     }
 
     void afterWrite(SimServer server, Write what) {
-        if (isSet) {
+        if (!traps.isEmpty()) {
             reach(server, after(what));
         }
     }
@@ -133,7 +129,7 @@ public final class CrashPoints {
 
     /** What it says while it carries out an entry, such as that a message is stored, comes after that. */
     void beforeApply(SimServer server) {
-        if (isSet) {
+        if (!traps.isEmpty()) {
             reach(server, Point.BEFORE_COMMIT_APPLIED);
             doom(server);
         }
@@ -148,7 +144,7 @@ public final class CrashPoints {
     }
 
     void afterApply(SimServer server) {
-        if (isSet) {
+        if (!traps.isEmpty()) {
             reach(server, Point.AFTER_COMMIT_APPLIED);
         }
     }

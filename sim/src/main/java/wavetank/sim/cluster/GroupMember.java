@@ -391,8 +391,9 @@ final class GroupMember extends HostedNode implements RaftMember {
 
     @Override
     public MembershipResult proposeRemovePeer(int peer, long online) {
-        turn().setOnline(online);
-        return turn().proposeRemovePeer(now(), peer, sink());
+        RaftNode node = turn();
+        node.setOnline(online);
+        return node.proposeRemovePeer(now(), peer, sink());
     }
 
     @Override

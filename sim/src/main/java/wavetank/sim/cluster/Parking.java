@@ -58,6 +58,7 @@ final class Parking {
             return false;
         }
         group.parkedAt = loop.now();
+        period = leader.timings().heartbeat();
         group.beginRest(leader);
         parked++;
         return true;
@@ -74,7 +75,6 @@ final class Parking {
     }
 
     private boolean rests(Group group, GroupMember leader) {
-        period = leader.timings().heartbeat();
         long there = 0;
         long back = 0;
         for (int seat = 0; seat < group.size(); seat++) {
@@ -95,7 +95,7 @@ final class Parking {
             }
         }
         group.parkedRoundTrip = there + back;
-        return Rest.leads(leader.node(), loop.now(), group.running(), there + back) && follow(group, leader, there);
+        return Rest.leads(leader.node(), loop.now(), group.running(), there + back) && allFollow(group, leader, there);
     }
 
     /** Messages get through, and none arrives at the very time at which it leaves, when its place among others of that time would be open. */
@@ -107,7 +107,7 @@ final class Parking {
                 && link.latency().min() > 0;
     }
 
-    private boolean follow(Group group, GroupMember leader, long delay) {
+    private boolean allFollow(Group group, GroupMember leader, long delay) {
         for (int seat = 0; seat < group.size(); seat++) {
             GroupMember member = group.at(seat);
             if (member != null && member != leader && !follows(group, leader, member, delay)) {
@@ -119,7 +119,8 @@ final class Parking {
 
     /** The beat before this one went as all will, so that it need not be remembered. */
     private boolean follows(Group group, GroupMember leader, GroupMember member, long delay) {
-        long heard = arrival(group, leader, member, loop.now() - period);
+        long heard =
+                arrival(group, leader, member, loop.now() - leader.timings().heartbeat());
         return Rest.follows(member.node(), leader.node(), delay)
                 && Rest.isInStep(member.node(), leader.node(), heard, arrival(group, member, leader, heard));
     }

@@ -26,6 +26,7 @@ class CutLinksTest {
         assertThat(tank.settle()).isTrue();
         int leader = group.leader();
         int follower = (leader + 1) % 3;
+        // Off the grid of ticks: what arrives in the very µs in which a link opens still overtakes (docs/fidelity.md).
         tank.setLatency(leader, follower, Latency.fixed(delay * TICK + 1));
         List<Long> indices = appendedTo(tank, follower);
         group.every(tank.now() + TICK, TICK, () -> group.propose(() -> 1));

@@ -17,11 +17,15 @@ final class ActionKeys {
 
     /** An action whose value is its target or a map with {@code target}. */
     static Key<Action> onServers(String word, String about, Function<Fields, Action> make, Key<?>... own) {
+        return Key.optional(word, aimed(TARGET, make, own).hint("servers", "here it is called 'target'"), about);
+    }
+
+    /** The form of an action that is the value of {@code whom} alone, or a map with that key and its own. */
+    static MapForm<Action> aimed(Key<Selector> whom, Function<Fields, Action> make, Key<?>... own) {
         List<Key<?>> keys = new ArrayList<>();
-        keys.add(TARGET);
+        keys.add(whom);
         keys.addAll(List.of(own));
-        MapForm<Action> form = withHints(MapForm.of(make, keys).orJust(TARGET));
-        return Key.optional(word, form.hint("servers", "here it is called 'target'"), about);
+        return withHints(MapForm.of(make, keys).orJust(whom));
     }
 
     /** What people may write into an action and belongs beside it. */

@@ -1,6 +1,5 @@
 package wavetank.sim.scenario.file;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -76,10 +75,7 @@ final class DiskActionForms {
     private DiskActionForms() {}
 
     private static Key<Action> damage(String word, String about, Function<Fields, Action> make, Key<?>... own) {
-        List<Key<?>> keys = new ArrayList<>();
-        keys.add(SERVERS);
-        keys.addAll(List.of(own));
-        MapForm<Action> form = ActionKeys.withHints(MapForm.of(make, keys).orJust(SERVERS));
+        MapForm<Action> form = ActionKeys.aimed(SERVERS, make, own);
         return Key.optional(word, form.hint("target", "here it is called 'servers'"), about);
     }
 
