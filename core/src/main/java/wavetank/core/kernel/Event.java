@@ -11,10 +11,13 @@ public abstract class Event {
     /** Group number of what belongs to none: last among what was scheduled at one time for one time. */
     public static final int NO_GROUP = Integer.MAX_VALUE;
 
+    /** More microseconds than any run lasts. */
+    public static final long HEAD_START = 1L << 61;
+
     /** When it happens, virtual microseconds. */
     public long time;
 
-    /** When it was scheduled, virtual microseconds; the queue's business. */
+    /** When it was scheduled, virtual microseconds, less some {@link #HEAD_START}s if it has had to wait; the queue's business. */
     public long made;
 
     /** The group that it belongs to; {@link #NO_GROUP} = none. */
@@ -22,4 +25,9 @@ public abstract class Event {
 
     /** The next event of the same slot of the queue, or of the pool; the owner's business alone. */
     public @Nullable Event next;
+
+    /** When it was last scheduled, virtual microseconds. */
+    public final long scheduledAt() {
+        return Math.floorMod(made, HEAD_START);
+    }
 }

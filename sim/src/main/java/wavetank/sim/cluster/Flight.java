@@ -4,6 +4,11 @@ import wavetank.core.raft.Message;
 
 /** A RAFT message under way, or a cell of the pool for one. */
 final class Flight extends Message {
+    /** In place of its connection, which no longer matters: the receiver's kernel has taken it; the server has, too, and queued it for the node. */
+    static final int RECEIVED = -1;
+
+    static final int AT_NODE = -2;
+
     /** What it travels on. Whoever is at its end when it arrives takes it. */
     Lane lane;
 
@@ -17,6 +22,15 @@ final class Flight extends Message {
         from = way.from;
         to = way.to;
         connection = way.link.connection();
+    }
+
+    boolean isOnLink() {
+        return connection >= 0;
+    }
+
+    /** Whether the connection that it travels on has been closed. */
+    boolean isLate() {
+        return isOnLink() && connection != lane.link.connection();
     }
 
     /** Says the same as another one, and goes the same way. */

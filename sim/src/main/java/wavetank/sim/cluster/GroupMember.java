@@ -13,6 +13,7 @@ import wavetank.core.raft.RaftNode;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.SnapshotResult;
 import wavetank.core.raft.StateSnapshot;
+import wavetank.sim.loop.Waited;
 
 /** One member of a group on one server: its node, the layer above it, and what has been told between them. */
 final class GroupMember extends HostedNode implements RaftMember {
@@ -131,6 +132,7 @@ final class GroupMember extends HostedNode implements RaftMember {
         }
         Deque<Flight> queue = early == null ? new ArrayDeque<>() : early;
         early = queue;
+        m.connection = Flight.AT_NODE;
         return queue.add(m);
     }
 
@@ -148,8 +150,7 @@ final class GroupMember extends HostedNode implements RaftMember {
         early = null;
         if (queue != null) {
             for (Flight m : queue) {
-                m.time = now();
-                groups().schedule(m);
+                groups().loop().release(m, now(), Waited.AT_NODE);
             }
         }
     }

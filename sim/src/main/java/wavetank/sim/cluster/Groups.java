@@ -14,14 +14,11 @@ import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.Message;
 import wavetank.core.raft.RaftStorage;
 import wavetank.sim.loop.EventLoop;
-import wavetank.sim.net.Link;
+import wavetank.sim.loop.Waited;
 import wavetank.sim.net.Links;
 
 /** All RAFT groups: takes their messages and wake-ups from the loop, steps the nodes, settles what follows. */
 final class Groups implements EventLoop.Handler {
-    /** Connection of a message that the receiver's kernel has taken. */
-    private static final int RECEIVED = -1;
-
     /** How many spare wake-ups are kept: those of groups that are parked will not be missed. */
     private static final int SPARE_WAKES = 1_024;
 
@@ -212,10 +209,6 @@ final class Groups implements EventLoop.Handler {
         return groups;
     }
 
-    void schedule(Message m) {
-        loop.schedule(m);
-    }
-
     boolean keepsOrder() {
         return keepsOrder;
     }
@@ -329,15 +322,15 @@ final class Groups implements EventLoop.Handler {
     /** Something is in the way: whoever is to take it is not there or not at it yet, or the link is not as it was. */
     private void arriveInSpite(Flight m) {
         GroupMember member = m.lane.receiver;
-        if (member == null || isLate(m)) {
+        if (member == null || m.isLate()) {
             drop(m);
-        } else if (m.lane.link.isBlocked(now())) {
+        } else if (m.isOnLink() && m.lane.link.isBlocked(now())) {
             hold(m);
         } else if (member.server().isPaused()) {
-            m.connection = RECEIVED;
+            m.connection = Flight.RECEIVED;
             member.server().backlog(m);
-        } else if (member.server().isOverloaded()) {
-            m.connection = RECEIVED;
+        } else if (member.server().isOverloaded() && m.connection != Flight.AT_NODE) {
+            m.connection = Flight.RECEIVED;
             overload.queue(member.server(), m);
         } else {
             takeIn(member, m);
@@ -361,11 +354,6 @@ final class Groups implements EventLoop.Handler {
         }
     }
 
-    /** The connection that it left on has been closed. */
-    private static boolean isLate(Flight m) {
-        return m.connection != m.lane.link.connection() && m.connection != RECEIVED;
-    }
-
     private void drop(Flight m) {
         m.lane.group.flying--;
         pool.give(m);
@@ -373,15 +361,10 @@ final class Groups implements EventLoop.Handler {
 
     /** A cut link keeps what comes while its connection stands. */
     private void hold(Flight m) {
-        Link link = m.lane.link;
-        long openAt = link.nextAttempt(now());
-        if (!link.isConnected()) {
-            drop(m);
-        } else if (openAt == NEVER) {
-            link.stall(m);
+        if (m.lane.link.isConnected()) {
+            wiring.hold(m.lane.link, m);
         } else {
-            m.time = openAt;
-            loop.schedule(m);
+            drop(m);
         }
     }
 
@@ -520,8 +503,7 @@ final class Groups implements EventLoop.Handler {
     /** A paused server goes on: what has come meanwhile is taken in order, then its groups look at the clock again. */
     void wakeUp(SimServer machine) {
         for (Event event : machine.drainBacklog()) {
-            event.time = now();
-            loop.schedule(event);
+            loop.release(event, now(), Waited.IN_SERVER);
         }
         loop.at(now(), () -> wakeMembersOf(machine.index()));
     }

@@ -73,10 +73,9 @@ final class ImpairedLinks {
     private void leave(Link link, Event event, long departure) {
         event.time = link.inOrder(event.time);
         if (link.isRetransmitting()) {
-            link.stall(event);
+            link.keepUnsent(event);
         } else if (isLost(link, link.nextSent(), 0)) {
-            link.stall(event);
-            link.retransmit(true);
+            link.keepUnsent(event);
             sendAgain(link, departure, Link.RETRANSMISSION, 1);
         } else {
             loop.schedule(event);
@@ -105,10 +104,7 @@ final class ImpairedLinks {
                 sendAgain(link, at, Math.min(2 * wait, Link.MAX_RETRANSMISSION), attempt + 1);
                 return;
             }
-            link.retransmit(false);
-            if (!link.isCut()) {
-                deliver(link, number, link.takeStalled());
-            }
+            deliver(link, number, link.takeUnsent());
         });
     }
 

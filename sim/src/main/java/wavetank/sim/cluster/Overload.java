@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.kernel.Event;
 import wavetank.sim.loop.EventLoop;
+import wavetank.sim.loop.Waited;
 
 /**
  * Servers with too much to do: they take what comes one thing after the other, each in its time. What has to wait is in the server's backlog, as while it is paused; timers
@@ -93,8 +94,7 @@ public final class Overload {
         if (first instanceof Flight m) {
             groups.takeIn(m);
         } else if (first != null) {
-            first.time = groups.now();
-            groups.loop().schedule(first);
+            groups.loop().release(first, groups.now(), Waited.IN_SERVER);
         }
         if (first != null && server.isOverloaded() && server.hasBacklog()) {
             work(server);

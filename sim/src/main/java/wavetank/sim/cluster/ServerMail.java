@@ -1,7 +1,5 @@
 package wavetank.sim.cluster;
 
-import static wavetank.core.kernel.Micros.NEVER;
-
 import java.util.Arrays;
 import java.util.function.Consumer;
 import wavetank.core.kernel.Event;
@@ -144,17 +142,10 @@ final class ServerMail {
         if (connection != link.connection()) {
             return;
         }
-        if (!link.isBlocked(cluster.now())) {
-            onArrival(to, arrival);
-            return;
-        }
-        Event again = EventLoop.task(() -> onLink(link, connection, to, arrival));
-        long openAt = link.nextAttempt(cluster.now());
-        if (openAt == NEVER) {
-            link.stall(again);
+        if (link.isBlocked(cluster.now())) {
+            cluster.groups().wiring().hold(link, EventLoop.task(() -> onLink(link, connection, to, arrival)));
         } else {
-            again.time = openAt;
-            cluster.loop().schedule(again);
+            onArrival(to, arrival);
         }
     }
 

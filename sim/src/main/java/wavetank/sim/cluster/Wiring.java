@@ -1,6 +1,8 @@
 package wavetank.sim.cluster;
 
 import wavetank.core.kernel.Event;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.loop.Waited;
 import wavetank.sim.net.Impairment;
 import wavetank.sim.net.Latency;
 import wavetank.sim.net.Link;
@@ -45,6 +47,7 @@ final class Wiring {
 
     private void forgetSent(Link link) {
         groups.forget(link.takeStalled());
+        groups.forget(link.takeUnsent());
         if (!link.queue().isEmpty()) {
             groups.forget(link.queue().stream().map(Link.Parcel::event).toList());
         }
@@ -61,8 +64,17 @@ final class Wiring {
         disturb(from, to);
         Link link = links.link(from, to);
         for (Event event : link.heal(groups.now())) {
-            event.time = link.nextAttempt(groups.now());
-            groups.loop().schedule(event);
+            hold(link, event);
+        }
+    }
+
+    /** Something waits until that link opens. */
+    void hold(Link link, Event event) {
+        long openAt = link.nextAttempt(groups.now());
+        if (openAt == Micros.NEVER) {
+            link.stall(event);
+        } else {
+            groups.loop().release(event, openAt, Waited.ON_LINK);
         }
     }
 

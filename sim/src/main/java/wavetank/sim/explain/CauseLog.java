@@ -101,9 +101,9 @@ final class CauseLog implements ClusterObserver {
     public void delivered(long now, String group, Message m) {
         Cause before = null;
         for (Cause each : of(group, m.from)) {
-            before = each.at == m.made ? each : before;
+            before = each.at == m.scheduledAt() ? each : before;
         }
-        if (before == null && outside != null && outside.at == m.made) {
+        if (before == null && outside != null && outside.at == m.scheduledAt()) {
             before = outside;
         }
         keep(group, m.to, note(now, m.to, group + ": takes of #" + m.from + " " + m.toMessage(), before));

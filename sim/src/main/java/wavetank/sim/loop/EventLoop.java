@@ -105,6 +105,13 @@ public final class EventLoop {
         place(event);
     }
 
+    /** An event that has had to wait goes on at {@code time}, before all of that time that have not come as far. */
+    public void release(Event event, long time, Waited where) {
+        event.time = time;
+        event.made = now - (where.ordinal() + 1) * Event.HEAD_START;
+        place(event);
+    }
+
     private void place(Event event) {
         if (apart) {
             placeApart(event);
@@ -290,9 +297,11 @@ public final class EventLoop {
     }
 
     private void happen(Event event) {
-        now = event.time;
-        turn = event.made;
-        turnOf = event.group;
+        if (event.made >= 0 || event.time != now) { // what is released into the present does not undo what is past
+            now = event.time;
+            turn = event.made;
+            turnOf = event.group;
+        }
         steps++;
         if (event instanceof Task task) {
             run(task);

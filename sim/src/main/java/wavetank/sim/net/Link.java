@@ -54,8 +54,8 @@ public final class Link {
     /** When the datagrams leave that have not yet; kept where there is room for so many only. */
     private final LongArrayFIFOQueue leaving = new LongArrayFIFOQueue(0);
 
-    /** Whether a lost message, and all behind it, waits to be sent again. */
-    private boolean retransmitting;
+    /** A lost message, and all behind it, that wait to be sent again; null = none do. */
+    private @Nullable Deque<Event> unsent;
 
     /** When all that was sent while something was wrong with it has left, and when the last of it arrives. */
     private long sentAt;
@@ -114,7 +114,7 @@ public final class Link {
         stalled = null;
         openAt = 0;
         blockedUntil = cuts > 0 ? Micros.NEVER : 0;
-        retransmitting = false;
+        unsent = null;
         queue.clear();
         leaving.clear();
         sentAt = 0;
@@ -170,12 +170,13 @@ public final class Link {
 
     /** Keeps a message that has arrived while it is cut. */
     public void stall(Event message) {
-        Deque<Event> queue = stalled;
-        if (queue == null) {
-            queue = new ArrayDeque<>();
-            stalled = queue;
-        }
-        queue.add(message);
+        stalled = with(stalled, message);
+    }
+
+    private static Deque<Event> with(@Nullable Deque<Event> waiting, Event message) {
+        Deque<Event> all = waiting == null ? new ArrayDeque<>() : waiting;
+        all.add(message);
+        return all;
     }
 
     /** Takes away what is stalled; null = nothing is. */
@@ -222,7 +223,7 @@ public final class Link {
     }
 
     private boolean hasRecovered(long now) {
-        troubled = impaired || retransmitting || !queue.isEmpty() || now < lastArrival;
+        troubled = impaired || isRetransmitting() || !queue.isEmpty() || now < lastArrival;
         return !troubled;
     }
 
@@ -275,11 +276,18 @@ public final class Link {
     }
 
     public boolean isRetransmitting() {
-        return retransmitting;
+        return unsent != null;
     }
 
-    /** A message has been lost, or has come through at last. */
-    public void retransmit(boolean again) {
-        retransmitting = again;
+    /** Keeps a message that has been lost, or is behind one. */
+    public void keepUnsent(Event message) {
+        unsent = with(unsent, message);
+    }
+
+    /** Takes away what waits to be sent again; null = nothing does. */
+    public @Nullable Deque<Event> takeUnsent() {
+        Deque<Event> waiting = unsent;
+        unsent = null;
+        return waiting;
     }
 }

@@ -104,7 +104,7 @@ public final class TrackTrace extends Silence implements Spectator, ClusterObser
         boolean isRequest = m.kind == Message.VOTE_REQUEST;
         if ((isRequest || m.kind == Message.VOTE_RESPONSE) && votes.size() < MOST_VOTES) {
             String what = isRequest ? "asks for a vote" : m.success ? "votes" : "refuses to vote";
-            votes.add(new Vote(group, m.from, m.to, m.made, now, what));
+            votes.add(new Vote(group, m.from, m.to, m.scheduledAt(), now, what));
         }
     }
 
