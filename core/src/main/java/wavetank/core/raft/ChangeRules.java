@@ -9,7 +9,7 @@ interface ChangeRules {
     void propose(RaftNode n, long now, int peer, boolean removal, RaftEffects out);
 
     /** A follower has stored it as its last entry; or a node that starts finds it in its log. */
-    void stored(RaftNode n, long now, int peer, boolean removal);
+    void stored(RaftNode n, long now, int peer, boolean removal, RaftEffects out);
 
     /** It is committed here. */
     void committed(RaftNode n, long now, long index, int peer, boolean removal, RaftEffects out);

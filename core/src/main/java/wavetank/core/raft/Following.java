@@ -165,7 +165,7 @@ final class Following {
             }
             n.leaveInitializing(now);
             if (!entries.commandsOnly) {
-                note(n, now, entries, live);
+                note(n, now, entries, live, out);
             }
         }
         if (m.commit > n.commit) {
@@ -188,13 +188,13 @@ final class Following {
     }
 
     /** What an entry does before it is committed. Replays go through here too. */
-    static void note(RaftNode n, long now, EntryBatch entries, boolean live) {
+    static void note(RaftNode n, long now, EntryBatch entries, boolean live, RaftEffects out) {
         for (int i = 0; i < entries.count(); i++) {
             Entry entry = entries.get(i);
             if (entry instanceof Entry.AddPeer add) {
-                n.profile.changes.stored(n, now, add.peer(), false);
+                n.profile.changes.stored(n, now, add.peer(), false, out);
             } else if (entry instanceof Entry.RemovePeer remove) {
-                n.profile.changes.stored(n, now, remove.peer(), true);
+                n.profile.changes.stored(n, now, remove.peer(), true, out);
             } else if (entry instanceof Entry.LeaderTransfer transfer && live && transfer.peer() == n.self) {
                 takeOver(n, now);
             }

@@ -23,7 +23,7 @@ final class LooseChanges implements ChangeRules {
     }
 
     @Override
-    public void stored(RaftNode n, long now, int peer, boolean removal) {
+    public void stored(RaftNode n, long now, int peer, boolean removal, RaftEffects out) {
         // nothing until it is committed
     }
 

@@ -93,7 +93,7 @@ final class Recovery {
             n.lastTerm = n.log.termAt(index);
             EntryBatch entries = n.log.entriesAt(index);
             if (!entries.commandsOnly) {
-                Following.note(n, now, entries, false);
+                Following.note(n, now, entries, false, out);
             }
             Commits.commitTo(n, now, n.log.commitAt(index), out);
         }

@@ -57,7 +57,7 @@ class SpeculativeChanges implements ChangeRules {
 
     /** NATS {@code processAppendEntry}. */
     @Override
-    public void stored(RaftNode n, long now, int peer, boolean removal) {
+    public void stored(RaftNode n, long now, int peer, boolean removal, RaftEffects out) {
         n.members.beginChange(n.lastIndex, peer, removal);
         Reconfiguration.apply(n, now, peer, removal);
     }

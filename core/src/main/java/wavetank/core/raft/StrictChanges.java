@@ -11,6 +11,15 @@ final class StrictChanges extends SpeculativeChanges {
         return n.announced ? super.admits(n, peer, removal) : MembershipResult.IN_PROGRESS;
     }
 
+    /** A newcomer is written down at once: who loses its log must not take itself for all there are. */
+    @Override
+    public void stored(RaftNode n, long now, int peer, boolean removal, RaftEffects out) {
+        super.stored(n, now, peer, removal, out);
+        if (!removal) {
+            n.persistPeers(out);
+        }
+    }
+
     /** It became part of the set when it was stored; a later one in the log stays in flight. */
     @Override
     public void committed(RaftNode n, long now, long index, int peer, boolean removal, RaftEffects out) {
