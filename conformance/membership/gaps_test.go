@@ -526,3 +526,53 @@ func TestGapEmptiedGroupHasLeadersNobodyElected(t *testing.T) {
 	require_False(t, a.shouldCountVoteFromPeer(a.id))
 	require_False(t, b.shouldCountVoteFromPeer(b.id))
 }
+
+// S4. A newcomer counts votes by the peer set that it was started with, even if no log has ever had that set. With a member that lags it is a
+// majority of it.
+func TestGapNewcomerThatNobodyAddedIsElected(t *testing.T) {
+	net := newGapNet(t, 4, 3)
+	a, b, c, d := net.nodes[0], net.nodes[1], net.nodes[2], net.nodes[3]
+	d.UpdateKnownPeers([]string{b.id, c.id, d.id})
+	net.linked = func(from, to *raft) bool { return from != d }
+	require_True(t, net.stand(a))
+	net.run()
+
+	net.only(a, b)
+	x := net.write(a, "x")
+	net.run()
+	require_Equal(t, a.commit, x)
+
+	net.only(c, d)
+	require_True(t, net.stand(d))
+	net.run()
+	require_Equal(t, net.peers(a), "ABC")
+	require_Equal(t, d.commit, x)
+	require_NotEqual(t, net.entry(d, x), net.entry(a, x))
+	net.seen("committed at %d: %q by %s, %q by %s", x, net.entry(a, x), net.peers(a), net.entry(d, x), net.peers(d))
+}
+
+// S8. A member that is made to start its log anew loses its snapshot, but not that snapshot's index.
+func TestGapResetKeepsTheIndexOfTheSnapshot(t *testing.T) {
+	net := newGapNet(t, 3, 3)
+	a, b := net.nodes[0], net.nodes[1]
+	net.only(a, b)
+	net.elected()
+	require_NoError(t, a.InstallSnapshot([]byte("state"), true))
+	net.write(a, "x")
+	net.lose()
+
+	// B has lost what it had not synced. C has never had anything.
+	b.Lock()
+	b.resetWAL()
+	b.Unlock()
+	net.only(b, net.nodes[2])
+	require_True(t, net.stand(b))
+	net.run()
+
+	net.heal()
+	net.beat(b)
+	require_Equal(t, a.pindex, 0)
+	require_Equal(t, a.snapfile, _EMPTY_)
+	require_Equal(t, a.papplied, 1)
+	net.seen("last index %d, applied %d, no snapshot, whose index is %d", a.pindex, a.applied, a.papplied)
+}

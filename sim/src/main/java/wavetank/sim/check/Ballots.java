@@ -29,15 +29,15 @@ final class Ballots {
         return terms[server];
     }
 
-    /** A term heard of in a catch-up only is not written until the member acts in it (NATS {@code processAppendEntry}); a crash may forget it. */
-    void look(RaftView view) {
+    void look(RaftView view, MemberWatch watch) {
         int server = view.self();
         long term = view.term();
         int vote = view.votedFor();
         if (term < terms[server]) {
             findings.violated(Invariant.S7, server, "a term of at least " + terms[server], "term " + term);
         }
-        if (term > terms[server] && vote == RaftView.NOBODY && view.isCatchingUp()) {
+        if (term > terms[server] && vote == RaftView.NOBODY && isHearsay(view, watch)) {
+            watch.hearsay = term;
             return;
         }
         if (term != terms[server]) {
@@ -54,5 +54,14 @@ final class Ballots {
                         "votes for " + findings.name(before) + " and " + findings.name(vote));
             }
         }
+    }
+
+    /**
+     * A term heard of in a catch-up only, be it by the entry that ends it, is not written until the member acts in it (NATS {@code processAppendEntry}); a crash may
+     * forget it.
+     */
+    private static boolean isHearsay(RaftView view, MemberWatch before) {
+        boolean fromLastCatchup = before.catchingUp || before.hearsay == view.term();
+        return view.isCatchingUp() || (fromLastCatchup && view.lastTerm() < view.term());
     }
 }

@@ -18,6 +18,7 @@ final class Circumstances {
     private boolean ownChange;
     private boolean begunAnew;
     private boolean peerSetFromLog;
+    private boolean snapshotGone;
     private boolean wrongClock;
     private boolean deposedRead;
 
@@ -62,6 +63,11 @@ final class Circumstances {
         peerSetFromLog = told;
     }
 
+    /** Whether all that is wrong just now is the index of a snapshot that a member lost with its log. */
+    void snapshotGone(boolean gone) {
+        snapshotGone = gone;
+    }
+
     /** Its log has something that excuses it for good. */
     void logged(Excuse excuse) {
         logged.add(excuse);
@@ -92,7 +98,8 @@ final class Circumstances {
             case REMOVED_COUNTED -> removedCounted && rules.knows(RaftProfile.V2_14_5);
             case BEGUN_ANEW -> begunAnew;
             case PEER_SET_FROM_LOG -> peerSetFromLog || logged.contains(excuse);
-            case VAIN_DELETE, HALTED, RETURNED_MEMBER -> logged.contains(excuse);
+            case VAIN_DELETE, HALTED, RETURNED_MEMBER, STRANGER_ELECTED -> logged.contains(excuse);
+            case SNAPSHOT_GONE -> snapshotGone && storageLost;
             case SNAPSHOT_IGNORED -> damaged && rules.knows(RaftProfile.V2_12_1);
             case WRONG_CLOCK -> wrongClock;
             case DEPOSED_READ -> deposedRead;

@@ -65,18 +65,22 @@ final class Entries {
 
     // ---- leaders
 
-    /**
-     * By log matching, which is held at every entry, a log that has the last committed entry has all before it. What is found missing is
-     * reported once; the log of that leader is what counts from there on.
-     */
-    void elected(RaftView view, int server) {
+    /** By log matching, which is held at every entry, a leader that has the last committed entry has all before it. */
+    boolean isComplete(RaftView leader) {
+        return hasCommitted(leader, lastThatBinds(leader));
+    }
+
+    private long lastThatBinds(RaftView leader) {
         long last = highestCommitted;
-        while (last >= history.first() && !bindsLeaderOf(view.term(), last)) {
+        while (last >= history.first() && !bindsLeaderOf(leader.term(), last)) {
             last--;
         }
-        if (hasCommitted(view, last)) {
-            return;
-        }
+        return last;
+    }
+
+    /** What a leader lacks that is not {@linkplain #isComplete complete} is reported once; its log is what counts from there on. */
+    void reportMissing(RaftView view, int server) {
+        long last = lastThatBinds(view);
         long lost = 0;
         long first = last;
         for (long index = last; index >= history.first() && !hasCommitted(view, index); index--) {

@@ -22,6 +22,13 @@ enum Excuse {
      */
     BEGUN_ANEW,
     /**
+     * A newcomer that was no peer of any leader has been elected without all that is committed: it counts votes by the peer set that it was started with. Seen on the
+     * code of 2.14.5.
+     */
+    STRANGER_ELECTED,
+    /** After a storage loss, a member that had to start its log anew goes by the index of a snapshot that is gone (NATS {@code papplied}). Seen on the code of 2.14.5. */
+    SNAPSHOT_GONE,
+    /**
      * A member goes by an older peer set of its log, or of the snapshot that it was given, than the meta group has told (NATS {@code processPeerState}): seen on a
      * real server of 2.14.5 with 1 of 17 replicas of streams. Of a consumer such a member may become the leader and make the older set that of all, for good: seen with
      * 20 of 33 consumers whose streams had shrunk and grown again before all servers were killed.

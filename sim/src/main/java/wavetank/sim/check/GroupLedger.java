@@ -36,6 +36,9 @@ final class GroupLedger {
     /** The highest term that has had a leader. */
     private long lastLed;
 
+    /** All that have ever been peers of a leader. */
+    private long everPeers;
+
     private long looks;
 
     GroupLedger(String group, Rules rules, Consumer<Violation> report) {
@@ -136,7 +139,7 @@ final class GroupLedger {
         if (elected && watch.outdated != 0 && watch.outdated == view.peers()) {
             circumstances.logged(Excuse.PEER_SET_FROM_LOG);
         }
-        ballots.look(view);
+        ballots.look(view, watch);
         changes.look(view, watch);
         PeerChanges.adopts(view, watch);
         if (costly) {
@@ -144,6 +147,7 @@ final class GroupLedger {
         }
         if (view.role() == Role.LEADER) {
             leader(view, watch, server);
+            everPeers |= view.peers();
         }
         entries.commitGoesOn(view, watch, server);
         if (costly) {
@@ -183,12 +187,13 @@ final class GroupLedger {
         watch.peers = view.peers();
         watch.quorum = view.quorumSize();
         watch.snapshot = view.snapshotIndex();
+        watch.catchingUp = view.isCatchingUp();
         if (compacted) {
             prune();
         }
     }
 
-    /** What no log holds any more, nobody can hold against another. */
+    /** What no log holds any more, nobody can hold against another; but for the last of it, which each leader must have. */
     private void prune() {
         long kept = Long.MAX_VALUE;
         for (MemberWatch watch : watches) {
@@ -200,7 +205,7 @@ final class GroupLedger {
             }
         }
         if (kept != Long.MAX_VALUE) {
-            entries.forgetBelow(kept);
+            entries.forgetBelow(kept - 1);
         }
     }
 
@@ -253,7 +258,12 @@ final class GroupLedger {
                     findings.name(server) + " leads too");
         }
         outsiders(view, server, term);
-        entries.elected(view, server);
+        if (!entries.isComplete(view)) {
+            if ((everPeers >>> server & 1) == 0) {
+                circumstances.logged(Excuse.STRANGER_ELECTED);
+            }
+            entries.reportMissing(view, server);
+        }
     }
 
     /** While fewer peers are known than the cluster has, whoever votes may be one of them (NATS {@code shouldCountVoteFromPeer}). */
@@ -329,8 +339,7 @@ final class GroupLedger {
     private void order(RaftView view, MemberWatch watch, int server) {
         boolean ordered = view.applied() <= view.processed()
                 && view.processed() <= view.commit()
-                && view.commit() <= view.lastIndex()
-                && view.snapshotIndex() <= view.lastIndex();
+                && view.commit() <= view.lastIndex();
         if (!ordered && !Entries.isReplaying(view)) {
             findings.violated(
                     Invariant.S8,
@@ -346,12 +355,15 @@ final class GroupLedger {
         boolean applied = view.snapshotIndex() <= view.applied();
         boolean received = view.snapshotIndex() > watch.snapshot && view.snapshotIndex() == view.lastIndex();
         watch.restoring = !applied && (watch.restoring || (received && view.role() != Role.LEADER));
-        if (!applied && !watch.restoring) {
+        watch.goneSnapshot = view.lastIndex() == 0 ? view.snapshotIndex() : watch.goneSnapshot;
+        if ((!applied && !watch.restoring) || view.snapshotIndex() > view.lastIndex()) {
+            circumstances.snapshotGone(view.snapshotIndex() == watch.goneSnapshot);
             findings.violated(
                     Invariant.S8,
                     server,
                     "a snapshot of what is applied",
                     "snapshot " + view.snapshotIndex() + ", applied " + view.applied());
+            circumstances.snapshotGone(false);
         }
     }
 }

@@ -11,15 +11,25 @@ public enum Invariant {
     /** Raft §5.3: a leader only appends to its log. */
     S3("leader append-only"),
     /** Raft §5.4: a leader has every entry committed in earlier terms. */
-    S4("leader completeness", Excuse.STORAGE_LOSS, Excuse.CHANGE_DISREGARDED, Excuse.BEGUN_ANEW),
+    S4(
+            "leader completeness",
+            Excuse.STORAGE_LOSS,
+            Excuse.CHANGE_DISREGARDED,
+            Excuse.BEGUN_ANEW,
+            Excuse.STRANGER_ELECTED),
     /** Raft §5.4.3: the same entry is applied everywhere; commit does not go back. */
-    S5("state machine safety", Excuse.STORAGE_LOSS, Excuse.CHANGE_DISREGARDED, Excuse.BEGUN_ANEW),
+    S5(
+            "state machine safety",
+            Excuse.STORAGE_LOSS,
+            Excuse.CHANGE_DISREGARDED,
+            Excuse.BEGUN_ANEW,
+            Excuse.STRANGER_ELECTED),
     /** A leader commits what a quorum of members has, and only through its own term. */
     S6("quorum commit", Excuse.LOOSE_MEMBERSHIP, Excuse.CHANGE_DISREGARDED, Excuse.REMOVED_COUNTED),
     /** Term and vote on disk: terms rise, one vote a term. */
     S7("monotone term and vote", Excuse.VOTE_LOSS),
     /** applied ≤ processed ≤ commit ≤ last index; the snapshot is applied, unless it has just been read or received. Who led beside another may have to start over. */
-    S8("index order", Excuse.CHANGE_DISREGARDED, Excuse.BEGUN_ANEW),
+    S8("index order", Excuse.CHANGE_DISREGARDED, Excuse.BEGUN_ANEW, Excuse.SNAPSHOT_GONE),
     /** Raft dissertation §4.1: a second change of the peer set waits for the first to be committed. Not looked at in 2.12.1, which has no such rule. */
     S9("one change at a time", Excuse.CHANGE_DISREGARDED),
     /** Only members elect. */

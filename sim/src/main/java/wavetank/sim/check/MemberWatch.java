@@ -13,9 +13,16 @@ final class MemberWatch {
     long peers;
     int quorum;
     long snapshot;
+    boolean catchingUp;
+
+    /** The last term that it knew from a catch-up only. */
+    long hearsay;
 
     /** Its snapshot is not applied yet: it has just been read at the start, or received. */
     boolean restoring = true;
+
+    /** The index of the snapshot that it had when it started its log anew; 0 = none. */
+    long goneSnapshot;
 
     /** Index of each uncommitted entry that adds or removes a peer. */
     final LongArrayList changes = new LongArrayList(1);

@@ -111,6 +111,106 @@ class RandomSchedulesTest {
                 .isEmpty();
     }
 
+    /** An older heartbeat that came after an entry would cut it off again. */
+    @Example
+    void whatAPausedServerHasReceivedDoesNotWaitForALinkThatWasCutSince() {
+        List<Step> steps = List.of(
+                new Step(Kind.START_ALL, 52, 49, 3_116),
+                new Step(Kind.PARTITION, 6, 66, 46),
+                new Step(Kind.PAUSE, 0, 7, 2_279),
+                new Step(Kind.REMOVE, 2, 2, 50),
+                new Step(Kind.PARTITION, 5, 77, 2_030),
+                new Step(Kind.RESUME, 0, 30, 235),
+                new Step(Kind.HEAL, 5, 91, 2_008));
+        Schedule schedule = new Schedule(RaftProfile.V2_14_5, 5, 40_032, Schedule.Weather.SLOW, steps);
+        assertThat(SchedulePlayer.play(schedule)).isEmpty();
+    }
+
+    /** It was the only member once, and has stored, but not committed, that others came. */
+    @Example
+    void inTheTextbookAMemberThatLosesItsLogKnowsThatItIsNotAlone() {
+        List<Step> steps = List.of(
+                new Step(Kind.POWER_OFF, 7, 114, 12_483),
+                new Step(Kind.REMOVE, 30, 69, 488),
+                new Step(Kind.KILL_LEADER, 43, 41, 937),
+                new Step(Kind.START_ALL, 34, 87, 8_143),
+                new Step(Kind.PARTITION, 41, 19, 10_300),
+                new Step(Kind.REMOVE, 52, 0, 6_726),
+                new Step(Kind.SNAPSHOT, 16, 85, 1_078),
+                new Step(Kind.PAUSE_APPLY, 56, 17, 135),
+                new Step(Kind.HEAL, 11, 10, 4_290),
+                new Step(Kind.ADD, 3, 91, 21_441),
+                new Step(Kind.DAMAGE_SNAPSHOT, 36, 109, 4),
+                new Step(Kind.KILL_LEADER, 53, 34, 42),
+                new Step(Kind.PARTITION, 33, 12, 33));
+        Schedule schedule = new Schedule(RaftProfile.TEXTBOOK, 3, 721_004, Schedule.Weather.FAIR, steps);
+        assertThat(SchedulePlayer.play(schedule)).isEmpty();
+    }
+
+    /** conformance/membership, {@code NewcomerThatNobodyAddedIsElected}. */
+    @Example
+    void aNewcomerThatNobodyHasAddedMayBeElectedByThoseWhoLag() {
+        List<Step> steps = List.of(
+                new Step(Kind.CUT, 11, 43, 10_939),
+                new Step(Kind.LOSE_MESSAGES, 5, 21, 80),
+                new Step(Kind.STEP_DOWN, 34, 40, 42),
+                new Step(Kind.RESTART, 15, 57, 1_303),
+                new Step(Kind.PAUSE, 0, 35, 6_152),
+                new Step(Kind.REMOVE, 47, 70, 411),
+                new Step(Kind.ADD, 44, 114, 3_518),
+                new Step(Kind.RESUME, 40, 73, 9_387));
+        Schedule schedule = new Schedule(RaftProfile.V2_14_5, 3, 958_914, Schedule.Weather.SLOW, steps);
+        assertAnomaly(schedule, Invariant.S4);
+    }
+
+    /** Who has the snapshot must start over then: conformance/membership, {@code ResetKeepsTheIndexOfTheSnapshot}. */
+    @Example
+    void aLeaderIsSeenToLackWhatOnlyASnapshotStillHolds() {
+        List<Step> steps = List.of(
+                new Step(Kind.PARTITION, 2, 36, 10_739),
+                new Step(Kind.STEP_DOWN, 35, 59, 44),
+                new Step(Kind.POWER_OFF, 15, 127, 10_868),
+                new Step(Kind.START, 60, 58, 21_635),
+                new Step(Kind.PARTITION, 51, 53, 30_997),
+                new Step(Kind.SNAPSHOT, 46, 50, 17),
+                new Step(Kind.PAUSE_APPLY, 62, 39, 3),
+                new Step(Kind.HEAL, 52, 30, 49));
+        Schedule schedule = new Schedule(RaftProfile.V2_14_5, 3, 894_787, Schedule.Weather.SLOW, steps);
+        assertAnomaly(schedule, Invariant.S4);
+        assertAnomaly(schedule, Invariant.S8);
+    }
+
+    @Example
+    void aTermFromTheEntryThatEndsACatchUpMayBeForgottenInACrash() {
+        List<Step> steps = List.of(
+                new Step(Kind.CUT, 43, 126, 665),
+                new Step(Kind.RESTART, 12, 53, 27),
+                new Step(Kind.PAUSE, 5, 43, 15_741),
+                new Step(Kind.KILL_LEADER, 4, 122, 16_276),
+                new Step(Kind.START_ALL, 47, 102, 14_148),
+                new Step(Kind.LOSE_MESSAGES, 32, 53, 10_666),
+                new Step(Kind.HEAL, 58, 0, 2_238),
+                new Step(Kind.LOSE_MESSAGES, 22, 14, 7_834),
+                new Step(Kind.STEP_DOWN, 60, 0, 22_669),
+                new Step(Kind.LEADERS_PROPOSE, 14, 55, 259),
+                new Step(Kind.HEAL, 27, 100, 19_805),
+                new Step(Kind.KILL, 12, 110, 4_031),
+                new Step(Kind.KILL_LEADER, 27, 36, 1_327),
+                new Step(Kind.START_ALL, 49, 126, 4_074),
+                new Step(Kind.LOSE_MESSAGES, 44, 87, 3_774),
+                new Step(Kind.RESUME, 55, 54, 429),
+                new Step(Kind.RESTART, 15, 125, 412));
+        Schedule schedule = new Schedule(RaftProfile.V2_14_5, 3, 490_926, Schedule.Weather.FAIR, steps);
+        assertThat(SchedulePlayer.play(schedule)).isEmpty();
+    }
+
+    private static void assertAnomaly(Schedule schedule, Invariant rule) {
+        assertThat(SchedulePlayer.play(schedule, EnumSet.of(rule)))
+                .extracting(Violation::severity)
+                .as(rule.name())
+                .containsOnly(Severity.ANOMALY);
+    }
+
     private static String kind(List<Violation> violations) {
         return violations.isEmpty() ? "none" : violations.get(0).invariant().name();
     }
