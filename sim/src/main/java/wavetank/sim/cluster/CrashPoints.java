@@ -58,7 +58,7 @@ public final class CrashPoints {
 
     private static final int NOBODY = -1;
 
-    private final List<Trap> traps = new ArrayList<>();
+    private final ArrayList<Trap> traps = new ArrayList<>();
 
     /** The server whose last step this is: it acts, but is not heard. */
     private int doomed = NOBODY;

@@ -1,5 +1,6 @@
 package wavetank.sim.cluster;
 
+import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.Message;
 
 /** A RAFT message under way, or a cell of the pool for one. */
@@ -11,6 +12,9 @@ final class Flight extends Message {
 
     /** What it travels on. Whoever is at its end when it arrives takes it. */
     Lane lane;
+
+    /** The next cell of the pool, while it is one. */
+    @Nullable Flight nextFree;
 
     @SuppressWarnings("NullAway.Init") // a cell of the pool has none until it is addressed
     Flight() {}

@@ -41,8 +41,10 @@ final class Groups implements EventLoop.Handler {
     /** For members that have something to tell. */
     private final Deque<Signals> spareSignals = new ArrayDeque<>();
 
-    /** Those to be settled when the present event is over, in order. */
-    private final ArrayDeque<GroupMember> dirty = new ArrayDeque<>();
+    /** Those to be settled when the present event is over, in order; mostly none, or one. */
+    private @Nullable GroupMember firstDirty;
+
+    private final ArrayDeque<GroupMember> moreDirty = new ArrayDeque<>();
 
     private ClusterObserver observer = ClusterObserver.NOBODY;
 
@@ -151,7 +153,7 @@ final class Groups implements EventLoop.Handler {
 
     @Override
     public boolean isSettled() {
-        return dirty.isEmpty();
+        return firstDirty == null;
     }
 
     @Override
@@ -276,7 +278,7 @@ final class Groups implements EventLoop.Handler {
         parking.unpark(member.groupOf());
         if (!member.dirty) {
             member.dirty = true;
-            dirty.add(member);
+if (firstDirty == null) { firstDirty = member; } else { moreDirty.add(member); }
         }
     }
 
@@ -304,7 +306,7 @@ final class Groups implements EventLoop.Handler {
         } else {
             wake((Wake) event);
         }
-        if (!dirty.isEmpty()) {
+        if (firstDirty != null) {
             settled();
         }
     }
@@ -466,7 +468,8 @@ final class Groups implements EventLoop.Handler {
 
     @Override
     public void settled() {
-        for (GroupMember member = dirty.poll(); member != null; member = dirty.poll()) {
+        for (GroupMember member = firstDirty; member != null; member = firstDirty) {
+firstDirty = moreDirty.poll();
             member.dirty = false;
             settle(member);
         }

@@ -5,27 +5,23 @@ import org.jspecify.annotations.Nullable;
 /** The cells of RAFT messages that are not under way. */
 final class MessagePool {
     /** How many come into being at once. */
-    private static final int MORE = 8;
+    private static final int MORE = 64;
 
     private @Nullable Flight free;
 
     /** A clean cell. */
     Flight take() {
-        Flight cell = free;
-        if (cell == null) {
-            cell = more();
-        }
-        free = (Flight) cell.next;
-        cell.next = null;
+        Flight cell = free == null ? more() : free;
+        free = cell.nextFree;
         return cell;
     }
 
-    /** New ones, linked by their {@code next}. */
+    /** New ones, linked. */
     private static Flight more() {
         Flight first = new Flight();
         for (int i = 1; i < MORE; i++) {
             Flight cell = new Flight();
-            cell.next = first;
+            cell.nextFree = first;
             first = cell;
         }
         return first;
@@ -34,7 +30,7 @@ final class MessagePool {
     /** Takes a cell back. */
     void give(Flight cell) {
         cell.clear();
-        cell.next = free;
+        cell.nextFree = free;
         free = cell;
     }
 }

@@ -113,11 +113,16 @@ public final class EventLoop {
     }
 
     private void place(Event event) {
+        assert event.time >= now : past(event);
         if (apart) {
             placeApart(event);
         } else {
             queue.schedule(event);
         }
+    }
+
+    private String past(Event event) {
+        return event.time + " < " + now;
     }
 
     private void placeApart(Event event) {

@@ -1,346 +1,178 @@
 package wavetank.sim.loop;
 
-import static wavetank.core.kernel.Micros.NEVER;
-
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
 
 /**
- * What will happen, in the order of (time, made, group, order of scheduling). The soonest events lie in a list, in order; all others in a wheel: levels of
- * 64 slots, of 1 µs each on the lowest and of 64 slots of the level below on each other. An event lies on the level of the highest digit in which its time
- * differs from the present, so that the next slot is the first one of the lowest level that has any. When the list has run out, that slot takes its
- * place if it holds a few events or a single microsecond, else it is shared out among the levels below. A list that grows too long leaves its end to the
- * wheel.
+ * What will happen, in the order of (time, made, group, order of scheduling). Nothing is allocated; an event cannot be taken back.
  *
- * <p>What is scheduled waits until the next event is taken, and only then finds its place: many places schedule, and one sorts.
+ * <p>Most events are messages, of which a handful are under way, and chance decides which comes first: a processor guesses wrong at every other comparison of two. So they are
+ * not sorted. Each takes one of sixteen seats with a key that says all about its place, and the least key is found without a branch. Timers, crowds and whatever else has
+ * no key lie in a {@link Wheel}.
  *
- * <p>So a queue of a handful of events is a list, and a message among thousands of timers finds its place after a few looks, too. Nothing is allocated; an
- * event cannot be taken back.
+ * <p>Keys hold for one round, which covers 65 ms. Events that are seated in it come in the order of (made, group), so that a serial number can stand for both. What falls into
+ * a round and cannot be seated ends it, and all move to the wheel: of two equals, that in the wheel is always the older.
  */
 public final class EventQueue {
-    private static final int DIGIT = 6;
-    private static final int SLOTS = 1 << DIGIT;
-    private static final int LEVELS = (63 + DIGIT - 1) / DIGIT;
+    private static final int SEATS = 16;
 
-    /** A slot with more events is not listed whole. */
-    private static final int FEW = 16;
+    /** A key is, from its high bits down: µs since the round began (16 bits), serial number (11), seat (4). */
+    private static final int TIME_SHIFT = 15;
 
-    /** Looks after which the list is too long. */
-    private static final int CROWD = 32;
+    private static final int VACANT = Integer.MAX_VALUE;
+    private static final long ROUND = VACANT >> TIME_SHIFT;
 
-    /** What stands before the first event of a list: no event goes before it. */
-    private static final class Head extends Event {
-        Head() {
-            time = Long.MIN_VALUE;
-        }
+    /** What happens within so many µs is worth a new round. */
+    private static final long SOON = ROUND / 4;
+
+    private final Wheel wheel = new Wheel();
+    private final Event[] seats = new Event[SEATS];
+    private final int[] keys = new int[SEATS];
+    private int least = VACANT;
+
+    /** The seats that are free, a bit each. */
+    private int free = -1;
+
+    /** When the round began. */
+    private long start;
+
+    /** The next serial number, as it stands in a key. */
+    private int serial;
+
+    /** The {@link #rank} of the last event that was seated. */
+    private long lastRank;
+
+    /** What has a key below that comes before all in the wheel. */
+    private int beforeWheel;
+
+    /** Behind it, linked by their {@code next}: those that wait for the next {@link #poll} to find a place, in the order of scheduling. */
+    private final Event standing = new Wheel.Head();
+
+    private Event lastStanding = standing;
+
+    public EventQueue() {
+        Arrays.fill(keys, VACANT);
     }
-
-    /** Behind it, linked by their {@code next}: what has been scheduled since the last event was taken, in that order. */
-    private final Event fresh = new Head();
-
-    private Event lastFresh = fresh;
-
-    /** Behind it, linked by their {@code next}: the soonest events, in order. */
-    private final Event head = new Head();
-
-    private Event last = head;
-
-    /** The event in the list behind which the last one was put, or its head: the next one mostly belongs behind it, too. */
-    private Event recent = head;
-
-    /** All up to that time lie in the list, all later ones in the wheel. */
-    private long listedUntil = NEVER;
-
-    /** By slot: its last event, whose next is its first: a ring, so that one array does. */
-    private final @Nullable Event[] tail = new Event[LEVELS * SLOTS];
-
-    /** By level: one bit for each slot that holds something. */
-    private final long[] occupied = new long[LEVELS];
-
-    /** One bit for each level that holds something. */
-    private int levels;
-
-    /** No event lies before it. */
-    private long clock;
-
-    private long size;
 
     public long size() {
-        return size;
+        placeStanding();
+        return wheel.size() + Integer.bitCount(~free);
     }
 
-    /** The time of an empty queue begins anew. */
-    void restart() {
-        assert size == 0 : size;
-        startAt(0);
-    }
-
-    private void startAt(long time) {
-        clock = time;
-        listedUntil = NEVER;
-    }
-
-    /** Adds an event; its time must not lie before that of the last event taken. */
+    /** Adds an event; its time must not lie before that of the last event taken, nor before it was made. */
     public void schedule(Event event) {
-        assert event.time >= clock : past(event);
-        size++;
-        lastFresh.next = event;
-        lastFresh = event;
-    }
-
-    private String past(Event event) {
-        return event.time + " < " + clock;
-    }
-
-    /** Puts what is new into its place. */
-    private void sortIn() {
-        Event event = fresh.next;
-        fresh.next = null;
-        lastFresh = fresh;
-        placeAll(event);
-    }
-
-    private void place(Event event) {
-        if (event.time > listedUntil) {
-            append(event);
-        } else {
-            list(event);
+        if (!seat(event)) {
+            lastStanding.next = event;
+            lastStanding = event;
+            beforeWheel = 0;
         }
+    }
+
+    /** Whether it has got a seat. If not, no equal of it gets one before the next {@link #poll} either. */
+    private boolean seat(Event event) {
+        long offset = event.time - start;
+        long rank = rank(event);
+        int seat = Integer.numberOfTrailingZeros(free);
+        if (offset >= ROUND || event.made < start || rank < lastRank || serial == 1 << TIME_SHIFT || seat >= keys.length) {
+            return false;
+        }
+        int key = (int) offset << TIME_SHIFT | serial | seat;
+        keys[seat] = key;
+        least = Math.min(least, key);
+        lastRank = rank;
+        serial += SEATS;
+        free &= free - 1;
+        seats[seat] = event;
+        return true;
+    }
+
+    /** (made, group) as one number, of an event that was made in this round. */
+    private long rank(Event event) {
+        return (event.made - start << Integer.SIZE) + event.group;
+    }
+
+    /** Here, not where they are scheduled: a call, however rare, makes the compiled code of every sender save its registers. */
+    private void placeStanding() {
+        Event event = standing.next;
+        standing.next = null;
+        lastStanding = standing;
+        while (event != null) {
+            Event rest = event.next;
+            event.next = null;
+            if (!seat(event)) {
+                placeUnseated(event);
+            }
+            event = rest;
+        }
+    }
+
+    private void placeUnseated(Event event) {
+        boolean soon = event.made < event.time && event.time - event.made < SOON;
+        boolean later = event.time - start >= ROUND;
+        if (event.made < start || (later && !soon)) {
+            wheel.schedule(event);
+        } else if (Integer.bitCount(~free) == SEATS || (!later && rank(event) < lastRank)) {
+            beginRound(event.time); // a crowd: until it has come, more would only be seated to be moved
+            wheel.schedule(event);
+        } else {
+            beginRound(event.made);
+            seat(event);
+        }
+    }
+
+    private void beginRound(long time) {
+        while (least != VACANT) {
+            wheel.schedule(unseat());
+        }
+        start = time;
+        serial = 0;
+        lastRank = 0;
+    }
+
+    private int firstKeyAt(long time) {
+        return (int) Math.max(0, Math.min(time - start, ROUND)) << TIME_SHIFT;
     }
 
     /** Takes the next event if it happens at {@code limit} or before, else null. */
     public @Nullable Event poll(long limit) {
-        if (fresh.next != null) {
-            sortIn();
+        return least < beforeWheel && seats[least & (SEATS - 1)].time <= limit ? unseat() : pollBoth(limit);
+    }
+
+    private @Nullable Event pollBoth(long limit) {
+        placeStanding();
+        Event seated = seats[least & (SEATS - 1)];
+        if (least == VACANT || seated.time > limit) {
+            return wheel.poll(limit);
         }
-        Event event = head.next;
-        while (event == null) {
-            if (!refill(limit)) {
-                return null;
-            }
-            event = head.next;
-        }
-        if (event.time > limit) {
-            return null;
-        }
-        Event rest = event.next;
-        head.next = rest;
-        if (rest == null) {
-            last = head;
-        }
-        if (event == recent) {
-            recent = head;
-        }
-        event.next = null;
-        clock = event.time;
-        size--;
-        return event;
+        Event other = wheel.peek(seated.time);
+        Event next = other == null || Wheel.isBefore(seated, other) ? unseat() : wheel.take(other);
+        beforeWheel = firstKeyAt(wheel.notBefore());
+        return next;
+    }
+
+    /** Takes the first of those that are seated. */
+    private Event unseat() {
+        int seat = least & (SEATS - 1);
+        keys[seat] = VACANT;
+        free |= 1 << seat;
+        int front = leastOfEight(keys, 0);
+        least = free >> SEATS / 2 == -1 ? front : Math.min(front, leastOfEight(keys, SEATS / 2));
+        return seats[seat];
+    }
+
+    /** In pairs, so that no step waits for more than three others. */
+    private static int leastOfEight(int[] k, int i) {
+        return Math.min(
+                Math.min(Math.min(k[i + 7], k[i + 6]), Math.min(k[i + 5], k[i + 4])),
+                Math.min(Math.min(k[i + 3], k[i + 2]), Math.min(k[i + 1], k[i])));
     }
 
     /** Takes all events, in order, linked by their {@code next}; time is what it was. */
     @Nullable
     Event takeAll() {
-        long present = clock;
-        Event head = poll(NEVER);
-        Event end = head;
-        while (end != null) {
-            end.next = poll(NEVER);
-            end = end.next;
-        }
-        startAt(present);
-        return head;
-    }
-
-    // ---- the list
-
-    private void list(Event event) {
-        if (isBefore(event, last)) {
-            insert(event);
-        } else {
-            last.next = event;
-            last = event;
-        }
-    }
-
-    /** Puts an event before the first one that it goes before; it goes before the last. */
-    private void insert(Event event) {
-        Event before = isBefore(event, recent) ? head : recent;
-        Event after = before.next;
-        int looks = 0;
-        while (after != null && !isBefore(event, after)) {
-            before = after;
-            after = after.next;
-            looks++;
-        }
-        event.next = after;
-        before.next = event;
-        recent = event;
-        if (looks > CROWD) {
-            shorten(event.time);
-        }
-    }
-
-    private static boolean isBefore(Event event, Event that) {
-        return event.time < that.time || (event.time == that.time && comesFirst(event, that));
-    }
-
-    /** The same for two events of one time. */
-    private static boolean comesFirst(Event event, Event that) {
-        return event.made < that.made || (event.made == that.made && event.group < that.group);
-    }
-
-    /** The list ends before that time, or with the present if it is that. */
-    private void shorten(long time) {
-        long end = time == clock ? clock : endOfSlot(clock, levelOf(time));
-        if (end == listedUntil) {
-            return;
-        }
-        listedUntil = end;
-        recent = head;
-        Event kept = head;
-        Event rest = head.next;
-        while (rest != null && rest.time <= end) {
-            kept = rest;
-            rest = rest.next;
-        }
-        kept.next = null;
-        last = kept;
-        placeAll(rest);
-    }
-
-    private void placeAll(@Nullable Event chain) {
-        Event event = chain;
-        while (event != null) {
-            Event rest = event.next;
-            event.next = null;
-            place(event);
-            event = rest;
-        }
-    }
-
-    // ---- the wheel
-
-    /** The level of an event at that time, which is not the present. */
-    private int levelOf(long time) {
-        return (63 - Long.numberOfLeadingZeros(time ^ clock)) / DIGIT;
-    }
-
-    /** The last time of the slot of that level in which {@code time} lies. */
-    private static long endOfSlot(long time, int level) {
-        return time | ((1L << level * DIGIT) - 1);
-    }
-
-    private void append(Event event) {
-        int level = levelOf(event.time);
-        int digit = (int) (event.time >>> level * DIGIT) & (SLOTS - 1);
-        int slot = level * SLOTS + digit;
-        Event end = tail[slot];
-        if (end == null) {
-            event.next = event;
-            occupied[level] |= 1L << digit;
-            levels |= 1 << level;
-        } else {
-            event.next = end.next;
-            end.next = event;
-        }
-        tail[slot] = event;
-    }
-
-    /**
-     * The list, which is empty, goes on with the next slot, or that is shared out among the slots of lower levels; false if it begins after {@code limit},
-     * or there is none.
-     */
-    private boolean refill(long limit) {
-        if (levels == 0) {
-            listedUntil = NEVER;
-            return false;
-        }
-        int level = Integer.numberOfTrailingZeros(levels);
-        int digit = Long.numberOfTrailingZeros(occupied[level]);
-        long start = startOf(level, digit);
-        if (start > limit) {
-            return false;
-        }
-        clock = start;
-        Event chain = take(level, digit);
-        boolean few = isFew(chain);
-        listedUntil = few || level == 0 ? endOfSlot(start, level) : start - 1;
-        placeAll(few || level > 0 ? chain : sorted(chain));
-        return true;
-    }
-
-    /** The first time of a slot that lies ahead. */
-    private long startOf(int level, int digit) {
-        int shift = level * DIGIT;
-        long above = shift + DIGIT >= 63 ? 0 : clock & (-1L << shift + DIGIT);
-        return above | (long) digit << shift;
-    }
-
-    /** Empties a slot; its events, linked in the order of scheduling. */
-    private Event take(int level, int digit) {
-        int slot = level * SLOTS + digit;
-        Event end = tail[slot];
-        assert end != null : slot;
-        tail[slot] = null;
-        occupied[level] &= ~(1L << digit);
-        if (occupied[level] == 0) {
-            levels &= ~(1 << level);
-        }
-        Event head = end.next;
-        assert head != null : end;
-        end.next = null;
-        return head;
-    }
-
-    private static boolean isFew(Event chain) {
-        Event event = chain;
-        for (int i = 0; i < FEW && event != null; i++) {
-            event = event.next;
-        }
-        return event == null;
-    }
-
-    // ---- many events of one microsecond
-
-    /** The same events in order; a slot has them in the order of scheduling, in which many groups may take turns. */
-    private static Event sorted(Event chain) {
-        Event half = cut(chain);
-        return half == null ? chain : merged(sorted(chain), sorted(half));
-    }
-
-    /** Cuts a chain in the middle and gives its second half; null if it has one event. */
-    private static @Nullable Event cut(Event chain) {
-        Event middle = chain;
-        Event end = chain.next;
-        while (end != null && end.next != null && middle.next != null) {
-            middle = middle.next;
-            end = end.next.next;
-        }
-        Event half = middle.next;
-        middle.next = null;
-        return half;
-    }
-
-    private static Event merged(Event left, Event right) {
-        Event a = left;
-        Event b = right;
-        Event head = isBefore(b, a) ? b : a;
-        Event end = null;
-        while (a != null && b != null) {
-            Event next = isBefore(b, a) ? b : a;
-            if (next == a) {
-                a = a.next;
-            } else {
-                b = b.next;
-            }
-            if (end != null) {
-                end.next = next;
-            }
-            end = next;
-        }
-        if (end != null) {
-            end.next = a != null ? a : b;
-        }
-        return head;
+        placeStanding();
+        beginRound(start);
+        return wheel.takeAll();
     }
 }

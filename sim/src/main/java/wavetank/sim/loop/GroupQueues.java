@@ -3,6 +3,7 @@ package wavetank.sim.loop;
 import static wavetank.core.kernel.Micros.NEVER;
 
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
 
@@ -24,7 +25,7 @@ final class GroupQueues {
     private long[] next = {};
 
     /** Where the events of the last crowded group lie; its list is empty. */
-    private final EventQueue wheel = new EventQueue();
+    private final Wheel wheel = new Wheel();
 
     private int crowded = NOBODY;
 
@@ -71,7 +72,7 @@ final class GroupQueues {
         disperse();
         crowded = group;
         wheel.restart();
-        moveTo(wheel, group);
+        moveTo(wheel::schedule, group);
     }
 
     /** No group's events lie in the wheel. */
@@ -134,18 +135,18 @@ final class GroupQueues {
     void drainTo(EventQueue queue) {
         disperse();
         for (int group = 0; group < first.length; group++) {
-            moveTo(queue, group);
+            moveTo(queue::schedule, group);
             next[group] = NEVER;
         }
     }
 
-    private void moveTo(EventQueue queue, int group) {
+    private void moveTo(Consumer<Event> queue, int group) {
         Event event = first[group];
         first[group] = null;
         while (event != null) {
             Event rest = event.next;
             event.next = null;
-            queue.schedule(event);
+            queue.accept(event);
             event = rest;
         }
     }

@@ -1,12 +1,12 @@
 package wavetank.sim.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.SplittableRandom;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.kernel.Event;
 import wavetank.core.kernel.Micros;
 
-/** The wheel keeps the order (time, made, group, scheduling), whatever is scheduled when. */
+/** The queue keeps the order (time, made, group, scheduling), whatever is scheduled when. */
 class EventQueueTest {
     private static final class Numbered extends Event {
         final int number;
@@ -69,7 +69,7 @@ class EventQueueTest {
 
     @Property(tries = 2_000)
     void popsAsAPriorityQueueDoes(@ForAll("moves") List<Move> moves) {
-        EventQueue wheel = new EventQueue();
+        EventQueue queue = new EventQueue();
         Model model = new Model();
         long now = 0;
         int number = 0;
@@ -78,17 +78,43 @@ class EventQueueTest {
                 Numbered event = new Numbered(now + move.delay(), number++);
                 event.made = now - move.late();
                 event.group = move.group();
-                wheel.schedule(event);
+                queue.schedule(event);
                 model.heap.add(event);
             } else {
                 long limit = now + move.within();
-                Event taken = wheel.poll(limit);
+                Event taken = queue.poll(limit);
                 assertThat(taken).isSameAs(model.poll(limit));
                 now = taken == null ? limit : taken.time;
             }
-            assertThat(wheel.size()).isEqualTo(model.heap.size());
+            assertThat(queue.size()).isEqualTo(model.heap.size());
         }
-        assertThat(drain(wheel)).isEqualTo(drain(model));
+        assertThat(drain(queue)).isEqualTo(drain(model));
+    }
+
+    /** For many rounds, which end as time, serial numbers or seats run out, or as an event is out of rank; ties are frequent. */
+    @Property(tries = 300)
+    void keepsTheOrderOfAFewThatGoOnForLong(
+            @ForAll long seed,
+            @ForAll @IntRange(min = 1, max = 20) int pending,
+            @ForAll @IntRange(max = 15) int scale,
+            @ForAll @IntRange(min = 1, max = 2) int groups) {
+        SplittableRandom random = new SplittableRandom(seed);
+        EventQueue queue = new EventQueue();
+        Model model = new Model();
+        long now = 0;
+        for (int number = 0; number < 6_000; ) {
+            if (model.heap.size() < pending && (model.heap.isEmpty() || random.nextInt(3) > 0)) {
+                Numbered event = new Numbered(now + (random.nextLong(4) << scale), number++);
+                event.made = random.nextInt(1_000) == 0 ? event.time : now;
+                event.group = random.nextInt(groups);
+                queue.schedule(event);
+                model.heap.add(event);
+            } else {
+                Event taken = queue.poll(Micros.NEVER);
+                assertThat(taken).isSameAs(model.poll(Micros.NEVER));
+                now = taken.time;
+            }
+        }
     }
 
     /** Thousands of answers to what was asked at one moment, say: of all groups, in turns; and whoever is answered schedules more for the same moment. */
@@ -96,30 +122,30 @@ class EventQueueTest {
     void keepsTheOrderOfCrowds(
             @ForAll @LongRange(max = 5_000) long moment,
             @ForAll @Size(min = 40, max = 400) List<@IntRange(max = 9) Integer> groups) {
-        EventQueue wheel = new EventQueue();
+        EventQueue queue = new EventQueue();
         Model model = new Model();
         int number = 0;
         for (int group : groups) {
             Numbered event = new Numbered(moment + group % 2, number++);
             event.group = group;
-            wheel.schedule(event);
+            queue.schedule(event);
             model.heap.add(event);
         }
         for (int group : groups) {
-            Event taken = wheel.poll(Micros.NEVER);
+            Event taken = queue.poll(Micros.NEVER);
             assertThat(taken).isSameAs(model.poll(Micros.NEVER));
             Numbered event = new Numbered(taken.time + group % 3 / 2, number++);
             event.made = taken.time;
             event.group = group;
-            wheel.schedule(event);
+            queue.schedule(event);
             model.heap.add(event);
         }
-        assertThat(drain(wheel)).isEqualTo(drain(model));
+        assertThat(drain(queue)).isEqualTo(drain(model));
     }
 
-    private static List<Event> drain(EventQueue wheel) {
+    private static List<Event> drain(EventQueue queue) {
         List<Event> all = new ArrayList<>();
-        for (Event event = wheel.poll(Micros.NEVER); event != null; event = wheel.poll(Micros.NEVER)) {
+        for (Event event = queue.poll(Micros.NEVER); event != null; event = queue.poll(Micros.NEVER)) {
             all.add(event);
         }
         return all;
@@ -136,7 +162,8 @@ class EventQueueTest {
     /** Delays of every size, so that all levels come into play, and many that are equal. */
     @Provide
     Arbitrary<List<Move>> moves() {
-        Arbitrary<Long> ties = Arbitraries.of(0L, 1L, 63L, 64L, 4_095L, 4_096L, 262_143L, 262_144L, 1_000_000L);
+        Arbitrary<Long> ties = Arbitraries.of(
+                0L, 1L, 63L, 64L, 4_095L, 4_096L, 65_534L, 65_535L, 65_536L, 262_143L, 262_144L, 1_000_000L);
         Arbitrary<Long> near = Arbitraries.longs().between(0, 5_000);
         Arbitrary<Long> timers = Arbitraries.longs().between(0, 10 * Micros.SECOND);
         Arbitrary<Long> far = Arbitraries.integers().between(0, 55).map(bits -> (1L << bits) - 1 + (bits % 3));
@@ -152,36 +179,26 @@ class EventQueueTest {
     @Test
     void eventsOfOneTimeKeepTheirOrderThroughEveryLevel() {
         for (long time = 1; time < 1L << 60; time *= 2) {
-            EventQueue wheel = new EventQueue();
+            EventQueue queue = new EventQueue();
             List<Event> scheduled = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
                 scheduled.add(new Numbered(time, i));
-                wheel.schedule(scheduled.get(i));
+                queue.schedule(scheduled.get(i));
             }
-            assertThat(wheel.poll(time - 1)).isNull();
+            assertThat(queue.poll(time - 1)).isNull();
             scheduled.add(new Numbered(time, 5));
-            wheel.schedule(scheduled.get(5));
-            assertThat(drain(wheel)).as("at %d", time).isEqualTo(scheduled);
+            queue.schedule(scheduled.get(5));
+            assertThat(drain(queue)).as("at %d", time).isEqualTo(scheduled);
         }
     }
 
     @Test
     void theEndOfTimeCanBeScheduled() {
-        EventQueue wheel = new EventQueue();
+        EventQueue queue = new EventQueue();
         Event last = new Numbered(Micros.NEVER, 0);
-        wheel.schedule(last);
-        assertThat(wheel.poll(Micros.NEVER - 1)).isNull();
-        assertThat(wheel.poll(Micros.NEVER)).isSameAs(last);
-        assertThat(wheel.poll(Micros.NEVER)).isNull();
-    }
-
-    @Test
-    void whatHasPassedCannotBeScheduled() {
-        EventQueue wheel = new EventQueue();
-        wheel.schedule(new Numbered(10, 0));
-        assertThat(wheel.poll(10)).isNotNull();
-        assertThatThrownBy(() -> wheel.schedule(new Numbered(9, 1)))
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("9 < 10");
+        queue.schedule(last);
+        assertThat(queue.poll(Micros.NEVER - 1)).isNull();
+        assertThat(queue.poll(Micros.NEVER)).isSameAs(last);
+        assertThat(queue.poll(Micros.NEVER)).isNull();
     }
 }
