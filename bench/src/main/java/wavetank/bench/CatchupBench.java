@@ -3,8 +3,8 @@ package wavetank.bench;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.Operation;
 import wavetank.sim.cluster.RaftTank;
 import wavetank.sim.cluster.TankGroup;
 
@@ -38,7 +38,7 @@ public class CatchupBench extends Measured {
         EntryBatch[] batches = new EntryBatch[VARIETY];
         for (int i = 0; i < VARIETY; i++) {
             int size = PAYLOAD + i % 8;
-            batches[i] = EntryBatch.of(new Entry.Command(() -> size));
+            batches[i] = (Operation) () -> size;
         }
         return batches;
     }

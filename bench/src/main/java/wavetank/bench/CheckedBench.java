@@ -4,8 +4,7 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.core.kernel.Micros;
-import wavetank.core.raft.Entry;
-import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.Operation;
 import wavetank.sim.check.RaftChecker;
 import wavetank.sim.cluster.RaftTank;
 import wavetank.sim.cluster.TankGroup;
@@ -18,7 +17,7 @@ public class CheckedBench extends Measured {
     private static final int PEERS = 3;
     private static final int SERVERS = 5;
     private static final int GROUPS = 100;
-    private static final EntryBatch ENTRY = EntryBatch.of(new Entry.Command(() -> 128));
+    private static final Operation ENTRY = () -> 128;
 
     @Param({"off", "on"})
     public String checks = "off";

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import javax.management.JMException;
 import javax.management.ObjectName;
-import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.Operation;
 import wavetank.sim.cluster.RaftTank;
 import wavetank.sim.cluster.TankGroup;
 
@@ -72,7 +72,7 @@ public final class GroupHeap {
     private static double perEntry(int inFlight) throws JMException {
         RaftTank tank = new RaftTank(RaftTank.Spec.of(Tanks.SEED, SERVERS).withSnapshotEvery(Integer.MAX_VALUE));
         TankGroup group = Tanks.settled(tank, SERVERS, 1).get(0);
-        EntryBatch[] entry = {EntryBatch.of(new Entry.Command(() -> 0))};
+        EntryBatch[] entry = {(Operation) () -> 0};
         return sum(growth(ENTRIES, () -> {
             for (int done = 0; done < ENTRIES; done += inFlight) {
                 Tanks.replicate(tank, group, entry, inFlight);

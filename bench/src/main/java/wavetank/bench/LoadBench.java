@@ -7,8 +7,7 @@ import java.util.List;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import wavetank.core.raft.Entry;
-import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.Operation;
 import wavetank.sim.cluster.RaftTank;
 import wavetank.sim.cluster.TankGroup;
 
@@ -22,7 +21,7 @@ public class LoadBench extends Measured {
 
     private static final int SERVERS = 5;
     private static final long PERIOD = 100 * MILLISECOND;
-    private static final EntryBatch ENTRY = EntryBatch.of(new Entry.Command(() -> 128));
+    private static final Operation ENTRY = () -> 128;
 
     @Param({"100", "1000"})
     public int groups = 100;

@@ -5,7 +5,6 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.Operation;
 import wavetank.sim.cluster.RaftTank;
@@ -42,10 +41,10 @@ public class ReplicationBench extends Measured {
         for (int i = 0; i < VARIETY; i++) {
             int size = PAYLOAD + i % 8;
             operations[i] = () -> size;
-            single[i] = EntryBatch.of(new Entry.Command(operations[i]));
+            single[i] = operations[i];
         }
         for (int i = 0; i < VARIETY; i++) {
-            batches[i] = EntryBatch.of(Collections.nCopies(BATCH, single[i].get(0)));
+            batches[i] = EntryBatch.of(Collections.nCopies(BATCH, single[i].entry(0)));
         }
     }
 

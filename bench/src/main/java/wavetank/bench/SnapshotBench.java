@@ -10,8 +10,8 @@ import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.Operation;
 import wavetank.sim.cluster.RaftTank;
 import wavetank.sim.cluster.TankGroup;
 
@@ -29,7 +29,7 @@ public class SnapshotBench extends Measured {
     @Param({"1000", "100000"})
     public int entries = 1_000;
 
-    private final EntryBatch[] batches = {EntryBatch.of(new Entry.Command(() -> PAYLOAD))};
+    private final EntryBatch[] batches = {(Operation) () -> PAYLOAD};
     private RaftTank tank = new RaftTank(RaftTank.Spec.of(Tanks.SEED, PEERS));
     private TankGroup group = tank.addGroup(1);
 

@@ -441,10 +441,10 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
 
     @Override
     public void apply(long now, long index, EntryBatch entries) {
-        for (int i = 0; i < entries.count(); i++) {
-            Entry entry = entries.get(i);
-            if (entry instanceof Entry.Command command) {
-                applyOp((ConsumerOp) command.operation());
+        for (int i = 0; i < entries.entryCount(); i++) {
+            Entry entry = entries.entry(i);
+            if (entry instanceof ConsumerOp operation) {
+                applyOp(operation);
             } else if (entry instanceof Entry.Snapshot snapshot && !isLeader()) {
                 state.restore((ConsumerSnapshot) snapshot.state());
             }

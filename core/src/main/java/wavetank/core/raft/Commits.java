@@ -46,13 +46,13 @@ final class Commits {
         }
         n.commit = index;
         EntryBatch entries = n.log.entriesAt(index);
-        return entries.commandsOnly ? DONE : commitSpecial(n, now, index, entries, out);
+        return entries.operationsOnly() ? DONE : commitSpecial(n, now, index, entries, out);
     }
 
     /** Entries that RAFT itself acts upon. */
     private static int commitSpecial(RaftNode n, long now, long index, EntryBatch entries, RaftEffects out) {
-        for (int i = 0; i < entries.count(); i++) {
-            Entry entry = entries.get(i);
+        for (int i = 0; i < entries.entryCount(); i++) {
+            Entry entry = entries.entry(i);
             if (entry instanceof Entry.PeerState state) {
                 if (n.role != Role.LEADER) {
                     n.profile.changes.committed(n, now, index, state, out);
@@ -65,7 +65,7 @@ final class Commits {
                 if (leads && n.profile.changes.leaderLeaves(n, now, out)) {
                     return REMOVED;
                 }
-            } else if (entry instanceof Entry.Snapshot && entries.count() == 1) {
+            } else if (entry instanceof Entry.Snapshot && entries.entryCount() == 1) {
                 Snapshots.expect(n, index);
             }
         }

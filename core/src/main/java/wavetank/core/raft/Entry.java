@@ -1,17 +1,10 @@
 package wavetank.core.raft;
 
 /** One entry of an append entry ({@code spec}: entry types). Immutable. */
-public sealed interface Entry {
+public sealed interface Entry
+        permits Operation, Entry.PeerState, Entry.AddPeer, Entry.RemovePeer, Entry.LeaderTransfer, Entry.Snapshot {
     /** Encoded size of the data in bytes, without length and type. */
     int size();
-
-    /** NATS {@code EntryNormal}. */
-    record Command(Operation operation) implements Entry {
-        @Override
-        public int size() {
-            return operation.size();
-        }
-    }
 
     /** The whole peer set and the cluster size; what a new leader appends first. */
     record PeerState(long peers, int clusterSize) implements Entry {

@@ -159,12 +159,12 @@ final class Following {
     /** Stores it, learns the commit, and acknowledges it if it is live: what comes by catch-up must not count. */
     private static void accept(RaftNode n, long now, Message m, boolean live, RaftEffects out) {
         EntryBatch entries = m.batch();
-        if (entries.count() > 0) {
+        if (entries.entryCount() > 0) {
             if (!n.store(now, m.term, m.commit, entries, out)) {
                 return;
             }
             n.leaveInitializing(now);
-            if (!entries.commandsOnly) {
+            if (!entries.operationsOnly()) {
                 note(n, now, entries, live, out);
             }
         }
@@ -189,8 +189,8 @@ final class Following {
 
     /** What an entry does before it is committed. Replays go through here too. */
     static void note(RaftNode n, long now, EntryBatch entries, boolean live, RaftEffects out) {
-        for (int i = 0; i < entries.count(); i++) {
-            Entry entry = entries.get(i);
+        for (int i = 0; i < entries.entryCount(); i++) {
+            Entry entry = entries.entry(i);
             if (entry instanceof Entry.AddPeer add) {
                 n.profile.changes.stored(n, now, add.peer(), false, out);
             } else if (entry instanceof Entry.RemovePeer remove) {

@@ -67,8 +67,8 @@ final class Leadership {
             return;
         }
         EntryBatch entries = m.batch();
-        for (int i = 0; i < entries.count(); i++) {
-            n.office.proposals.add(entries.get(i));
+        for (int i = 0; i < entries.entryCount(); i++) {
+            n.office.proposals.add(entries.entry(i));
         }
     }
 
@@ -98,7 +98,7 @@ final class Leadership {
         Proposals proposals = n.office.proposals;
         int from = 0;
         for (EntryBatch next = proposals.batch(from); next != null; next = proposals.batch(from)) {
-            from += next.count();
+            from += next.entryCount();
             append(n, now, next, out);
         }
         proposals.clear();

@@ -45,7 +45,7 @@ final class Office {
     /** The peer set as an entry; the same object as long as it is the same set. */
     EntryBatch peerState(Membership members) {
         EntryBatch batch = peerState;
-        if (batch == null || !members.are((Entry.PeerState) batch.get(0))) {
+        if (batch == null || !members.are((Entry.PeerState) batch.entry(0))) {
             batch = EntryBatch.of(new Entry.PeerState(members.peers, members.clusterSize));
             peerState = batch;
         }

@@ -1,7 +1,28 @@
 package wavetank.core.raft;
 
-/** What a layer above proposes and gets back when it is committed. Immutable; RAFT looks only at its size. */
-public interface Operation {
-    /** Encoded size in bytes, type byte of the entry not included. */
-    int size();
+/**
+ * What a layer above proposes and gets back when it is committed (NATS {@code EntryNormal}). Immutable; RAFT looks only at its {@link #size}. It is also the batch of
+ * itself alone.
+ */
+public non-sealed interface Operation extends Entry, EntryBatch {
+    @Override
+    default int entryCount() {
+        return 1;
+    }
+
+    @Override
+    default Entry entry(int i) {
+        assert i == 0 : i;
+        return this;
+    }
+
+    @Override
+    default int encodedSize() {
+        return EntryArray.framing(1) + size();
+    }
+
+    @Override
+    default boolean operationsOnly() {
+        return true;
+    }
 }

@@ -92,7 +92,7 @@ public final class RaftNode extends RaftState {
      * @return false if this node does not lead in {@code term}, or had to step down because it has fallen behind
      */
     public boolean propose(long now, long term, Operation operation, RaftEffects out) {
-        return Leadership.propose(this, now, term, new Entry.Command(operation), out);
+        return Leadership.propose(this, now, term, operation, out);
     }
 
     /** As {@link #propose}, but appends and sends this batch at once, after what is queued. */
@@ -105,7 +105,7 @@ public final class RaftNode extends RaftState {
         if (role == Role.LEADER) {
             propose(now, term, operation, out);
         } else if (role != Role.CLOSED) {
-            out.forwardProposal(EntryBatch.of(new Entry.Command(operation)));
+            out.forwardProposal(operation);
         }
     }
 

@@ -92,7 +92,7 @@ final class Recovery {
             n.lastIndex = index;
             n.lastTerm = n.log.termAt(index);
             EntryBatch entries = n.log.entriesAt(index);
-            if (!entries.commandsOnly) {
+            if (!entries.operationsOnly()) {
                 Following.note(n, now, entries, false, out);
             }
             Commits.commitTo(n, now, n.log.commitAt(index), out);

@@ -70,7 +70,7 @@ final class Snapshots {
         long at = n.rare.installAt;
         n.ownRare().installAt = 0;
         boolean wanted = n.disk.snapshot == null && n.log.holds(at) && !n.disk.fails(Write.SNAPSHOT);
-        if (wanted && n.log.entriesAt(at).get(0) instanceof Entry.Snapshot received) {
+        if (wanted && n.log.entriesAt(at).entry(0) instanceof Entry.Snapshot received) {
             long index = n.log.commitAt(at);
             install(n, committedSnapshot(n, index, n.log.prevTermAt(at), received.state()), out);
         }
@@ -81,8 +81,8 @@ final class Snapshots {
     /** NATS {@code processAppendEntry}: it stands for all up to {@code m.prevIndex}, whatever was here. */
     static void receive(RaftNode n, long now, Message m, RaftEffects out) {
         EntryBatch entries = m.batch();
-        if (!(entries.get(0) instanceof Entry.Snapshot received)
-                || !(entries.get(1) instanceof Entry.PeerState state)) {
+        if (!(entries.entry(0) instanceof Entry.Snapshot received)
+                || !(entries.entry(1) instanceof Entry.PeerState state)) {
             throw new AssertionError(entries);
         }
         Reconfiguration.adoptPeerState(n, now, state.peers(), state.clusterSize(), out);
@@ -117,9 +117,9 @@ final class Snapshots {
     }
 
     static boolean isSnapshotAndPeers(EntryBatch entries) {
-        return entries.count() == 2
-                && entries.get(0) instanceof Entry.Snapshot
-                && entries.get(1) instanceof Entry.PeerState;
+        return entries.entryCount() == 2
+                && entries.entry(0) instanceof Entry.Snapshot
+                && entries.entry(1) instanceof Entry.PeerState;
     }
 
     // ---- starting over from the last one

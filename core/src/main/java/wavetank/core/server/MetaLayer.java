@@ -218,11 +218,11 @@ final class MetaLayer implements RaftDriver {
     public void apply(long now, long index, EntryBatch entries) {
         boolean membershipChanged = false;
         snapshots.grown(entries);
-        for (int i = 0; i < entries.count() && !stopped; i++) {
-            Entry entry = entries.get(i);
-            if (entry instanceof Entry.Command command) {
-                inflight.applied((MetaEntry) command.operation());
-                decisions.apply(meaning((MetaEntry) command.operation()));
+        for (int i = 0; i < entries.entryCount() && !stopped; i++) {
+            Entry entry = entries.entry(i);
+            if (entry instanceof MetaEntry operation) {
+                inflight.applied(operation);
+                decisions.apply(meaning(operation));
             } else if (entry instanceof Entry.AddPeer add) {
                 membershipChanged = true;
                 onPeerAdded(add.peer());

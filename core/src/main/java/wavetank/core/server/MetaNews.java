@@ -4,7 +4,6 @@ import static wavetank.core.kernel.Micros.MILLISECOND;
 
 import wavetank.core.api.Surroundings;
 import wavetank.core.meta.MetaEntry;
-import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
@@ -57,8 +56,8 @@ final class MetaNews {
     }
 
     private static boolean hasNews(EntryBatch entries) {
-        for (int i = 0; i < entries.count(); i++) {
-            if (entries.get(i) instanceof Entry.Command command && command.operation() instanceof MetaEntry.LetGo) {
+        for (int i = 0; i < entries.entryCount(); i++) {
+            if (entries.entry(i) instanceof MetaEntry.LetGo) {
                 return true;
             }
         }

@@ -366,10 +366,10 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
 
     @Override
     public void apply(long now, long index, EntryBatch entries) {
-        for (int i = 0; i < entries.count() && !broken; i++) {
-            Entry entry = entries.get(i);
-            if (entry instanceof Entry.Command command) {
-                applyOp((StreamOp) command.operation());
+        for (int i = 0; i < entries.entryCount() && !broken; i++) {
+            Entry entry = entries.entry(i);
+            if (entry instanceof StreamOp operation) {
+                applyOp(operation);
             } else if (entry instanceof Entry.Snapshot snapshot) {
                 restore((StreamSnapshot) snapshot.state(), index);
             }

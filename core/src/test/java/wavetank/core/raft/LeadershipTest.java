@@ -22,8 +22,8 @@ class LeadershipTest {
         java.util.Arrays.fill(names, "x");
         given.propose(names);
         assertThat(given.node().lastIndex()).isEqualTo(4);
-        assertThat(given.node().entriesAt(2).count()).isEqualTo(512);
-        assertThat(given.node().entriesAt(4).count()).isEqualTo(76);
+        assertThat(given.node().entriesAt(2).entryCount()).isEqualTo(512);
+        assertThat(given.node().entriesAt(4).entryCount()).isEqualTo(76);
     }
 
     @Test
@@ -33,8 +33,8 @@ class LeadershipTest {
                 n.propose(0, 1, new Op("big", 131_071), out);
             }
         });
-        assertThat(given.node().entriesAt(2).count()).isEqualTo(2);
-        assertThat(given.node().entriesAt(3).count()).isEqualTo(1);
+        assertThat(given.node().entriesAt(2).entryCount()).isEqualTo(2);
+        assertThat(given.node().entriesAt(3).entryCount()).isEqualTo(1);
     }
 
     @Test

@@ -12,7 +12,7 @@ final class MessageWords {
     static String write(Message m) {
         String place = " term=" + m.term + " prev=" + m.prevTerm + ":" + m.prevIndex + " commit=" + m.commit;
         return switch (m.kind) {
-            case Message.APPEND_ENTRY -> (m.batch().count() == 0 ? "heartbeat" : "append " + names(m)) + place;
+            case Message.APPEND_ENTRY -> (m.batch().entryCount() == 0 ? "heartbeat" : "append " + names(m)) + place;
             case Message.CATCHUP_ENTRY -> "catchup " + names(m) + place + " leaderterm=" + m.leaderTerm;
             case Message.APPEND_RESPONSE -> answer(m) + " " + m.term + ":" + m.index;
             case Message.VOTE_REQUEST -> "vote? term=" + m.term + " last=" + m.prevTerm + ":" + m.prevIndex;

@@ -6,8 +6,8 @@ record Op(String name, int size) implements Operation {
         this(name, name.length());
     }
 
-    static Entry.Command command(String name) {
-        return new Entry.Command(new Op(name));
+    static Operation command(String name) {
+        return new Op(name);
     }
 
     static EntryBatch batch(String... names) {

@@ -31,7 +31,7 @@ final class Recorder implements RaftEffects {
 
     @Override
     public void appendEntry(long term, long commit, long prevTerm, long prevIndex, EntryBatch entries) {
-        String what = entries.count() == 0 ? "heartbeat" : "append " + Words.entries(entries);
+        String what = entries.entryCount() == 0 ? "heartbeat" : "append " + Words.entries(entries);
         lines.add("-> all " + what + " term=" + term + " prev=" + prevTerm + ":" + prevIndex + " commit=" + commit);
     }
 

@@ -177,8 +177,8 @@ final class SafetyChecker {
     }
 
     private long configuration(long index, EntryBatch batch) {
-        boolean whole = !batch.commandsOnly && batch.get(0) instanceof Entry.PeerState;
-        return whole ? ((Entry.PeerState) batch.get(0)).peers() : change(committedPeers(index - 1), batch);
+        boolean whole = !batch.operationsOnly() && batch.entry(0) instanceof Entry.PeerState;
+        return whole ? ((Entry.PeerState) batch.entry(0)).peers() : change(committedPeers(index - 1), batch);
     }
 
     /**
@@ -235,10 +235,10 @@ final class SafetyChecker {
     }
 
     private static long change(long peers, EntryBatch batch) {
-        if (batch.commandsOnly) {
+        if (batch.operationsOnly()) {
             return peers;
         }
-        Entry entry = batch.get(0);
+        Entry entry = batch.entry(0);
         if (entry instanceof Entry.AddPeer add) {
             return peers | Membership.bit(add.peer());
         }
@@ -246,8 +246,8 @@ final class SafetyChecker {
     }
 
     private static boolean isChange(EntryBatch batch) {
-        return !batch.commandsOnly
-                && (batch.get(0) instanceof Entry.AddPeer || batch.get(0) instanceof Entry.RemovePeer);
+        return !batch.operationsOnly()
+                && (batch.entry(0) instanceof Entry.AddPeer || batch.entry(0) instanceof Entry.RemovePeer);
     }
 
     private void ensure(boolean holds, String invariant, RaftHarness.Server server, String detail) {

@@ -30,15 +30,15 @@ final class Words {
 
     static String entries(EntryBatch batch) {
         StringBuilder text = new StringBuilder("[");
-        for (int i = 0; i < batch.count(); i++) {
-            text.append(i > 0 ? " " : "").append(entry(batch.get(i)));
+        for (int i = 0; i < batch.entryCount(); i++) {
+            text.append(i > 0 ? " " : "").append(entry(batch.entry(i)));
         }
         return text.append(']').toString();
     }
 
     static String entry(Entry entry) {
-        if (entry instanceof Entry.Command command) {
-            return command.operation().toString();
+        if (entry instanceof Operation command) {
+            return command.toString();
         } else if (entry instanceof Entry.PeerState state) {
             return "peers" + peers(state.peers())
                     + (state.clusterSize() == Long.bitCount(state.peers()) ? "" : "/" + state.clusterSize());

@@ -2,7 +2,6 @@ package wavetank.sim.check;
 
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.Operation;
 import wavetank.core.raft.RaftDriver;
@@ -39,9 +38,9 @@ final class Applying {
         if (batch == null || speaker != server) {
             return false;
         }
-        for (int i = 0; i < batch.count(); i++) {
-            int at = (next + i) % batch.count();
-            if (batch.get(at) instanceof Entry.Command command && meant.test(command.operation())) {
+        for (int i = 0; i < batch.entryCount(); i++) {
+            int at = (next + i) % batch.entryCount();
+            if (batch.entry(at) instanceof Operation command && meant.test(command)) {
                 next = at;
                 return true;
             }

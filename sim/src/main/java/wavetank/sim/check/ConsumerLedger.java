@@ -58,11 +58,11 @@ final class ConsumerLedger {
         }
         partial |= index > followed + 1;
         followed = index;
-        for (int i = 0; i < entries.count(); i++) {
-            if (entries.get(i) instanceof Entry.Command command) {
-                note((ConsumerOp) command.operation(), config);
+        for (int i = 0; i < entries.entryCount(); i++) {
+            if (entries.entry(i) instanceof ConsumerOp operation) {
+                note(operation, config);
             }
-            partial |= entries.get(i) instanceof Entry.Snapshot;
+            partial |= entries.entry(i) instanceof Entry.Snapshot;
         }
     }
 

@@ -92,12 +92,12 @@ final class MetaRules implements ClusterObserver {
         if (gap) {
             told = copyOf(view.self());
         }
-        for (int i = 0; i < entries.count(); i++) {
-            if (entries.get(i) instanceof Entry.Command command) {
-                tell((MetaEntry) command.operation(), view.self());
-            } else if (entries.get(i) instanceof Entry.RemovePeer remove) {
+        for (int i = 0; i < entries.entryCount(); i++) {
+            if (entries.entry(i) instanceof MetaEntry operation) {
+                tell(operation, view.self());
+            } else if (entries.entry(i) instanceof Entry.RemovePeer remove) {
                 placements.removed(remove.peer(), true);
-            } else if (entries.get(i) instanceof Entry.AddPeer add) {
+            } else if (entries.entry(i) instanceof Entry.AddPeer add) {
                 placements.removed(add.peer(), false);
             }
         }

@@ -82,8 +82,8 @@ final class PeerChanges {
     private static long peersAt(RaftView view, long index) {
         EntryBatch entries = view.entriesAt(index);
         long peers = 0;
-        for (int i = 0; i < entries.count(); i++) {
-            if (entries.get(i) instanceof Entry.PeerState state) {
+        for (int i = 0; i < entries.entryCount(); i++) {
+            if (entries.entry(i) instanceof Entry.PeerState state) {
                 peers = state.peers();
             }
         }
@@ -95,15 +95,15 @@ final class PeerChanges {
         long named = 0;
         for (int i = changes.size() - 1; i >= 0; i--) {
             EntryBatch entries = view.entriesAt(changes.getLong(i));
-            for (int j = entries.count() - 1; j >= 0; j--) {
-                int peer = changedPeer(entries.get(j));
+            for (int j = entries.entryCount() - 1; j >= 0; j--) {
+                int peer = changedPeer(entries.entry(j));
                 if (peer == RaftView.NOBODY) {
                     continue;
                 }
                 boolean present = (view.peers() >>> peer & 1) != 0;
                 boolean latest = (named >>> peer & 1) == 0;
                 if ((named == 0 && !view.isChanging(peer))
-                        || (latest && present != (entries.get(j) instanceof Entry.AddPeer))) {
+                        || (latest && present != (entries.entry(j) instanceof Entry.AddPeer))) {
                     return true;
                 }
                 named |= 1L << peer;
@@ -125,8 +125,8 @@ final class PeerChanges {
         long leaving = 0;
         for (int i = 0; i < changes.size(); i++) {
             EntryBatch entries = view.entriesAt(changes.getLong(i));
-            for (int j = 0; j < entries.count(); j++) {
-                leaving |= entries.get(j) instanceof Entry.RemovePeer remove ? 1L << remove.peer() : 0;
+            for (int j = 0; j < entries.entryCount(); j++) {
+                leaving |= entries.entry(j) instanceof Entry.RemovePeer remove ? 1L << remove.peer() : 0;
             }
         }
         return leaving;

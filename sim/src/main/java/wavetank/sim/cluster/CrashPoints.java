@@ -1,7 +1,6 @@
 package wavetank.sim.cluster;
 
 import java.util.ArrayList;
-import java.util.List;
 import wavetank.core.raft.Write;
 
 /**

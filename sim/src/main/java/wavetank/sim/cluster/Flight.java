@@ -14,7 +14,8 @@ final class Flight extends Message {
     Lane lane;
 
     /** The next cell of the pool, while it is one. */
-    @Nullable Flight nextFree;
+    @Nullable
+    Flight nextFree;
 
     @SuppressWarnings("NullAway.Init") // a cell of the pool has none until it is addressed
     Flight() {}

@@ -278,7 +278,11 @@ final class Groups implements EventLoop.Handler {
         parking.unpark(member.groupOf());
         if (!member.dirty) {
             member.dirty = true;
-if (firstDirty == null) { firstDirty = member; } else { moreDirty.add(member); }
+            if (firstDirty == null) {
+                firstDirty = member;
+            } else {
+                moreDirty.add(member);
+            }
         }
     }
 
@@ -469,7 +473,7 @@ if (firstDirty == null) { firstDirty = member; } else { moreDirty.add(member); }
     @Override
     public void settled() {
         for (GroupMember member = firstDirty; member != null; member = firstDirty) {
-firstDirty = moreDirty.poll();
+            firstDirty = moreDirty.poll();
             member.dirty = false;
             settle(member);
         }

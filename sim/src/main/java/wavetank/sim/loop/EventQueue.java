@@ -74,7 +74,11 @@ public final class EventQueue {
         long offset = event.time - start;
         long rank = rank(event);
         int seat = Integer.numberOfTrailingZeros(free);
-        if (offset >= ROUND || event.made < start || rank < lastRank || serial == 1 << TIME_SHIFT || seat >= keys.length) {
+        if (offset >= ROUND
+                || event.made < start
+                || rank < lastRank
+                || serial == 1 << TIME_SHIFT
+                || seat >= keys.length) {
             return false;
         }
         int key = (int) offset << TIME_SHIFT | serial | seat;

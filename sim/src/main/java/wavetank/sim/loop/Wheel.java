@@ -93,13 +93,15 @@ final class Wheel {
     }
 
     /** Takes the next event if it happens at {@code limit} or before, else null. */
-    @Nullable Event poll(long limit) {
+    @Nullable
+    Event poll(long limit) {
         Event event = peek(limit);
         return event == null ? null : take(event);
     }
 
     /** The same, but it stays. Nothing may be scheduled before that event from now on, or before {@code limit} if there is none. */
-    @Nullable Event peek(long limit) {
+    @Nullable
+    Event peek(long limit) {
         Event event = head.next;
         while (event == null) {
             if (!refill(limit)) {

@@ -255,6 +255,6 @@ final class NetworkFaults {
 
     private static @Nullable Entry first(Message m) {
         EntryBatch entries = m.entries;
-        return entries == null || entries.count() == 0 ? null : entries.get(0);
+        return entries == null || entries.entryCount() == 0 ? null : entries.entry(0);
     }
 }

@@ -119,7 +119,7 @@ final class Idleness {
         @Override
         public void delivered(long now, String group, Message m) {
             boolean pulse = m.kind == Message.APPEND_RESPONSE
-                    || (m.kind == Message.APPEND_ENTRY && m.entries != null && m.entries.count() == 0);
+                    || (m.kind == Message.APPEND_ENTRY && m.entries != null && m.entries.entryCount() == 0);
             if (!pulse) {
                 note(
                         group,

@@ -105,7 +105,7 @@ class LinkOrderTest {
             boolean ours = m.from == from && m.to == to && m.prevIndex < lastBefore + SENT;
             if (ours
                     && m.kind == Message.APPEND_ENTRY
-                    && requireNonNull(m.entries).count() > 0) {
+                    && requireNonNull(m.entries).entryCount() > 0) {
                 entries.add((int) (m.prevIndex - lastBefore));
             }
         }

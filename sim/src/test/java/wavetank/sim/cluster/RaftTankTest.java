@@ -9,8 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import wavetank.core.raft.Entry;
-import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.Operation;
 import wavetank.sim.net.Latency;
 
 /** Groups on the bare engine elect, replicate, survive faults, are repeatable, and allocate nothing while they do what they always do. */
@@ -179,7 +178,7 @@ class RaftTankTest {
     @Test
     void entriesAllocateNothing() {
         TankGroup group = settled(tank, 0b111);
-        EntryBatch entries = EntryBatch.of(new Entry.Command(() -> 100));
+        Operation entries = () -> 100;
         double bytes = bytesEach(() -> {
             group.proposeBatch(entries);
             group.flush();
