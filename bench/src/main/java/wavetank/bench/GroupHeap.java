@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import javax.management.JMException;
 import javax.management.ObjectName;
-import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.Operation;
 import wavetank.sim.cluster.RaftTank;
 import wavetank.sim.cluster.TankGroup;
@@ -23,7 +22,7 @@ public final class GroupHeap {
     private static final int SERVERS = 5;
     private static final int FIRST = 64;
     private static final int MORE = 10_000;
-    private static final int ENTRIES = 300_000;
+    private static final int ENTRIES = 320_000;
 
     /** The classes of a text. */
     private static final Set<String> NAMES = Set.of(String.class.getName(), byte[].class.getName());
@@ -43,8 +42,13 @@ public final class GroupHeap {
         bytes.keySet().removeAll(NAMES);
         print(sum(bytes), "without its name");
         print(sum(perGroup(false)), "in all while it is awake");
-        for (int inFlight : new int[] {1, 100, 500}) {
-            print(perEntry(inFlight), "an entry in three logs, itself apart, with " + inFlight + " in flight");
+        for (int peers : new int[] {3, 5}) {
+            for (int inFlight : new int[] {1, 500}) {
+                print(perEntry(peers, inFlight, 1), "an entry in " + peers + " logs, " + inFlight + " in flight");
+            }
+        }
+        for (int batch : new int[] {2, 4, 64}) {
+            print(perEntry(3, 1, batch), "an operation of a batch of " + batch);
         }
     }
 
@@ -69,13 +73,22 @@ public final class GroupHeap {
         tank.runUntil(tank.now() + Tanks.REST);
     }
 
-    private static double perEntry(int inFlight) throws JMException {
-        RaftTank tank = new RaftTank(RaftTank.Spec.of(Tanks.SEED, SERVERS).withSnapshotEvery(Integer.MAX_VALUE));
-        TankGroup group = Tanks.settled(tank, SERVERS, 1).get(0);
-        EntryBatch[] entry = {(Operation) () -> 0};
+    /** All that is kept of an operation that is proposed, but the operation: it is always the same. */
+    private static double perEntry(int peers, int inFlight, int batch) throws JMException {
+        RaftTank tank = new RaftTank(RaftTank.Spec.of(Tanks.SEED, peers).withSnapshotEvery(Integer.MAX_VALUE));
+        TankGroup group = tank.addGroup(Tanks.firstServers(peers));
+        Tanks.settle(tank);
+        Operation payload = () -> 0;
         return sum(growth(ENTRIES, () -> {
-            for (int done = 0; done < ENTRIES; done += inFlight) {
-                Tanks.replicate(tank, group, entry, inFlight);
+            for (int count = 1; count <= ENTRIES; count++) {
+                group.propose(payload);
+                if (count % batch == 0) {
+                    group.flush();
+                }
+                if (count % (batch * inFlight) == 0) {
+                    Tanks.awaitApplied(
+                            tank, group, peers * group.node(group.leader()).lastIndex());
+                }
             }
         }));
     }

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The limits of the heap, counted in a Java machine of their own: they do not depend on how quick it is. */
 class GroupHeapTest {
     @Test
-    void anIdleGroupTakesAKibibyteAndAnEntrySixteenBytesAtMost() throws IOException {
+    void anIdleGroupTakesAKibibyteAndAnEntryEightBytesAtMost() throws IOException {
         Process count = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx1g",
@@ -23,9 +24,9 @@ class GroupHeapTest {
                 .start();
         String table = new String(count.getInputStream().readAllBytes(), UTF_8);
         assertThat(bytes(table, "without its name")).as(table).isBetween(256.0, 1_024.0);
-        assertThat(bytes(table, "an entry in three logs, itself apart, with 100"))
-                .as(table)
-                .isBetween(4.0, 16.0);
+        for (String logs : List.of("3 logs, 1 ", "3 logs, 500 ", "5 logs, 1 ", "5 logs, 500 ")) {
+            assertThat(bytes(table, "an entry in " + logs)).as(table).isBetween(4.0, 8.0);
+        }
     }
 
     private static double bytes(String table, String what) {

@@ -1,5 +1,7 @@
 package wavetank.core.raft;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -8,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The append entries of one member, by index: references to entries that all members share, their terms as runs, and for each
  * the commit that came with it. The log covers indices {@code first} to {@code last}; an empty one remembers the index it goes on from.
+ *
+ * <p>The latest entries lie in slots of its own, older ones on pages, which the logs of a group keep once ({@link #page}).
  *
  * <p>Entries, terms and commits are what the real log holds; bytes are what its store would account for them.
  */
@@ -18,19 +22,24 @@ final class RaftLog implements Harm.Records {
     /** {@code memstore.go memStoreMsgSizeRaw}. */
     static final int MEMORY_RECORD = 16;
 
+    /** Room is given back where there is so many times as much as was needed. */
+    static final int ROOMY = 8;
+
     private static final int FEWEST_SLOTS = 2;
     private static final int SHORT = 64;
     private static final int WORTH_SHRINKING = 1024;
-
-    /** A long log grows by that part of itself: three of them then take less than 16 bytes an entry. */
-    private static final int SPARE_PART = 16;
 
     private long first = 1;
     private long last;
     private long bytes;
     private byte recordOverhead = FILE_RECORD;
 
-    /** From {@link #first} on. A snapshot leaves few entries, which then move up. */
+    /** How many entries from {@link #first} on lie on pages; null: none ever did. */
+    private int paged;
+
+    private @Nullable LogPages pages;
+
+    /** The entries after those. Pages and snapshots leave few, which then move up. */
     private @Nullable EntryBatch[] slots = new EntryBatch[FEWEST_SLOTS];
 
     /** The commits that came with the entries; null: each came with that of the index before it, since they came one by one. */
@@ -120,7 +129,7 @@ final class RaftLog implements Harm.Records {
 
     EntryBatch entriesAt(long index) {
         assert holds(index) : missing(index);
-        EntryBatch entries = slots[slot(index)];
+        EntryBatch entries = slot(index) < 0 ? pageOf(index).entriesAt(index) : slots[slot(index)];
         if (entries == null) {
             throw new AssertionError(missing(index));
         }
@@ -134,7 +143,9 @@ final class RaftLog implements Harm.Records {
     /** The commit that the append entry at {@code index} carried. */
     long commitAt(long index) {
         assert holds(index) : missing(index);
-        return index - 1 - (commits == null ? 0 : commits.distance(slot(index)));
+        return index
+                - 1
+                - (slot(index) < 0 ? pageOf(index).distanceAt(index) : CarriedCommits.distance(commits, slot(index)));
     }
 
     /**
@@ -149,12 +160,11 @@ final class RaftLog implements Harm.Records {
             runTerm = prevTerm;
         }
         assert prevIndex == last : gap(prevIndex);
-        if (last - first + 1 == slots.length) {
-            resize(slots.length + Math.max(Math.min(slots.length, SHORT), slots.length / SPARE_PART));
+        if (slot(last + 1) == slots.length) {
+            resize(slots.length + slots.length / 2);
         }
         last++;
-        slots[slot(last)] = entries;
-        noteCommit(last, commit);
+        put(slot(last), entries, last - 1 - commit);
         if (term != runTerm) {
             beginRun(last, term);
         }
@@ -167,12 +177,10 @@ final class RaftLog implements Harm.Records {
         return prevIndex + " does not continue " + this;
     }
 
-    private void noteCommit(long index, long commit) {
-        if (commits == null && commit != index - 1) {
-            commits = new CarriedCommits(slots.length);
-        }
-        if (commits != null) {
-            commits.put(slot(index), index - 1 - commit);
+    private void put(int slot, @Nullable EntryBatch entries, long distance) {
+        slots[slot] = entries;
+        if (commits != null || distance != 0) {
+            commits = CarriedCommits.with(commits, slots.length, slot, distance);
         }
     }
 
@@ -202,8 +210,7 @@ final class RaftLog implements Harm.Records {
             rememberTail(index);
         }
         while (last > index && !isEmpty()) {
-            drop(last);
-            last--;
+            dropLast();
         }
         cutRunsAfter(last);
         if (isEmpty()) {
@@ -280,7 +287,7 @@ final class RaftLog implements Harm.Records {
 
     /** Drops all up to {@code index}; beyond its last entry, the log is empty and goes on from {@code index}. */
     void compactTo(long index) {
-        long held = last - first + 1;
+        int held = slot(last + 1);
         boolean isBehindDisk = index > durableLast;
         if (index >= first) {
             dropUpTo(Math.min(index, last));
@@ -305,15 +312,26 @@ final class RaftLog implements Harm.Records {
 
     /** Bytes are counted over what is dropped or over what stays, whichever is less. */
     private void dropUpTo(long index) {
-        int dropped = slot(index) + 1;
-        int kept = (int) (last - index);
-        bytes = dropped > kept ? bytesOf(index + 1, last) : bytes - bytesOf(first, index);
-        if (commits != null) {
-            commits.dropFirst(dropped, kept);
+        int dropped = (int) (index + 1 - first);
+        bytes = dropped > last - index ? bytesOf(index + 1, last) : bytes - bytesOf(first, index);
+        if (dropped > paged) {
+            moveUp(dropped - paged);
         }
-        System.arraycopy(slots, dropped, slots, 0, kept);
-        Arrays.fill(slots, kept, kept + dropped, null);
+        if (pages != null) {
+            pages.dropBefore(index + 1);
+        }
+        paged = Math.max(0, paged - dropped);
         first = index + 1;
+    }
+
+    /** So many slots at the front are no longer needed. */
+    private void moveUp(int freed) {
+        int kept = slot(last + 1) - freed;
+        if (commits != null) {
+            commits.dropFirst(freed, kept);
+        }
+        System.arraycopy(slots, freed, slots, 0, kept);
+        Arrays.fill(slots, kept, kept + freed, null);
     }
 
     private long bytesOf(long from, long to) {
@@ -324,9 +342,12 @@ final class RaftLog implements Harm.Records {
         return sum;
     }
 
-    private void drop(long index) {
-        bytes -= size(index);
-        slots[slot(index)] = null;
+    private void dropLast() {
+        if (slot(last) < 0) {
+            takeBackPage();
+        }
+        bytes -= size(last);
+        slots[slot(last--)] = null;
     }
 
     private void restartAfter(long index) {
@@ -347,9 +368,9 @@ final class RaftLog implements Harm.Records {
     }
 
     /** Gives room back that was not needed since the last compaction either: a log that fills up again and again keeps its slots. */
-    private void shrink(long held) {
-        if (slots.length >= WORTH_SHRINKING && held * 8 < slots.length) {
-            resize(Math.max(FEWEST_SLOTS, (int) held));
+    private void shrink(int held) {
+        if (slots.length >= WORTH_SHRINKING && held * ROOMY < slots.length) {
+            resize(Math.max(FEWEST_SLOTS, held));
         }
     }
 
@@ -358,13 +379,59 @@ final class RaftLog implements Harm.Records {
         commits = commits == null ? null : commits.resized(capacity);
     }
 
+    /** Below 0: it lies on a page. */
     private int slot(long index) {
-        return (int) (index - first);
+        return (int) (index - first) - paged;
     }
+
+    // ---- pages
+
+    /** Puts what lies before the page of {@code index} on pages, unless more would have to move up than that. {@code group}: those whose pages may say the same. */
+    void page(long index, @Nullable RaftStorage[] group) {
+        long end = index - LogPage.lineOf(index);
+        int freed = slot(end);
+        int held = slot(last + 1);
+        if (!holds(index) || freed < held - freed) {
+            return;
+        }
+        pages = pages == null ? new LogPages() : pages;
+        for (long from = first + paged; from < end; from += LogPage.SIZE - LogPage.lineOf(from)) {
+            pages.add(from, slots, commits, slot(from), group);
+        }
+        moveUp(freed);
+        paged += freed;
+        shrink(held);
+    }
+
+    @Nullable
+    LogPages pages() {
+        return pages;
+    }
+
+    private LogPage pageOf(long index) {
+        return requireNonNull(pages).at(index);
+    }
+
+    /** The slots, which are empty, take what lies on the last page. */
+    private void takeBackPage() {
+        LogPage page = pageOf(last);
+        paged = Math.max(0, paged - LogPage.SIZE);
+        if (slots.length < LogPage.SIZE) {
+            resize(LogPage.SIZE);
+        }
+        for (long index = first + paged; index <= last; index++) {
+            put(slot(index), page.entriesAt(index), page.distanceAt(index));
+        }
+        requireNonNull(pages).dropLast();
+    }
+
+    // ---- copies
 
     /** Whether both hold the same, synced or not, and so little that it costs next to nothing to find that out, and to copy one. */
     boolean isShortAndSameAs(RaftLog that) {
         boolean same = that.slots.length <= SHORT
+                && pages == null
+                && that.pages == null
                 && first == that.first
                 && last == that.last
                 && recordOverhead == that.recordOverhead
@@ -394,6 +461,8 @@ final class RaftLog implements Harm.Records {
         recordOverhead = that.recordOverhead;
         slots = Arrays.copyOf(that.slots, that.slots.length);
         commits = that.commits == null ? null : that.commits.resized(slots.length);
+        paged = that.paged;
+        pages = that.pages == null ? null : that.pages.copy();
         runStart = that.runStart;
         runTerm = that.runTerm;
         olderRuns = that.olderRuns == null ? null : that.olderRuns.copy();

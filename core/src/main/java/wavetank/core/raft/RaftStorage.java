@@ -108,6 +108,17 @@ public final class RaftStorage {
         return last == null ? 0 : last.index();
     }
 
+    /**
+     * Its member has applied that index. What lies before it is kept once for all logs of the group that agree on it; nothing but the heap shows that.
+     *
+     * @param group what servers have of the group, this one among them
+     */
+    public void share(long index, @Nullable RaftStorage[] group) {
+        if (LogPage.lineOf(index) == 0) {
+            log.page(index, group);
+        }
+    }
+
     // ---- when what is written is durable; term, vote, peer set and snapshots always are
 
     /** Called before the log is written, and before anybody asks: all that was there at the last sync is durable. */

@@ -144,6 +144,11 @@ final class Group {
         storages[seat(server)] = storage;
     }
 
+    /** See {@link RaftStorage#share}. */
+    void share(RaftStorage storage, long applied) {
+        storage.share(applied, storages);
+    }
+
     /** How many members run. */
     int members() {
         int count = 0;

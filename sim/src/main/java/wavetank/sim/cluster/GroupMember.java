@@ -298,6 +298,7 @@ final class GroupMember extends HostedNode implements RaftMember {
         if (!stopped) {
             sink.turn(this);
             node.applied(now, index, sink);
+            group.share(node.storage(), index);
         }
     }
 
