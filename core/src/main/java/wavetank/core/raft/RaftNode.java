@@ -71,7 +71,7 @@ public final class RaftNode extends RaftState {
 
     /** Whether {@link #deadline} lies before {@code time}. Mostly, no timeout need be drawn to know that. */
     public boolean isDueBefore(long time) {
-        boolean mayBe = electionAt >= 0 || ~electionAt + timings.electionMin() < time;
+        boolean mayBe = role == Role.LEADER || electionAt >= 0 || ~electionAt + timings.electionMin() < time;
         return mayBe && deadline() < time;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static wavetank.core.raft.RaftView.NOBODY;
 
 import org.junit.jupiter.api.Test;
+import wavetank.core.raft.RaftMessage.AppendEntry;
 import wavetank.core.raft.RaftMessage.AppendResponse;
 import wavetank.core.raft.RaftMessage.Proposal;
 
@@ -251,5 +252,17 @@ class LeadershipTest {
     void followerRefusesWhatOnlyALeaderAnswers() {
         Given given = new Given().started().then().when(new AppendResponse(0, 9, 9, true, 0));
         assertThat(given.effects()).isEmpty();
+    }
+
+    /** Each append entry arms the election timer, which says nothing of when a leader is due. */
+    @Test
+    void aLeaderThatHasHeardOneOfAnOlderTermIsStillDueAtItsHeartbeat() {
+        RaftNode node = new Given()
+                .log(0, 1)
+                .leading()
+                .when(new AppendEntry(2, 1, 0, 1, 1, EntryBatch.EMPTY))
+                .node();
+        assertThat(node.role()).isEqualTo(Role.LEADER);
+        assertThat(node.isDueBefore(node.deadline() + 1)).isTrue();
     }
 }
