@@ -22,17 +22,35 @@ public class LeaderLossBench extends MeasuredGroup {
 
     @Setup(Level.Invocation)
     public void settle() {
-        if (lost != RaftView.NOBODY) {
+        if (lost == RaftView.NOBODY) {
+            return;
+        }
+        if (tank.isUp(lost)) {
             tank.reconnect(lost);
             Tanks.awaitCaughtUp(tank, group, lost);
+        } else {
+            tank.restart(lost);
+            Tanks.awaitCaughtUp(tank, group, lost);
+            group.snapshot(group.leader()); // it is the next to die, and would replay its whole log
         }
     }
 
+    /** The leader's connections break; it goes on by itself. */
     @Benchmark
     public int nextLeader() {
         lost = group.leader();
         long elections = group.elections();
         tank.disconnect(lost);
+        Tanks.awaitElection(tank, group, elections);
+        return group.leader();
+    }
+
+    /** The leader's process dies. */
+    @Benchmark
+    public int nextLeaderAfterKill() {
+        lost = group.leader();
+        long elections = group.elections();
+        tank.kill(lost);
         Tanks.awaitElection(tank, group, elections);
         return group.leader();
     }

@@ -92,7 +92,15 @@ record Question(
                     TIMES_MICRO_RAFT[i],
                     ANYTHING));
             all.add(new Question(
-                    "elections R" + PEERS[i] + " by SIGKILL",
+                    "elections R" + PEERS[i] + ", the same after SIGKILL (wall)",
+                    Subject.of("LeaderLossBench.nextLeaderAfterKill", size),
+                    null,
+                    1,
+                    ELECTIONS[i] * MILLION,
+                    0,
+                    ANYTHING));
+            all.add(new Question(
+                    "elections R" + PEERS[i] + " by SIGKILL, restart included",
                     Subject.of("ElectionBench.leaderKilled", size),
                     null,
                     1,
@@ -145,7 +153,7 @@ record Question(
                     1,
                     0,
                     0,
-                    ANYTHING));
+                    NOTHING));
         }
     }
 

@@ -29,7 +29,6 @@ public class ReplicationBench extends Measured {
     private RaftTank tank = new RaftTank(RaftTank.Spec.of(Tanks.SEED, peers));
     private TankGroup group = tank.addGroup(1);
     private final Operation[] operations = new Operation[VARIETY];
-    private final EntryBatch[] single = new EntryBatch[VARIETY];
     private final EntryBatch[] batches = new EntryBatch[VARIETY];
     private int next;
 
@@ -41,17 +40,14 @@ public class ReplicationBench extends Measured {
         for (int i = 0; i < VARIETY; i++) {
             int size = PAYLOAD + i % 8;
             operations[i] = () -> size;
-            single[i] = operations[i];
-        }
-        for (int i = 0; i < VARIETY; i++) {
-            batches[i] = EntryBatch.of(Collections.nCopies(BATCH, single[i].entry(0)));
+            batches[i] = EntryBatch.of(Collections.nCopies(BATCH, operations[i]));
         }
     }
 
-    /** One entry in flight at a time; it was made before. */
+    /** One entry in flight at a time, appended at once. */
     @Benchmark
     public long oneByOne() {
-        return replicate(single);
+        return replicate(operations);
     }
 
     /** An append entry of 64 entries in flight at a time. */
@@ -61,7 +57,7 @@ public class ReplicationBench extends Measured {
         return replicate(batches);
     }
 
-    /** One entry in flight at a time, from an operation that the leader queues and makes an entry of. */
+    /** One entry in flight at a time, by way of the leader's queue of proposals. */
     @Benchmark
     public long proposed() {
         long applied = group.applied();

@@ -17,7 +17,7 @@ class BenchmarksRunTest {
     /** Methods × parameters. */
     private static final int ELECTION = 2 * 3;
 
-    private static final int LEADER_LOSS = 3;
+    private static final int LEADER_LOSS = 2 * 3;
     private static final int REPLICATION = 3 * 2;
     private static final int STEP_DOWN = 3;
     private static final int CATCHUP = 1;
