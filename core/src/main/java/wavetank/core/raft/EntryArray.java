@@ -1,6 +1,7 @@
 package wavetank.core.raft;
 
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Any batch but an operation by itself. */
@@ -54,6 +55,15 @@ final class EntryArray implements EntryBatch {
     @Override
     public boolean operationsOnly() {
         return operationsOnly;
+    }
+
+    @Override
+    public void forEachOperation(Consumer<Operation> taker) {
+        for (Entry entry : entries) {
+            if (entry instanceof Operation operation) {
+                taker.accept(operation);
+            }
+        }
     }
 
     @Override

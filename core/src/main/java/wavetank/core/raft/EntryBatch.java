@@ -33,26 +33,14 @@ public sealed interface EntryBatch permits Operation, EntryArray {
     boolean operationsOnly();
 
     /** Gives the operations of the layer above, in order. */
-    default void forEachOperation(Consumer<Operation> taker) {
-        for (int i = 0; i < entryCount(); i++) {
-            if (entry(i) instanceof Operation operation) {
-                taker.accept(operation);
-            }
-        }
-    }
+    void forEachOperation(Consumer<Operation> taker);
 
     /** Whether one of them adds a peer. */
-    default boolean addsPeers() {
-        return false;
-    }
+    boolean addsPeers();
 
     /** A peer set after those that add or remove a peer. */
-    default long change(long peers) {
-        return peers;
-    }
+    long change(long peers);
 
     /** How many of them add or remove a peer. */
-    default int membershipChanges() {
-        return 0;
-    }
+    int membershipChanges();
 }

@@ -1,5 +1,7 @@
 package wavetank.core.raft;
 
+import java.util.function.Consumer;
+
 /**
  * What a layer above proposes and gets back when it is committed (NATS {@code EntryNormal}). Immutable; RAFT looks only at its {@link #size}. It is also the batch of
  * itself alone.
@@ -24,5 +26,25 @@ public non-sealed interface Operation extends Entry, EntryBatch {
     @Override
     default boolean operationsOnly() {
         return true;
+    }
+
+    @Override
+    default void forEachOperation(Consumer<Operation> taker) {
+        taker.accept(this);
+    }
+
+    @Override
+    default boolean addsPeers() {
+        return false;
+    }
+
+    @Override
+    default long change(long peers) {
+        return peers;
+    }
+
+    @Override
+    default int membershipChanges() {
+        return 0;
     }
 }

@@ -108,7 +108,7 @@ public final class EventLoop {
     /** An event that has had to wait goes on at {@code time}, before all of that time that have not come as far. */
     public void release(Event event, long time, Waited where) {
         event.time = time;
-        event.made = now - (where.ordinal() + 1) * Event.HEAD_START;
+        event.made = now - where.headStart;
         place(event);
     }
 
