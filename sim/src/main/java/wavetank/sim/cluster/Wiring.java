@@ -34,7 +34,9 @@ final class Wiring {
         if (!up || !links.isConnected(a, b)) {
             forgetSent(links.link(a, b));
             forgetSent(links.link(b, a));
-            groups.all().forEach(group -> group.reconnected(a, b));
+            for (int i = 0; i < groups.all().size(); i++) { // allocates nothing, compiled or not
+                groups.all().get(i).reconnected(a, b);
+            }
         }
         links.connect(a, b, up);
     }

@@ -3,7 +3,6 @@ package wavetank.sim.loop;
 import static wavetank.core.kernel.Micros.NEVER;
 
 import java.util.Arrays;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
 
@@ -72,7 +71,9 @@ final class GroupQueues {
         disperse();
         crowded = group;
         wheel.restart();
-        moveTo(wheel::schedule, group);
+        for (Event event = pop(group); event != null; event = pop(group)) {
+            wheel.schedule(event);
+        }
     }
 
     /** No group's events lie in the wheel. */
@@ -131,23 +132,24 @@ final class GroupQueues {
         next[group] = head == null ? NEVER : head.time;
     }
 
-    /** Moves all to a wheel. */
+    /** Moves all to one queue. */
     void drainTo(EventQueue queue) {
         disperse();
         for (int group = 0; group < first.length; group++) {
-            moveTo(queue::schedule, group);
+            for (Event event = pop(group); event != null; event = pop(group)) {
+                queue.schedule(event);
+            }
             next[group] = NEVER;
         }
     }
 
-    private void moveTo(Consumer<Event> queue, int group) {
+    /** Takes the first event off a group's list. */
+    private @Nullable Event pop(int group) {
         Event event = first[group];
-        first[group] = null;
-        while (event != null) {
-            Event rest = event.next;
+        if (event != null) {
+            first[group] = event.next;
             event.next = null;
-            queue.accept(event);
-            event = rest;
         }
+        return event;
     }
 }
