@@ -8,23 +8,48 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import wavetank.core.kernel.Event;
 
-/** Time does not go back, not even for what has had to wait. */
 class EventLoopTest {
-    private final List<Object> seen = new ArrayList<>();
+    private final List<String> happened = new ArrayList<>();
     private final EventLoop loop = new EventLoop(new EventLoop.Handler() {
         @Override
         public void handle(Event event) {
-            throw new AssertionError("only tasks here");
+            throw new AssertionError("only tasks are scheduled here");
         }
 
         @Override
-        public void settled() {
-            // tasks set off nothing
-        }
+        public void settled() {}
     });
+
+    private void note(long time, String what) {
+        loop.at(time, () -> happened.add(what + " at " + loop.now()));
+    }
+
+    @Test
+    void goesNoFurtherThanItIsTold() {
+        note(10, "first");
+        note(11, "second");
+        loop.runUntil(10);
+        assertThat(happened).containsExactly("first at 10");
+        assertThat(loop.now()).isEqualTo(10);
+    }
+
+    @Test
+    void aTimeThatHasPassedMovesNoClockBack() {
+        loop.runUntil(100);
+        note(100, "now");
+        loop.runUntil(40);
+        loop.step(40);
+        assertThat(loop.runUntil(40, () -> false)).isFalse();
+        assertThat(loop.now()).isEqualTo(100);
+        assertThat(happened).isEmpty();
+        note(101, "soon");
+        loop.runUntil(200);
+        assertThat(happened).containsExactly("now at 100", "soon at 101");
+    }
 
     @Test
     void whatHasComeFarthestGoesOnFirst() {
+        List<Object> seen = new ArrayList<>();
         loop.at(10, () -> seen.add("under way"));
         loop.runUntil(5);
         for (Waited where : Waited.values()) {
@@ -38,6 +63,7 @@ class EventLoopTest {
 
     @Test
     void aSkippedEventOfTheSameMicrosecondIsPastIfItWasAtTheRelease() {
+        List<Boolean> seen = new ArrayList<>();
         loop.runUntil(10);
         for (long time : new long[] {10, 11}) {
             loop.release(EventLoop.task(() -> seen.add(loop.isPast(time, 3, 0))), time, Waited.ON_LINK);
@@ -49,7 +75,7 @@ class EventLoopTest {
     @Test
     void whatHasPassedCannotBeScheduled() {
         loop.runUntil(10);
-        assertThatThrownBy(() -> loop.at(9, seen::clear))
+        assertThatThrownBy(() -> note(9, "late"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("9 < 10");
     }
