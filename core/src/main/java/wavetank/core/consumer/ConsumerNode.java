@@ -19,6 +19,7 @@ import wavetank.core.api.Surroundings;
 import wavetank.core.kernel.Purpose;
 import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.Operation;
 import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftSnapshot;
@@ -443,8 +444,8 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     public void apply(long now, long index, EntryBatch entries) {
         for (int i = 0; i < entries.entryCount(); i++) {
             Entry entry = entries.entry(i);
-            if (entry instanceof ConsumerOp operation) {
-                applyOp(operation);
+            if (entry instanceof Operation operation) {
+                applyOp((ConsumerOp) operation);
             } else if (entry instanceof Entry.Snapshot snapshot && !isLeader()) {
                 state.restore((ConsumerSnapshot) snapshot.state());
             }

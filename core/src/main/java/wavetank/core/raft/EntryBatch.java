@@ -14,7 +14,7 @@ public sealed interface EntryBatch permits Operation, EntryArray {
     }
 
     static EntryBatch of(List<? extends Entry> entries) {
-        return copyOf(entries.toArray(new Entry[0]), 0, entries.size());
+        return entries.size() == 1 ? of(entries.get(0)) : new EntryArray(entries.toArray(new Entry[0]));
     }
 
     /** Those of a buffer from {@code from} to before {@code to}, copied. */

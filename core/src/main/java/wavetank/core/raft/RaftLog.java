@@ -34,9 +34,10 @@ final class RaftLog implements Harm.Records {
     private long bytes;
     private byte recordOverhead = FILE_RECORD;
 
-    /** How many entries from {@link #first} on lie on pages; null: none ever did. */
+    /** How many entries from {@link #first} on lie on pages. */
     private int paged;
 
+    /** Null: none ever did. */
     private @Nullable LogPages pages;
 
     /** The entries after those. Pages and snapshots leave few, which then move up. */

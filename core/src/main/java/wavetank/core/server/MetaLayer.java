@@ -22,6 +22,7 @@ import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.MembershipResult;
+import wavetank.core.raft.Operation;
 import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftHost;
 import wavetank.core.raft.RaftMember;
@@ -220,9 +221,9 @@ final class MetaLayer implements RaftDriver {
         snapshots.grown(entries);
         for (int i = 0; i < entries.entryCount() && !stopped; i++) {
             Entry entry = entries.entry(i);
-            if (entry instanceof MetaEntry operation) {
-                inflight.applied(operation);
-                decisions.apply(meaning(operation));
+            if (entry instanceof Operation operation) {
+                inflight.applied((MetaEntry) operation);
+                decisions.apply(meaning((MetaEntry) operation));
             } else if (entry instanceof Entry.AddPeer add) {
                 membershipChanged = true;
                 onPeerAdded(add.peer());

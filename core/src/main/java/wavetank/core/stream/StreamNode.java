@@ -12,6 +12,7 @@ import wavetank.core.api.SubjectMapping;
 import wavetank.core.api.Surroundings;
 import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.Operation;
 import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftSnapshot;
@@ -368,8 +369,8 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
     public void apply(long now, long index, EntryBatch entries) {
         for (int i = 0; i < entries.entryCount() && !broken; i++) {
             Entry entry = entries.entry(i);
-            if (entry instanceof StreamOp operation) {
-                applyOp(operation);
+            if (entry instanceof Operation operation) {
+                applyOp((StreamOp) operation);
             } else if (entry instanceof Entry.Snapshot snapshot) {
                 restore((StreamSnapshot) snapshot.state(), index);
             }

@@ -7,6 +7,7 @@ import wavetank.core.consumer.ConsumerOp;
 import wavetank.core.consumer.ConsumerSnapshot;
 import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.Operation;
 
 /** What the log of one consumer has shown: which messages it has given out, which were acknowledged. */
 final class ConsumerLedger {
@@ -59,8 +60,8 @@ final class ConsumerLedger {
         partial |= index > followed + 1;
         followed = index;
         for (int i = 0; i < entries.entryCount(); i++) {
-            if (entries.entry(i) instanceof ConsumerOp operation) {
-                note(operation, config);
+            if (entries.entry(i) instanceof Operation operation) {
+                note((ConsumerOp) operation, config);
             }
             partial |= entries.entry(i) instanceof Entry.Snapshot;
         }

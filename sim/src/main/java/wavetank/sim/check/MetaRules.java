@@ -18,6 +18,7 @@ import wavetank.core.meta.MetaState;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
+import wavetank.core.raft.Operation;
 import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftView;
 import wavetank.core.server.ServerInsight;
@@ -93,8 +94,8 @@ final class MetaRules implements ClusterObserver {
             told = copyOf(view.self());
         }
         for (int i = 0; i < entries.entryCount(); i++) {
-            if (entries.entry(i) instanceof MetaEntry operation) {
-                tell(operation, view.self());
+            if (entries.entry(i) instanceof Operation operation) {
+                tell((MetaEntry) operation, view.self());
             } else if (entries.entry(i) instanceof Entry.RemovePeer remove) {
                 placements.removed(remove.peer(), true);
             } else if (entries.entry(i) instanceof Entry.AddPeer add) {

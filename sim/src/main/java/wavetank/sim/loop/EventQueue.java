@@ -56,8 +56,11 @@ public final class EventQueue {
     }
 
     public long size() {
-        placeStanding();
-        return wheel.size() + Integer.bitCount(~free);
+        long size = wheel.size() + Integer.bitCount(~free);
+        for (Event event = standing.next; event != null; event = event.next) {
+            size++;
+        }
+        return size;
     }
 
     /** Adds an event; its time must not lie before that of the last event taken, nor before it was made. */
@@ -121,7 +124,8 @@ public final class EventQueue {
             wheel.schedule(event);
         } else {
             beginRound(event.made);
-            seat(event);
+            boolean seated = seat(event);
+            assert seated : event;
         }
     }
 
