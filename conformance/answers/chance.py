@@ -122,8 +122,6 @@ HEADERS = {
     "Nats-Incr": ["1", "+2", "-1", "x"],
     "X": ["y"],
 }
-if SIZE == 1:  # several servers are never the same after a wrong one
-    HEADERS["Nats-Expected-Last-Msg-Id"] = ["m1", "m2"]
 MESSAGES = [{"seq": 1}, {"seq": 3}, {"seq": 0}, {"last_by_subj": "a"}, {"last_by_subj": "b.*"}, {"seq": 2, "next_by_subj": "a.*"}, {}]
 PURGES = [{}, {"filter": "a"}, {"filter": "a.*"}, {"seq": 1}, {"seq": 4}, {"keep": 0}, {"keep": 2}, {"seq": 5, "keep": 1}, {"filter": ">", "keep": 1}]
 PULL_SETTINGS = {

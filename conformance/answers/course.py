@@ -150,13 +150,8 @@ class Course:
     def edit_consumer(self):
         consumer = self.one(list(self.consumers))
         config = dict(self.consumers[consumer])
-        what = self.one(["filter_subject", "max_ack_pending", "max_deliver", "description", "headers_only", "num_replicas"])
-        if what == "filter_subject":
-            config.pop(what, None)
-            word = None if self.config["retention"] == "workqueue" else self.one([None, "a", "b", ">"])
-            if word:
-                config[what] = f"{self.name}.{word}"
-        elif what == "max_ack_pending" and config["ack_policy"] != "none":
+        what = self.one(["max_ack_pending", "max_deliver", "description", "headers_only", "num_replicas"])
+        if what == "max_ack_pending" and config["ack_policy"] != "none":
             config[what] = self.one([1, 2, 5])
         elif what == "max_deliver":
             config[what] = self.one([1, 3, -1])

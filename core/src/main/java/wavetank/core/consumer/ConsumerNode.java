@@ -70,12 +70,6 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     /** Whether it begins with the first message, whatever it is to do. */
     private boolean beginsAtFirst;
 
-    /**
-     * Whether the stream no longer tells it of new messages. A consumer that loses its filters is struck off the list of those who hear of their subjects, and not put on it
-     * again, until it has filters or its server starts anew (NATS {@code swapSigSubs}) [measured].
-     */
-    private boolean isForgotten;
-
     /** Clients of another leader: they hear of it should this one take over, not alone. */
     private final WaitingElsewhere waiting = new WaitingElsewhere();
 
@@ -135,7 +129,6 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
         config = newConfig;
         filters = newConfig.filters();
         boolean isOther = !Set.copyOf(old).equals(Set.copyOf(filters));
-        isForgotten = isOther ? filters.isEmpty() : isForgotten;
         Delivering office = delivering;
         if (office != null) {
             office.update(newConfig, filters);
@@ -324,7 +317,7 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     }
 
     private boolean hearsOf(StoredMessage message) {
-        return !isForgotten && Subjects.matchesAny(filters, message.subject());
+        return Subjects.matchesAny(filters, message.subject());
     }
 
     /** A message has left the stream. */
@@ -341,9 +334,6 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
         if (office != null) {
             StoredMessage only = purged.only();
             office.purged(filter, purged, only != null && hearsOf(only), state);
-            if (isForgotten) {
-                office.open().pending(); // counted now: later there may be some that it does not hear of
-            }
         }
     }
 

@@ -16,7 +16,6 @@ package wavetank.core.raft;
  *   <tr><td>log writes</td><td>synced by timer</td><td>the same</td><td>synced before anything is said of them</td></tr>
  *   <tr><td>delete of a message that is not there yet</td><td>goes into the log, and strikes whoever replays that later</td><td>the same</td><td>refused</td></tr>
  *   <tr><td>request for a stored message</td><td>answered by whoever believes to lead, or has a replica</td><td>the same</td><td>answered by the leader when its log has said that it leads</td></tr>
- *   <tr><td>message whose publisher expected another {@code Nats-Expected-Last-Msg-Id}, where there are replicas</td><td>is refused, and the stream takes none any more</td><td>is refused</td><td>is refused</td></tr>
  *   <tr><td>consumer that is ahead of its stream at a start, neither having replicas</td><td>is taken back</td><td>waits</td><td>is taken back</td></tr>
  * </table>
  */
@@ -101,7 +100,7 @@ public final class RaftProfile {
         return this != V2_12_1;
     }
 
-    /** Whether replicas stop for good at what they take for a failed write: a committed message after another id than its publisher expected, or one that their server has no room for. */
+    /** Returns whether a stream replica halts after a failed write. */
     public boolean haltsAtFailedWrites() {
         return this == V2_14_5;
     }

@@ -436,10 +436,6 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
             clfs++;
             traces.refused(config, op, dedup.last());
             answer(op, new ApiResponse.PubFailed(config.name(), refusal));
-            if (member().view().profile().haltsAtFailedWrites()) {
-                String expected = op.headers().get(PublishCheck.EXPECTED_LAST_MSG_ID);
-                halt("last msgid mismatch: \"" + expected + "\" vs \"" + dedup.last() + "\"");
-            }
             return;
         }
         boolean isKept = isKept(op.subject());

@@ -46,7 +46,7 @@ enum Excuse {
      * has come deletes it. Seen on real servers of 2.14.5.
      */
     VAIN_DELETE,
-    /** In 2.14.5: the replicas of a stream have met a message whose publisher expected another last id, and apply nothing any more. */
+    /** In 2.14.5: a stream replica has halted and applies no further entries. */
     HALTED,
     /** In 2.12.1: a server goes on without the snapshot that it cannot read (NATS issue 7556). */
     SNAPSHOT_IGNORED,

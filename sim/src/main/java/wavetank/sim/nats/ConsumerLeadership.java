@@ -6,10 +6,7 @@ import wavetank.core.api.ConsumerInfo;
 import wavetank.core.api.Placement;
 import wavetank.sim.nats.cli.Values;
 
-/**
- * {@code consumer cluster step-down}. Where the real tool's one-shot timer lets it hang when the leader is the same after half a
- * second, this one polls as was meant: five times.
- */
+/** Implements {@code consumer cluster step-down}. Polls for the new leader at most five times. */
 final class ConsumerLeadership {
     private static final int LOOKS = 5;
 

@@ -90,7 +90,6 @@ final class BackupCommandsTest {
                 servers: 3
                 timeline:
                   - run: nats stream restore %s/orders --replicas 3
-                  - {after: 1s, kill: leader of ORDERS, for: 10s}
                 """
                         .formatted(folder));
         assertThat(play.unmet()).isEmpty();

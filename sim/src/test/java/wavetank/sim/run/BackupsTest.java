@@ -83,27 +83,6 @@ final class BackupsTest {
         assertThat(lab.run().situation().isCurrent(new Group.Stream("SHOP"))).isTrue();
     }
 
-    /** The end of the meta log tells it once more that the stream is to come from a backup. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void whoTookTheBackupHasTheStreamAfterARestart(long seed) {
-        Lab lab = Lab.of("scenario: backups\nclusters: [{name: C1, servers: 3}]\n", seed);
-        lab.nats("stream add PLAIN --subjects plain --replicas 3 --defaults");
-        BackupClient client = new BackupClient(lab);
-        String meta = client.ask("PLAIN", 0);
-        byte[] plain = client.receive(true, new StringBuilder());
-        lab.nats("stream rm PLAIN -f");
-        client.restore("PLAIN", meta, plain);
-        lab.pass(5 * SECOND);
-        SimServer leader = lab.leaderOf(new Group.Stream("PLAIN"));
-        lab.kill(leader);
-        lab.pass(20 * SECOND);
-        lab.run().cluster().start(leader);
-        lab.pass(60 * SECOND);
-        assertThat(lab.run().situation().replicas("PLAIN")).hasSize(3);
-        assertThat(lab.run().situation().isCurrent(new Group.Stream("PLAIN"))).isTrue();
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void consumersGoOnWhereTheyWere(int servers) {

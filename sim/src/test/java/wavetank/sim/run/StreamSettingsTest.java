@@ -122,19 +122,6 @@ final class StreamSettingsTest {
                         type + "\"gap\",\"reason\":\"incomplete\"}", type + "\"late\",\"reason\":\"timeout\"}");
     }
 
-    /** Only 2.14.5 halts a stream at a wrong last message id: {@code found-wrong-id-halts-stream}. */
-    @ParameterizedTest
-    @CsvSource({"2.12.1, '\"seq\":1'", "textbook, '\"seq\":1'", "2.14.5, silence"})
-    void aWrongLastIdIsRefused(String profile, String next) {
-        Lab other = Lab.of("scenario: id\nserver: " + profile + "\nclusters: [{name: C1, servers: 3}]\n", 4);
-        SimConnection publisher = new SimConnection(
-                other.run().cluster(), other.run().cluster().connect(other.server("n1-c1"), "APP", "app"));
-        CapturedAnswers.ask(publisher, "$JS.API.STREAM.CREATE.I", Headers.NONE, "{\"name\":\"I\",\"num_replicas\":3}");
-        assertThat(CapturedAnswers.ask(publisher, "I", Headers.of("Nats-Expected-Last-Msg-Id", "x"), ""))
-                .contains("wrong last msg ID: ");
-        assertThat(CapturedAnswers.ask(publisher, "I", Headers.NONE, "")).contains(next);
-    }
-
     /** Twenty at once do not lose each other's, and the next leader goes on from their sum. */
     @Test
     void aCounterSurvivesItsLeader() {
