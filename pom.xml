@@ -18,7 +18,6 @@
   <modules>
     <module>core</module>
     <module>sim</module>
-    <module>launcher</module>
     <module>bench</module>
   </modules>
 
@@ -40,7 +39,6 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <jline.version>3.30.16</jline.version>
     <jspecify.version>1.0.0</jspecify.version>
-    <asm.version>9.9</asm.version>
     <jmh.version>1.37</jmh.version>
 
     <junit.version>5.14.4</junit.version>
