@@ -276,7 +276,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>-ea -Dslf4j.internal.verbosity=ERROR -Xss4m -XX:+UseSerialGC ${test.compiler} -Duser.language=en -Dfile.encoding=UTF-8 -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
+            <argLine>-ea -Dslf4j.internal.verbosity=ERROR -Xss4m -XX:+UseSerialGC ${test.compiler} -Duser.language=en -Dfile.encoding=UTF-8 -Djqwik.database=${project.build.directory}/jqwik-database-${surefire.forkNumber}</argLine>
             <!-- Two cores are enough to test on, and both are used: classes are shared out between two processes. -->
             <forkCount>2</forkCount>
             <trimStackTrace>true</trimStackTrace>

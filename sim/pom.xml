@@ -68,6 +68,17 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Tests name files relative to the repository root, as users do. -->
+          <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+          <!-- Golden data that the modules share. -->
+          <additionalClasspathElements>
+            <additionalClasspathElement>${maven.multiModuleProjectDirectory}/sim/testdata</additionalClasspathElement>
+          </additionalClasspathElements>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
       </plugin>

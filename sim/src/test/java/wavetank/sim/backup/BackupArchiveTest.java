@@ -34,7 +34,7 @@ final class BackupArchiveTest {
     private static final byte[] SHOP = real();
 
     private static byte[] real() {
-        try (InputStream in = BackupArchiveTest.class.getResourceAsStream("shop.tar.s2")) {
+        try (InputStream in = BackupArchiveTest.class.getResourceAsStream("/backup/shop.tar.s2")) {
             return Objects.requireNonNull(in).readAllBytes();
         } catch (IOException e) {
             throw new AssertionError(e);

@@ -19,7 +19,7 @@ final class Captures {
     private Captures() {}
 
     static byte[] bytes(String name) {
-        try (InputStream in = Captures.class.getResourceAsStream(name)) {
+        try (InputStream in = Captures.class.getResourceAsStream("/importer/" + name)) {
             assertThat(in).as(name).isNotNull();
             return in == null ? new byte[0] : in.readAllBytes();
         } catch (IOException e) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page on rules has a row for each, with its name and what excuses it, and explains each excuse. */
 final class ChecksPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "checks.md");
+    private static final Path PAGE = Path.of("docs", "checks.md");
 
     private static String words(Excuse excuse) {
         return excuse.name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * loaded a second time around it; the product itself knows nothing of this.
  */
 final class Mutant {
-    private static final Path SOURCES = Path.of("../core/src/main/java");
+    private static final Path SOURCES = Path.of("core/src/main/java");
     private static final String CORE = "wavetank.core.";
 
     /** Changed sources, by name of their class. */

@@ -63,7 +63,7 @@ class RandomSchedulesTest {
     }
 
     /**
-     * nats-server 2.14.5 has gaps here ({@code SpeculativeChanges}, conformance/membership): two changes at once (S9) in 5 of 1,000 schedules; a
+     * nats-server 2.14.5 has gaps here ({@code SpeculativeChanges}, sim/conformance/membership): two changes at once (S9) in 5 of 1,000 schedules; a
      * member whose own removal is in flight does not stand, not even if only its log is long enough to win (L1), in 1 of 1,000; S4 or S6 in 2 of
      * 10,000; S1, S2 or L2 in less. Each time the checker has seen the gap that it comes from.
      */
@@ -147,7 +147,7 @@ class RandomSchedulesTest {
         assertThat(SchedulePlayer.play(schedule)).isEmpty();
     }
 
-    /** conformance/membership, {@code NewcomerThatNobodyAddedIsElected}. */
+    /** sim/conformance/membership, {@code NewcomerThatNobodyAddedIsElected}. */
     @Example
     void aNewcomerThatNobodyHasAddedMayBeElectedByThoseWhoLag() {
         List<Step> steps = List.of(
@@ -163,7 +163,7 @@ class RandomSchedulesTest {
         assertAnomaly(schedule, Invariant.S4);
     }
 
-    /** Who has the snapshot must start over then: conformance/membership, {@code ResetKeepsTheIndexOfTheSnapshot}. */
+    /** Who has the snapshot must start over then: sim/conformance/membership, {@code ResetKeepsTheIndexOfTheSnapshot}. */
     @Example
     void aLeaderIsSeenToLackWhatOnlyASnapshotStillHolds() {
         List<Step> steps = List.of(

@@ -424,7 +424,7 @@ final class SchedulePlayer {
 
     /**
      * Over links that take so long there and back that whoever refuses a vote stands before it hears who has won, two members with the longest
-     * logs may unseat each other for minutes, as on real servers (conformance/membership). That has to end when links are fair.
+     * logs may unseat each other for minutes, as on real servers (sim/conformance/membership). That has to end when links are fair.
      */
     private boolean isCurrentOverFairLinks() {
         if (weather == Schedule.Weather.FAIR) {

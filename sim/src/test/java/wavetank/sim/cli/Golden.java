@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /** Files that show what is written; {@code -Dgolden.rewrite=true} writes them anew. */
 final class Golden {
-    private static final Path FOLDER = Path.of("src/test/resources/wavetank/sim/cli");
+    private static final Path FOLDER = Path.of("sim/testdata/cli");
 
     private Golden() {}
 

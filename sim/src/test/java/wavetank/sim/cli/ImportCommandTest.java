@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real cluster's capture, and what the tool then reports of the simulated one. */
 final class ImportCommandTest {
-    private static final String CAPTURES = "src/test/resources/wavetank/sim/capture/";
+    private static final String CAPTURES = "sim/testdata/importer/";
 
     /** As the real tool reported it when the archive was made. */
     private static final String REAL_STREAMS =

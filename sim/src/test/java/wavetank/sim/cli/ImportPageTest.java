@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code docs/import.md} as somebody follows it, with a real archive. */
 final class ImportPageTest {
-    private static final String ARCHIVE = "src/test/resources/wavetank/sim/capture/five-servers.zip";
+    private static final String ARCHIVE = "sim/testdata/importer/five-servers.zip";
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -20,7 +20,7 @@ final class ImportPageTest {
 
     @Test
     void itsCommandsWorkOneAfterTheOther() throws IOException {
-        String page = Files.readString(Path.of("../docs/import.md"));
+        String page = Files.readString(Path.of("docs/import.md"));
         List<String> commands =
                 page.lines().filter(line -> line.startsWith("./wavetank ")).toList();
         assertThat(commands).hasSizeGreaterThan(4);

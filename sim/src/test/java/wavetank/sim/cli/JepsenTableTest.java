@@ -43,7 +43,7 @@ final class JepsenTableTest {
 
     @Test
     void powerAndDamageLoseMessagesAndNothingElseDoes() {
-        Typed sweep = Typed.words("sweep", "../scenarios/jepsen", "--seeds", "1.." + RUNS);
+        Typed sweep = Typed.words("sweep", "scenarios/jepsen", "--seeds", "1.." + RUNS);
         assertThat(sweep.status()).as(sweep.out()).isEqualTo(ExitCodes.OK);
         Map<String, Row> rows = rows(sweep.out().lines().toList());
         List<String> harmless = new ArrayList<>();
@@ -68,9 +68,9 @@ final class JepsenTableTest {
 
     @Test
     void pageHasALineForEachScenarioAndNoneThatFailed() throws IOException {
-        Map<String, Row> shown = rows(Files.readAllLines(Path.of("..", "docs", "jepsen.md")));
+        Map<String, Row> shown = rows(Files.readAllLines(Path.of("docs", "jepsen.md")));
         List<String> titles = ScenarioFiles.load(
-                        List.of("../scenarios/jepsen"),
+                        List.of("scenarios/jepsen"),
                         Optional.empty(),
                         Console.piped(text -> {}, text -> {}, new TreeMap<>()))
                 .stream()

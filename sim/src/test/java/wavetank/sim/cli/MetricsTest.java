@@ -64,7 +64,7 @@ final class MetricsTest {
     /** Each family has its type before its samples, and all of them together; each series goes on in time, counters do not fall. */
     @Test
     void keepsToTheGrammar() throws IOException {
-        List<String> lines = metrics("../scenarios/administration.yaml").lines().toList();
+        List<String> lines = metrics("scenarios/administration.yaml").lines().toList();
         Set<String> families = new HashSet<>();
         SortedMap<String, Double> times = new TreeMap<>();
         SortedMap<String, Long> counts = new TreeMap<>();
@@ -100,10 +100,10 @@ final class MetricsTest {
 
     @Test
     void whoMeasuresChangesNothing() {
-        String[] plain = {"run", "../scenarios/administration.yaml", "--json"};
+        String[] plain = {"run", "scenarios/administration.yaml", "--json"};
         String[] measured = {
             "run",
-            "../scenarios/administration.yaml",
+            "scenarios/administration.yaml",
             "--json",
             "--metrics",
             directory.resolve("m").toString()

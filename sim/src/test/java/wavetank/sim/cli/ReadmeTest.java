@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The README promises nothing that is not there. */
 final class ReadmeTest {
-    private static final Path ROOT = Path.of("..");
+    private static final Path ROOT = Path.of("");
 
     private static String readme() throws IOException {
         return Files.readString(ROOT.resolve("README.md"));
@@ -60,7 +60,7 @@ final class ReadmeTest {
     @Test
     void theOutputItShowsIsReal() throws IOException {
         String path = "scenarios/administration.yaml";
-        String real = Typed.words("run", "../" + path).out().replace("../" + path, path);
+        String real = Typed.words("run", path).out();
         List<String> shown = shownOutput();
         assertThat(shown).hasSizeGreaterThan(20);
         assertThat(real.lines()).as("run .ci/readme").containsSubsequence(shown);

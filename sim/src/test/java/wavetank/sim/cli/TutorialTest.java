@@ -21,7 +21,7 @@ import wavetank.sim.scenario.text.ShellWords;
  * {@code tail -N} are understood.
  */
 final class TutorialTest {
-    private static final Path PAGE = Path.of("..", "docs", "tutorial.md");
+    private static final Path PAGE = Path.of("docs", "tutorial.md");
     private static final Pattern BLOCK = Pattern.compile("(?s)```console\n\\$ \\./wavetank ([^\n]*)\n(.*?)```");
     private static final Pattern PIPE = Pattern.compile("(.*?) \\| (head|tail) -(\\d+)");
 
@@ -43,7 +43,7 @@ final class TutorialTest {
     private static String run(List<String> words) {
         Typed typed = Typed.words(words.toArray(new String[0]));
         assertThat(typed.err()).as("%s", words).isEmpty();
-        return typed.out().replace("../scenarios/", "scenarios/");
+        return typed.out();
     }
 
     /** By their words: some commands are shown twice, beginning and end. */
@@ -52,10 +52,7 @@ final class TutorialTest {
     private String output(MatchResult block) {
         Matcher pipe = PIPE.matcher(block.group(1));
         boolean piped = pipe.matches();
-        List<String> words = new ArrayList<>();
-        for (String word : ShellWords.split(piped ? pipe.group(1) : block.group(1))) {
-            words.add(word.startsWith("scenarios/") ? "../" + word : word);
-        }
+        List<String> words = ShellWords.split(piped ? pipe.group(1) : block.group(1));
         String out = printed.computeIfAbsent(words, TutorialTest::run);
         if (!piped) {
             return out;

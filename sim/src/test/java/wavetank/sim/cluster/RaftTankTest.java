@@ -63,7 +63,7 @@ class RaftTankTest {
         assertThat(group.isSettled()).isTrue();
     }
 
-    /** So it is with real nodes: conformance/membership, {@code DuelOverSlowLinks}. */
+    /** So it is with real nodes: sim/conformance/membership, {@code DuelOverSlowLinks}. */
     @Test
     void overSlowLinksTwoLongLogsMayUnseatEachOtherForManyTerms() {
         assertThat(mostTermsAfterARestart(Latency.uniform(300_000, 500_000))).isGreaterThan(10);

@@ -61,8 +61,8 @@ final class EvolutionTest {
     /** By repetition: the changes of one group's row, as far as its leader stays. */
     private static SortedMap<String, List<Change>> real(String file, String group, long until) throws IOException {
         SortedMap<String, List<Change>> byRepetition = new TreeMap<>();
-        try (InputStream in =
-                Objects.requireNonNull(EvolutionTest.class.getResourceAsStream("evolution/" + file), file)) {
+        try (InputStream in = Objects.requireNonNull(
+                EvolutionTest.class.getResourceAsStream("/conformance/evolution/" + file), file)) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             text.lines().skip(1).map(line -> List.of(line.split(",", -1))).forEach(f -> {
                 if (f.get(2).equals(group) && Long.parseLong(f.get(1)) < until) {

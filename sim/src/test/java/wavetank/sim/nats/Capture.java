@@ -35,7 +35,7 @@ public record Capture(
 
     public static List<Capture> all() {
         List<Capture> captures = new ArrayList<>();
-        for (String line : text("/wavetank/sim/nats/captures.tsv").lines().toList()) {
+        for (String line : text("/natscli/captures.tsv").lines().toList()) {
             if (!line.startsWith("#")) {
                 captures.add(read(line.split("\t", -1)));
             }
@@ -102,7 +102,7 @@ public record Capture(
 
     private String path(String ending) {
         String shared = "/oracle/" + name + ending;
-        return Capture.class.getResource(shared) == null ? "/wavetank/sim/nats" + shared : shared;
+        return Capture.class.getResource(shared) == null ? "/natscli" + shared : shared;
     }
 
     static String text(String resource) {

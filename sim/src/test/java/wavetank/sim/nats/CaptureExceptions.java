@@ -10,8 +10,7 @@ final class CaptureExceptions {
     /** Reasons by the captures' names. */
     static Map<String, String> all() {
         Map<String, String> reasons = new TreeMap<>();
-        for (String line :
-                Capture.text("/wavetank/sim/nats/exceptions.tsv").lines().toList()) {
+        for (String line : Capture.text("/natscli/exceptions.tsv").lines().toList()) {
             if (!line.startsWith("#")) {
                 String[] fields = line.split("\t", 2);
                 reasons.put(fields[0], fields[1]);

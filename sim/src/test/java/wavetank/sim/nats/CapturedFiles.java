@@ -18,8 +18,7 @@ final class CapturedFiles implements Files {
 
     private static Path backups() {
         try {
-            return Path.of(Objects.requireNonNull(
-                            CapturedFiles.class.getResource("/wavetank/sim/nats/oracle/28-backups/files"))
+            return Path.of(Objects.requireNonNull(CapturedFiles.class.getResource("/natscli/oracle/28-backups/files"))
                     .toURI());
         } catch (URISyntaxException e) {
             throw new AssertionError(e);

@@ -147,7 +147,7 @@ class HelpPagesTest {
         args.add("--help");
         String file = command.isEmpty() ? "nats" : command.replace(' ', '-');
         assertThat(withoutToday(printed(args, Style.MODERN)))
-                .isEqualTo(withoutToday(Capture.text("/wavetank/sim/nats/help/" + file + ".txt")));
+                .isEqualTo(withoutToday(Capture.text("/natscli/help/" + file + ".txt")));
     }
 
     @Test

@@ -53,7 +53,7 @@ public record PromptSession(Capture capture, List<String> screens, List<String> 
     }
 
     private static String resource(Capture capture, String ending) {
-        return "/wavetank/sim/nats/oracle/" + capture.name() + ending;
+        return "/natscli/oracle/" + capture.name() + ending;
     }
 
     /** All that the real tool wrote, escape sequences included. */

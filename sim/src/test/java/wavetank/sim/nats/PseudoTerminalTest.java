@@ -43,7 +43,7 @@ class PseudoTerminalTest {
                 .filter(each -> each.name().equals(CAPTURE))
                 .findFirst()
                 .orElseThrow();
-        String captured = Capture.text("/wavetank/sim/nats/oracle/" + CAPTURE + ".prompts.txt");
+        String captured = Capture.text("/natscli/oracle/" + CAPTURE + ".prompts.txt");
         List<String> expected = questions(captured.substring(captured.lastIndexOf("=====")));
         // A key that comes before the question listens is shown by the terminal itself: the question then stands there
         // twice.

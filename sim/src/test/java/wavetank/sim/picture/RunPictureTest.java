@@ -104,12 +104,12 @@ final class RunPictureTest {
     /** {@code -Dgolden.rewrite=true} draws it anew. */
     @Test
     void thePictureInTheReadmeIsThatOfItsScenario() throws IOException {
-        Path scenario = Path.of("../scenarios/first/07-partition.yaml");
+        Path scenario = Path.of("scenarios/first/07-partition.yaml");
         String page = page(ScenarioReader.read("07-partition.yaml", Files.readString(scenario)), 1);
         String svg = page.substring(page.indexOf("<svg "), page.indexOf("</svg>"))
                 .replaceFirst("<svg ", "<svg xmlns=\"http://www.w3.org/2000/svg\" ")
                 .replaceFirst(">", "><style>" + Matcher.quoteReplacement(Page.style()) + "</style>");
-        Path drawn = Path.of("../docs/partition.svg");
+        Path drawn = Path.of("docs/partition.svg");
         if (Boolean.getBoolean("golden.rewrite")) {
             Files.writeString(drawn, svg + "</svg>\n");
         }

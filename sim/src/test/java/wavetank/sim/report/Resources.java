@@ -10,7 +10,7 @@ final class Resources {
     private Resources() {}
 
     static String text(String name) {
-        try (InputStream in = Resources.class.getResourceAsStream(name)) {
+        try (InputStream in = Resources.class.getResourceAsStream(name.startsWith("/") ? name : "/reports/" + name)) {
             if (in == null) {
                 throw new IllegalArgumentException("no resource " + name);
             }

@@ -50,8 +50,8 @@ final class BackupCommandsTest {
     @Test
     void backupOfARealServerRestores(@TempDir Path folder) throws IOException {
         for (String name : new String[] {"backup.json", "stream.tar.s2"}) {
-            try (var in = BackupCommandsTest.class.getResourceAsStream(
-                    "/wavetank/sim/nats/oracle/28-backups/files/big/" + name)) {
+            try (var in =
+                    BackupCommandsTest.class.getResourceAsStream("/natscli/oracle/28-backups/files/big/" + name)) {
                 Files.copy(Objects.requireNonNull(in), folder.resolve(name));
             }
         }

@@ -28,10 +28,10 @@ import wavetank.sim.scenario.Group;
 /** Backups of streams, and what becomes of them; {@code shop} is one that nats-server 2.14.5 has made. */
 final class BackupsTest {
     private static final byte[] SHOP = archive();
-    private static final String SHOP_META = Files.resource("/wavetank/sim/backup/shop.json");
+    private static final String SHOP_META = Files.resource("/backup/shop.json");
 
     private static byte[] archive() {
-        try (InputStream in = BackupsTest.class.getResourceAsStream("/wavetank/sim/backup/shop.tar.s2")) {
+        try (InputStream in = BackupsTest.class.getResourceAsStream("/backup/shop.tar.s2")) {
             return Objects.requireNonNull(in).readAllBytes();
         } catch (IOException e) {
             throw new AssertionError(e);

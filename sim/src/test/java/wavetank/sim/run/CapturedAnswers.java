@@ -16,7 +16,7 @@ import wavetank.sim.cluster.ServedClient;
 import wavetank.sim.nats.Connection;
 import wavetank.sim.wire.HeaderBlock;
 
-/** Asks a cluster what real servers were asked, and compares the answers; see {@code conformance/answers/capture.py}. */
+/** Asks a cluster what real servers were asked, and compares the answers; see {@code sim/conformance/answers/capture.py}. */
 final class CapturedAnswers {
     /** What stands for an answer that is long, or did not come. */
     private static final Set<String> WORDS = Set.of("fine", "nobody", "silence");

@@ -140,9 +140,8 @@ final class CapturedFoldersTest {
 
     private static String captured(String name) {
         InputStream shared = Files.class.getResourceAsStream("/oracle/" + name + ".txt");
-        try (InputStream in = shared != null
-                ? shared
-                : Files.class.getResourceAsStream("/wavetank/sim/nats/oracle/" + name + ".txt")) {
+        try (InputStream in =
+                shared != null ? shared : Files.class.getResourceAsStream("/natscli/oracle/" + name + ".txt")) {
             if (in == null) {
                 throw new AssertionError("no capture " + name);
             }

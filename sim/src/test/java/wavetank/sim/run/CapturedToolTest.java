@@ -49,7 +49,7 @@ final class CapturedToolTest {
     /** Messages as the tool keeps them, one after the other: as good as text. */
     private static final Pattern DUMP = Pattern.compile("\\{\"Subject\"");
 
-    /** Of {@code conformance/tool}, with the folders of their captures. */
+    /** Of {@code sim/conformance/tool}, with the folders of their captures. */
     private static final Map<String, String> PLANS = Map.of(
             "servers", "15-servers-and-accounts",
             "streams", "16-streams-and-consumers",

@@ -10,8 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Captured requests and answers; they lie with the tests that had them first. */
 final class Captures {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
-    private static final List<String> PLACES =
-            List.of("/oracle/", "/wavetank/sim/nats/oracle/", "/wavetank/sim/run/captured/");
+    private static final List<String> PLACES = List.of("/oracle/", "/natscli/oracle/", "/run/captured/");
 
     private Captures() {}
 

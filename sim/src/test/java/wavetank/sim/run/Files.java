@@ -10,13 +10,13 @@ import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Texts that the tests use. */
 final class Files {
-    private static final Path SCENARIOS = Path.of("..", "scenarios");
+    private static final Path SCENARIOS = Path.of("scenarios");
 
     private Files() {}
 
     /** A file beside the tests of this package. */
     static String resource(String name) {
-        try (InputStream in = Files.class.getResourceAsStream(name)) {
+        try (InputStream in = Files.class.getResourceAsStream(name.startsWith("/") ? name : "/run/" + name)) {
             if (in == null) {
                 throw new IllegalArgumentException("no resource " + name);
             }

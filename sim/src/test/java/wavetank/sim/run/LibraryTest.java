@@ -15,7 +15,7 @@ import wavetank.sim.scenario.Scenario;
 
 /** The scenarios that the project ships do what they say, and its index names each of them. */
 final class LibraryTest {
-    private static final Path LIBRARY = Path.of("..", "scenarios");
+    private static final Path LIBRARY = Path.of("scenarios");
 
     /** Played by tests of their own, over more seeds. */
     private static final List<String> ELSEWHERE = List.of("administration.yaml", "administration-supercluster.yaml");

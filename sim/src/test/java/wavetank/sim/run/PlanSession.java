@@ -20,7 +20,7 @@ import wavetank.sim.serve.RealTool;
 import wavetank.sim.serve.ServedRun;
 
 /**
- * A plan of {@code conformance/tool}, by which the real tool was captured at real servers, carried out at simulated ones. Its README tells what the lines
+ * A plan of {@code sim/conformance/tool}, by which the real tool was captured at real servers, carried out at simulated ones. Its README tells what the lines
  * mean.
  */
 final class PlanSession {
@@ -92,7 +92,7 @@ final class PlanSession {
 
     private static List<String> lines(String plan) {
         try {
-            return java.nio.file.Files.readAllLines(Path.of("..", "conformance", "tool", plan + ".plan")).stream()
+            return java.nio.file.Files.readAllLines(Path.of("sim", "conformance", "tool", plan + ".plan")).stream()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .toList();
         } catch (IOException e) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.cluster.SimServer;
 
-/** What is there after all servers were killed and started again, as seen on three real ones ({@code conformance/tool/commands/restarts.txt}). */
+/** What is there after all servers were killed and started again, as seen on three real ones ({@code sim/conformance/tool/commands/restarts.txt}). */
 final class RestartedClusterTest {
     private final Lab lab = Lab.of(
             """

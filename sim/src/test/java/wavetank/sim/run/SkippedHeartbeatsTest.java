@@ -88,10 +88,10 @@ final class SkippedHeartbeatsTest {
     static Stream<Path> scenarios() throws IOException {
         List<Path> all = new ArrayList<>();
         for (Path directory : List.of(
-                Path.of("..", "scenarios", "jetstream"),
-                Path.of("..", "scenarios", "raft"),
-                Path.of("..", "bench", "scenarios"),
-                Path.of("src/test/resources/scenario/examples"))) {
+                Path.of("scenarios", "jetstream"),
+                Path.of("scenarios", "raft"),
+                Path.of("bench", "scenarios"),
+                Path.of("sim/testdata/scenario/examples"))) {
             try (Stream<Path> files = java.nio.file.Files.walk(directory)) {
                 files.filter(f -> f.toString().endsWith(".yaml"))
                         .sorted()

@@ -11,7 +11,6 @@ import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,7 +27,7 @@ final class StreamSettingsTest {
     private final Lab lab = Lab.of("scenario: settings\nclusters: [{name: C1, servers: 3}]\n", 4);
     private final CapturedAnswers answers = new CapturedAnswers(lab);
 
-    /** Lines are as {@code conformance/answers/capture.py} says. */
+    /** Lines are as {@code sim/conformance/answers/capture.py} says. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -31,7 +31,7 @@ final class RawProtocolTest {
 
     static Stream<Talk> talks() throws IOException {
         List<Talk> talks = new ArrayList<>();
-        try (InputStream in = RawProtocolTest.class.getResourceAsStream("raw-protocol.txt")) {
+        try (InputStream in = RawProtocolTest.class.getResourceAsStream("/serve/raw-protocol.txt")) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             for (String part : text.split("\n## ")) {
                 List<String> lines = part.lines().toList();

@@ -23,8 +23,8 @@ final class TalksTest {
     private static final Theatre THEATRE = Theatre.of("C1:3", 1);
 
     static Stream<Path> talks() throws IOException, URISyntaxException {
-        Path folder = Path.of(
-                Objects.requireNonNull(TalksTest.class.getResource("talks")).toURI());
+        Path folder = Path.of(Objects.requireNonNull(TalksTest.class.getResource("/serve/talks"))
+                .toURI());
         try (Stream<Path> files = Files.list(folder)) {
             return files.sorted().toList().stream();
         }

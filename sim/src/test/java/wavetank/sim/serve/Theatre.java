@@ -57,7 +57,7 @@ final class Theatre implements Network {
         return of(topology, seed, Optional.empty());
     }
 
-    /** Its servers have tags, as those of {@code conformance/tool/capture}: az:1 to az:3, in turn. */
+    /** Its servers have tags, as those of {@code sim/conformance/tool/capture}: az:1 to az:3, in turn. */
     static Theatre inZones(String topology, long seed) {
         List<Topology.Cluster> clusters = new ArrayList<>();
         int zones = 0;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Messages that real servers have followed for their clients ({@link TalkRecorder}, servers as {@code conformance/tool/capture} starts them), followed again. Which server is
+ * Messages that real servers have followed for their clients ({@link TalkRecorder}, servers as {@code sim/conformance/tool/capture} starts them), followed again. Which server is
  * first to tell is chance, and in which order it names those who got the message.
  */
 final class TracesTest {
@@ -29,7 +29,7 @@ final class TracesTest {
             value = {"plain.txt C1:3 1", "streams.txt C1:3 1", "refusals.txt C1:3 1", "gateways.txt C1:2,C2:2 12"})
     void serversTellWhereAMessageHasGoneAsTheRealOnesDo(String talk, String topology, long seed)
             throws IOException, URISyntaxException {
-        Path file = Path.of(Objects.requireNonNull(TracesTest.class.getResource("traces/" + talk))
+        Path file = Path.of(Objects.requireNonNull(TracesTest.class.getResource("/serve/traces/" + talk))
                 .toURI());
         List<String> real = Files.readAllLines(file);
         assertThat(inOrder(Talk.play(real, new TalkOnStage(Theatre.inZones(topology, seed)))))

@@ -43,7 +43,7 @@ final class WireCapturesTest {
 
     @Test
     void serversAnswerWhatRealOnesAnswered() throws IOException, URISyntaxException {
-        Path folder = Path.of(Objects.requireNonNull(WireCapturesTest.class.getResource("wire"))
+        Path folder = Path.of(Objects.requireNonNull(WireCapturesTest.class.getResource("/serve/wire"))
                 .toURI());
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.sorted().toList()) {

@@ -50,7 +50,7 @@ class ExpressionTest {
     void saysWhatTheRealLanguageSays() throws IOException {
         List<String> expected = new ArrayList<>();
         List<String> actual = new ArrayList<>();
-        try (InputStream in = ExpressionTest.class.getResourceAsStream("expressions.tsv")) {
+        try (InputStream in = ExpressionTest.class.getResourceAsStream("/natscli/expr/expressions.tsv")) {
             for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .toList()) {

@@ -10,7 +10,7 @@ import wavetank.sim.scenario.conf.Section.Fate;
 
 /** The page on configuration files lists the keys of the table; {@code -Dgolden.rewrite=true} writes them there. */
 final class ConfigurationPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "configuration.md");
+    private static final Path PAGE = Path.of("docs", "configuration.md");
     private static final String START = "<!-- keys -->\n";
     private static final String END = "<!-- end of keys -->";
 

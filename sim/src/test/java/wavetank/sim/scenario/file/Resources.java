@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Test files. */
 final class Resources {
-    private static final Path ROOT = Path.of("src/test/resources/scenario");
+    private static final Path ROOT = Path.of("sim/testdata/scenario");
 
     private Resources() {}
 

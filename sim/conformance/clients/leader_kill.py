@@ -1,7 +1,7 @@
 """nats.py at a served cluster: publishes, pulls and acknowledges while the stream's leader is killed.
 
     ./wavetank serve --topology C1:3 --port 15222 &
-    python3 conformance/clients/leader_kill.py 127.0.0.1:15222 127.0.0.1:15223 127.0.0.1:15224
+    python3 sim/conformance/clients/leader_kill.py 127.0.0.1:15222 127.0.0.1:15223 127.0.0.1:15224
 
 Each message whose storing was acknowledged must come, in the order of the stream, and none may stay open. Needs the package nats-py.
 """

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Asks three real servers what the lines of a file ask, and writes down what they answer.
 
-    capture.py sim/src/test/resources/wavetank/sim/run/captured/reads.tsv
-    capture.py alone sim/src/test/resources/wavetank/sim/run/captured/alone.tsv     # asks one server
+    capture.py sim/testdata/run/captured/reads.tsv
+    capture.py alone sim/testdata/run/captured/alone.tsv     # asks one server
 
 Lines are, with tabs between: subject, headers ("A: b|C: d"), body, answer; the answer is written anew. A line "pass<tab>ms" waits. With
 "subject@id.flow.gap.sequence.operation" a message is part of a fast batch, and all that has come since the one before, until 0.3 s later, is its answer. Needs nats-server 2.14.5 on the PATH and nats-py. What depends on the moment is left out of the answers, as StreamSettingsTest does.

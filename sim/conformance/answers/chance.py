@@ -21,7 +21,7 @@ import nats
 
 from capture import started
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[3]
 REAL, SIMULATED = 21001, 23001
 SIZE = 1 if "alone" in sys.argv else 3
 STREAMS, CONSUMERS = ["S1", "S2", "S3", "S4"], ["C1", "C2", "C3"]
