@@ -1,5 +1,0 @@
-/** The benchmarks run. */
-@NullMarked
-package wavetank.bench;
-
-import org.jspecify.annotations.NullMarked;

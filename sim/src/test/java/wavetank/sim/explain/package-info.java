@@ -1,5 +1,0 @@
-/** What is explained beforehand is held against what then happens. */
-@NullMarked
-package wavetank.sim.explain;
-
-import org.jspecify.annotations.NullMarked;

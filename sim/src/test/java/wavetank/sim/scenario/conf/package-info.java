@@ -1,4 +1,0 @@
-@NullMarked
-package wavetank.sim.scenario.conf;
-
-import org.jspecify.annotations.NullMarked;

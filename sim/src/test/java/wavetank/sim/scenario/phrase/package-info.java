@@ -1,5 +1,0 @@
-/** Tests. */
-@NullMarked
-package wavetank.sim.scenario.phrase;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests. */
-@NullMarked
-package wavetank.sim.scenario.text;
-
-import org.jspecify.annotations.NullMarked;
