@@ -15,6 +15,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
@@ -41,12 +44,21 @@ final class Mutant {
     Mutant with(String className, String lines, String otherwise) {
         String name = CORE + (className.contains(".") ? "" : "raft.") + className;
         String source = sources.computeIfAbsent(name, Mutant::source);
-        int at = source.indexOf(lines);
-        if (at < 0 || source.indexOf(lines, at + 1) >= 0) {
-            throw new AssertionError(className + " must have this exactly once, for the mutant to be one:\n" + lines);
+        Matcher matcher = ignoringLayout(lines).matcher(source);
+        if (matcher.results().count() != 1) {
+            throw new AssertionError(className + " must contain this code exactly once:\n" + lines);
         }
-        sources.put(name, source.replace(lines, otherwise));
+        sources.put(name, matcher.replaceFirst(Matcher.quoteReplacement(otherwise)));
         return this;
+    }
+
+    /** Matches the code regardless of where the formatter breaks its lines. */
+    private static Pattern ignoringLayout(String code) {
+        return Pattern.compile(Pattern.compile("\\w+|\\S")
+                .matcher(code)
+                .results()
+                .map(token -> Pattern.quote(token.group()))
+                .collect(Collectors.joining("\\s*")));
     }
 
     private static String source(String className) {
