@@ -17,11 +17,11 @@ import org.openjdk.jmh.results.ScalarResult;
  * wavetank.bench.CpuTimeProfiler}.
  */
 public final class CpuTimeProfiler implements InternalProfiler {
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final OperatingSystemMXBean process = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
-    private long before;
+    private long startCpuTime;
 
     @Override
     public String getDescription() {
@@ -30,13 +30,13 @@ public final class CpuTimeProfiler implements InternalProfiler {
 
     @Override
     public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
-        before = process.getProcessCpuTime();
+        startCpuTime = process.getProcessCpuTime();
     }
 
     @Override
     public Collection<? extends Result<?>> afterIteration(
             BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
-        double seconds = (process.getProcessCpuTime() - before) / NANOS;
+        double seconds = (process.getProcessCpuTime() - startCpuTime) / NANOS_PER_SECOND;
         double operations = result.getMetadata().getAllOps();
         return List.of(new ScalarResult("cpu", operations / seconds, "ops/cpu-s", AggregationPolicy.AVG));
     }

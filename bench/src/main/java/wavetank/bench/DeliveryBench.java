@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.Setup;
 import wavetank.core.api.Delivery;
 import wavetank.core.api.Headers;
 import wavetank.core.api.Payload;
-import wavetank.sim.cluster.ClientListener;
+import wavetank.sim.cluster.ResponseListener;
 import wavetank.sim.cluster.SimClient;
 
 /**
@@ -24,16 +24,16 @@ import wavetank.sim.cluster.SimClient;
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)
-public class DeliveryBench extends Measured {
+public class DeliveryBench extends BenchmarkDefaults {
     @Param({"100", "1000"})
     public int messages = 100;
 
-    private Cluster cluster = new Cluster(3);
+    private BenchCluster cluster = new BenchCluster(3);
     private SimClient client = cluster.client("APP");
 
     @Setup
-    public void make() {
-        cluster = new Cluster(3);
+    public void setUp() {
+        cluster = new BenchCluster(3);
         client = cluster.client("APP");
         cluster.request(
                 client,
@@ -45,19 +45,19 @@ public class DeliveryBench extends Measured {
                 "$JS.API.CONSUMER.CREATE.ORDERS.NEW",
                 "{\"stream_name\":\"ORDERS\",\"config\":{\"durable_name\":\"NEW\",\"name\":\"NEW\","
                         + "\"ack_policy\":\"explicit\",\"max_ack_pending\":10000}}");
-        cluster.pass(10 * SECOND);
+        cluster.advance(10 * SECOND);
     }
 
     @Setup(Level.Invocation)
     public void publish() {
         List<Long> requests = new ArrayList<>();
-        long expected = cluster.answers() + messages;
+        long expected = cluster.responseCount() + messages;
         for (int i = 0; i < messages; i++) {
-            requests.add(cluster.ask(client, "orders", "hello"));
+            requests.add(cluster.sendRequest(client, "orders", "hello"));
         }
-        cluster.awaitAnswers(expected);
-        requests.forEach(client::forget);
-        cluster.pass(
+        cluster.awaitResponses(expected);
+        requests.forEach(client::cancelRequest);
+        cluster.advance(
                 SECOND); // disks are synced every two minutes, and keep until then what a power failure would bring
         // back
     }
@@ -65,21 +65,21 @@ public class DeliveryBench extends Measured {
     @Benchmark
     public long pullAndAcknowledge() {
         List<Long> requests = new ArrayList<>();
-        long expected = cluster.answers() + messages;
-        ClientListener puller = new ClientListener() {
+        long expected = cluster.responseCount() + messages;
+        ResponseListener puller = new ResponseListener() {
             @Override
-            public void answered(Headers headers, Payload payload) {
+            public void onResponse(Headers headers, Payload payload) {
                 throw new IllegalStateException(payload.text());
             }
 
             @Override
-            public void noResponders() {
+            public void onNoResponders() {
                 throw new IllegalStateException("no consumer");
             }
 
             @Override
-            public void delivered(Delivery delivery) {
-                requests.add(cluster.ask(client, delivery.reply(), "+ACK"));
+            public void onDelivery(Delivery delivery) {
+                requests.add(cluster.sendRequest(client, delivery.reply(), "+ACK"));
             }
         };
         requests.add(client.request(
@@ -87,8 +87,8 @@ public class DeliveryBench extends Measured {
                 Headers.NONE,
                 Payload.of("{\"batch\":" + messages + ",\"expires\":60000000000}"),
                 puller));
-        cluster.awaitAnswers(expected);
-        requests.forEach(client::forget);
+        cluster.awaitResponses(expected);
+        requests.forEach(client::cancelRequest);
         return cluster.simulated().digest();
     }
 }

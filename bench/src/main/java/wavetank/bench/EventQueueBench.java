@@ -7,8 +7,8 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.core.kernel.Event;
 import wavetank.core.kernel.Micros;
-import wavetank.core.kernel.Purpose;
 import wavetank.core.kernel.RandomSource;
+import wavetank.core.kernel.RandomStream;
 import wavetank.sim.loop.EventQueue;
 
 /**
@@ -16,26 +16,26 @@ import wavetank.sim.loop.EventQueue;
  * {@link PriorityQueue} that keeps the same order. Delays as RAFT has them: four of five are messages of 0.2 to 2.2 ms, one is a timer of 1 to
  * 9 s. Good: the wheel is faster at 100 pending and at 10,000, by more the more there are.
  */
-public class EventQueueBench extends Measured {
+public class EventQueueBench extends BenchmarkDefaults {
     private static final int DELAYS = 4_096;
 
     @Param({"10", "100", "1000", "10000"})
     public int pending = 100;
 
     /** An event that knows when it was scheduled. */
-    private static final class Numbered extends Event {
-        long number;
+    private static final class SequencedEvent extends Event {
+        long sequence;
     }
 
     private final long[] delays = delays();
     private int next;
     private EventQueue wheel = new EventQueue();
-    private final PriorityQueue<Numbered> heap =
-            new PriorityQueue<>(Comparator.<Numbered>comparingLong(e -> e.time).thenComparingLong(e -> e.number));
-    private long number;
+    private final PriorityQueue<SequencedEvent> heap = new PriorityQueue<>(
+            Comparator.<SequencedEvent>comparingLong(e -> e.time).thenComparingLong(e -> e.sequence));
+    private long sequence;
 
     @Setup
-    public void fill() {
+    public void setUp() {
         wheel = new EventQueue();
         heap.clear();
         for (int i = 0; i < pending; i++) {
@@ -46,21 +46,21 @@ public class EventQueueBench extends Measured {
 
     /** A power of two of them, µs. */
     static long[] delays() {
-        RandomSource random = new RandomSource(Tanks.SEED);
+        RandomSource random = new RandomSource(RaftSimulations.SEED);
         long[] delays = new long[DELAYS];
         for (int i = 0; i < DELAYS; i++) {
-            boolean message = random.below(5, Purpose.TICKER, 0, i, 0) < 4;
+            boolean message = random.below(5, RandomStream.TICKER, 0, i, 0) < 4;
             delays[i] = message
-                    ? 200 + random.below(2_000, Purpose.TICKER, 1, i, 0)
-                    : Micros.SECOND + random.below(8 * Micros.SECOND, Purpose.TICKER, 2, i, 0);
+                    ? 200 + random.below(2_000, RandomStream.TICKER, 1, i, 0)
+                    : Micros.SECOND + random.below(8 * Micros.SECOND, RandomStream.TICKER, 2, i, 0);
         }
         return delays;
     }
 
-    private Numbered event(long time) {
-        Numbered event = new Numbered();
+    private SequencedEvent event(long time) {
+        SequencedEvent event = new SequencedEvent();
         event.time = time;
-        event.number = number++;
+        event.sequence = sequence++;
         return event;
     }
 
@@ -82,10 +82,10 @@ public class EventQueueBench extends Measured {
 
     @Benchmark
     public long priorityQueue() {
-        Numbered event = heap.remove();
+        SequencedEvent event = heap.remove();
         long time = event.time;
         event.time = time + delay();
-        event.number = number++;
+        event.sequence = sequence++;
         heap.add(event);
         return time;
     }

@@ -4,14 +4,14 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.cluster.RaftTank;
+import wavetank.sim.cluster.RaftSimulation;
 
 /**
  * A simulated minute an operation, which nobody looks at before it is over: some servers, groups of three peers, nothing but heartbeats and their
  * answers. Good where each is an event: 25,000 simulated seconds a second with 100 groups, 2,500 with 1,000, 300 with 10,000, and nothing allocated.
  * Where they are skipped, the number of groups must not matter.
  */
-public class IdleBench extends Measured {
+public class IdleBench extends BenchmarkDefaults {
     /** How the groups are played. */
     public enum Played {
         /** Each event in the order of time. */
@@ -35,19 +35,19 @@ public class IdleBench extends Measured {
     @Param
     public Played played = Played.APART;
 
-    private RaftTank tank = Tanks.of(servers);
+    private RaftSimulation simulation = RaftSimulations.of(servers);
 
     @Setup
-    public void fill() {
-        tank = Tanks.of(servers);
-        Tanks.settled(tank, servers, groups);
-        tank.skipHeartbeats(played == Played.SKIPPED);
-        tank.playApart(played != Played.TOGETHER);
+    public void setUp() {
+        simulation = RaftSimulations.of(servers);
+        RaftSimulations.addGroupsWithLeaders(simulation, servers, groups);
+        simulation.skipHeartbeats(played == Played.SKIPPED);
+        simulation.playApart(played != Played.TOGETHER);
     }
 
     @Benchmark
     public long stretch() {
-        tank.runUntil(tank.now() + seconds * Micros.SECOND);
-        return tank.now();
+        simulation.runUntil(simulation.now() + seconds * Micros.SECOND);
+        return simulation.now();
     }
 }

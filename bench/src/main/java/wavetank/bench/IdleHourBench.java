@@ -6,45 +6,45 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.core.kernel.Micros;
 import wavetank.core.raft.RaftView;
-import wavetank.sim.cluster.RaftTank;
-import wavetank.sim.cluster.TankGroup;
+import wavetank.sim.cluster.RaftSimulation;
+import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
  * One simulated hour an operation: groups of three peers at rest, whose heartbeats are skipped. At the end somebody wants to know how many events
  * that were, or when each follower was heard last. Good: 100 hours a second with 10,000 groups.
  */
-public class IdleHourBench extends Measured {
+public class IdleHourBench extends BenchmarkDefaults {
     private static final int SERVERS = 5;
 
     @Param({"100", "1000", "10000"})
     public int groups = 100;
 
-    private RaftTank tank = Tanks.of(SERVERS);
-    private List<TankGroup> all = List.of();
+    private RaftSimulation simulation = RaftSimulations.of(SERVERS);
+    private List<RaftSimulationGroup> raftGroups = List.of();
 
     @Setup
-    public void fill() {
-        tank = Tanks.of(SERVERS);
-        all = Tanks.settled(tank, SERVERS, groups);
-        tank.runUntil(tank.now() + 2 * Micros.SECOND);
+    public void setUp() {
+        simulation = RaftSimulations.of(SERVERS);
+        raftGroups = RaftSimulations.addGroupsWithLeaders(simulation, SERVERS, groups);
+        simulation.runUntil(simulation.now() + 2 * Micros.SECOND);
     }
 
     @Benchmark
     public long counted() {
-        tank.runUntil(tank.now() + Micros.HOUR);
-        return tank.events();
+        simulation.runUntil(simulation.now() + Micros.HOUR);
+        return simulation.eventCount();
     }
 
     @Benchmark
     public long lookedAt() {
-        tank.runUntil(tank.now() + Micros.HOUR);
-        long heard = 0;
-        for (TankGroup group : all) {
+        simulation.runUntil(simulation.now() + Micros.HOUR);
+        long sum = 0;
+        for (RaftSimulationGroup group : raftGroups) {
             RaftView leader = group.node(group.leader());
-            for (long rest = leader.peers(); rest != 0; rest &= rest - 1) {
-                heard += leader.lastHeard(Long.numberOfTrailingZeros(rest));
+            for (long remaining = leader.peers(); remaining != 0; remaining &= remaining - 1) {
+                sum += leader.lastContact(Long.numberOfTrailingZeros(remaining));
             }
         }
-        return heard;
+        return sum;
     }
 }

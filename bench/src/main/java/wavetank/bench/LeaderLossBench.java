@@ -17,20 +17,20 @@ import wavetank.core.raft.RaftView;
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)
-public class LeaderLossBench extends MeasuredGroup {
-    private int lost = RaftView.NOBODY;
+public class LeaderLossBench extends SingleGroupBenchmark {
+    private int lostLeader = RaftView.NO_PEER;
 
     @Setup(Level.Invocation)
-    public void settle() {
-        if (lost == RaftView.NOBODY) {
+    public void restoreLostLeader() {
+        if (lostLeader == RaftView.NO_PEER) {
             return;
         }
-        if (tank.isUp(lost)) {
-            tank.reconnect(lost);
-            Tanks.awaitCaughtUp(tank, group, lost);
+        if (simulation.isUp(lostLeader)) {
+            simulation.reconnect(lostLeader);
+            RaftSimulations.awaitCaughtUp(simulation, group, lostLeader);
         } else {
-            tank.restart(lost);
-            Tanks.awaitCaughtUp(tank, group, lost);
+            simulation.restart(lostLeader);
+            RaftSimulations.awaitCaughtUp(simulation, group, lostLeader);
             group.snapshot(group.leader()); // it is the next to die, and would replay its whole log
         }
     }
@@ -38,20 +38,20 @@ public class LeaderLossBench extends MeasuredGroup {
     /** The leader's connections break; it goes on by itself. */
     @Benchmark
     public int nextLeader() {
-        lost = group.leader();
+        lostLeader = group.leader();
         long elections = group.elections();
-        tank.disconnect(lost);
-        Tanks.awaitElection(tank, group, elections);
+        simulation.disconnect(lostLeader);
+        RaftSimulations.awaitElection(simulation, group, elections);
         return group.leader();
     }
 
     /** The leader's process dies. */
     @Benchmark
     public int nextLeaderAfterKill() {
-        lost = group.leader();
+        lostLeader = group.leader();
         long elections = group.elections();
-        tank.kill(lost);
-        Tanks.awaitElection(tank, group, elections);
+        simulation.kill(lostLeader);
+        RaftSimulations.awaitElection(simulation, group, elections);
         return group.leader();
     }
 }

@@ -8,14 +8,14 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.core.raft.Operation;
-import wavetank.sim.cluster.RaftTank;
-import wavetank.sim.cluster.TankGroup;
+import wavetank.sim.cluster.RaftSimulation;
+import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
  * Ten simulated seconds an operation: five servers, groups of three peers, an entry each every 100 ms, which is proposed at the leader, written,
  * acknowledged, committed and applied everywhere. Good: 1,500 simulated seconds a second with 100 groups.
  */
-public class LoadBench extends Measured {
+public class LoadBench extends BenchmarkDefaults {
     /** Simulated seconds in an operation. */
     static final int SECONDS = 10;
 
@@ -30,33 +30,33 @@ public class LoadBench extends Measured {
     @Param({"true", "false"})
     public boolean apart = true;
 
-    private RaftTank tank = Tanks.of(SERVERS);
-    private List<TankGroup> all = List.of();
+    private RaftSimulation simulation = RaftSimulations.of(SERVERS);
+    private List<RaftSimulationGroup> raftGroups = List.of();
 
     @Setup
-    public void fill() {
-        tank = Tanks.of(SERVERS);
-        all = Tanks.settled(tank, SERVERS, groups);
-        tank.playApart(apart);
-        long first = tank.now() + 1;
+    public void setUp() {
+        simulation = RaftSimulations.of(SERVERS);
+        raftGroups = RaftSimulations.addGroupsWithLeaders(simulation, SERVERS, groups);
+        simulation.playApart(apart);
+        long first = simulation.now() + 1;
         for (int i = 0; i < groups; i++) {
-            TankGroup group = all.get(i);
+            RaftSimulationGroup group = raftGroups.get(i);
             group.every(first + i * PERIOD / groups, PERIOD, () -> group.proposeBatch(ENTRY));
         }
         long applied = applied();
-        tank.runUntil(first + SECOND);
+        simulation.runUntil(first + SECOND);
         if (applied() - applied < 9L * 3 * groups) {
             throw new IllegalStateException("too few entries: " + (applied() - applied));
         }
     }
 
     private long applied() {
-        return all.stream().mapToLong(TankGroup::applied).sum();
+        return raftGroups.stream().mapToLong(RaftSimulationGroup::applied).sum();
     }
 
     @Benchmark
     public long stretch() {
-        tank.runUntil(tank.now() + SECONDS * SECOND);
-        return tank.now();
+        simulation.runUntil(simulation.now() + SECONDS * SECOND);
+        return simulation.now();
     }
 }

@@ -9,7 +9,7 @@ import wavetank.sim.cluster.SimClient;
  * Entries of the meta group's log, from beginning to end: from the request until all three servers have applied it and the client knows. Streams are made, all of them in a new
  * cluster, or one among them is edited. Good: ten times as many streams take ten times as long to make, and editing one takes as long as before.
  */
-public class MetaEntryBench extends Measured {
+public class MetaEntryBench extends BenchmarkDefaults {
     private static final int SERVERS = 3;
 
     /** A prime: from one stream to another that is far away. */
@@ -18,13 +18,13 @@ public class MetaEntryBench extends Measured {
     @Param({"1000", "10000"})
     public int assignments = 1_000;
 
-    private Cluster cluster = new Cluster(SERVERS);
+    private BenchCluster cluster = new BenchCluster(SERVERS);
     private SimClient client = cluster.client("APP");
     private long edits;
 
     @Setup
-    public void fill() {
-        cluster = new Cluster(SERVERS);
+    public void setUp() {
+        cluster = new BenchCluster(SERVERS);
         client = cluster.client("APP");
         for (int i = 0; i < assignments; i++) {
             request("CREATE", i, "");
@@ -41,8 +41,8 @@ public class MetaEntryBench extends Measured {
 
     @Benchmark
     public long streamsMade() {
-        fill();
-        return cluster.answers();
+        setUp();
+        return cluster.responseCount();
     }
 
     @Benchmark

@@ -21,7 +21,7 @@ import wavetank.core.meta.StreamAssignment;
  * What the meta group agrees on, half of it streams of three replicas, half their consumers. An operation is a stream and its consumer assigned again, or a snapshot of all.
  * Good: a million of the former and 500 of the latter a second with 10,000 assignments; an assignment costs about the same among ten times fewer.
  */
-public class MetaStateBench extends Measured {
+public class MetaStateBench extends BenchmarkDefaults {
     private static final int SERVERS = 9;
 
     @Param({"1000", "10000"})
@@ -33,7 +33,7 @@ public class MetaStateBench extends Measured {
     private int next;
 
     @Setup
-    public void assign() {
+    public void setUp() {
         ClientInfo client = new ClientInfo("APP", "app", "C1", List.of());
         streams.clear();
         consumers.clear();

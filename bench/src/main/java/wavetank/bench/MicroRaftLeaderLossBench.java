@@ -15,16 +15,16 @@ import org.openjdk.jmh.annotations.Setup;
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)
-public class MicroRaftLeaderLossBench extends MeasuredMicroRaft {
+public class MicroRaftLeaderLossBench extends MicroRaftBenchmark {
     @Setup(Level.Invocation)
-    public void settle() {
+    public void restoreLostLeader() {
         group.reconnectAll();
     }
 
     @Benchmark
     public int nextLeader() {
-        int lost = group.leader();
-        group.disconnect(lost);
-        return group.awaitLeaderOtherThan(lost);
+        int lostLeader = group.leader();
+        group.disconnect(lostLeader);
+        return group.awaitLeaderOtherThan(lostLeader);
     }
 }

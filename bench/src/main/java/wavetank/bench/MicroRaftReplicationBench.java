@@ -11,22 +11,22 @@ import wavetank.bench.microraft.MicroRaftGroup;
  * One replicated entry of MicroRaft an operation, from the request at the leader until all members have applied it: the peer of {@link
  * ReplicationBench}. Good is that the product does 2.4 times as many one by one and 7 times as many in batches of 64.
  */
-public class MicroRaftReplicationBench extends Measured {
+public class MicroRaftReplicationBench extends BenchmarkDefaults {
     private static final int BATCH = 64;
     private static final int PAYLOAD = 128;
-    private static final int VARIETY = 256;
+    private static final int VARIANTS = 256;
 
     @Param({"3", "5"})
     public int peers = 3;
 
-    private MicroRaftGroup group = new MicroRaftGroup(Tanks.SEED, peers);
-    private final byte[][] payloads = new byte[VARIETY][PAYLOAD];
+    private MicroRaftGroup group = new MicroRaftGroup(RaftSimulations.SEED, peers);
+    private final byte[][] payloads = new byte[VARIANTS][PAYLOAD];
     private int next;
 
     @Setup
-    public void fill() {
-        group = new MicroRaftGroup(Tanks.SEED, peers);
-        for (int i = 0; i < VARIETY; i++) {
+    public void setUp() {
+        group = new MicroRaftGroup(RaftSimulations.SEED, peers);
+        for (int i = 0; i < VARIANTS; i++) {
             Arrays.fill(payloads[i], (byte) i);
         }
     }
@@ -47,7 +47,7 @@ public class MicroRaftReplicationBench extends Measured {
     private long replicate(int entries) {
         long applied = group.applied();
         for (int i = 0; i < entries; i++) {
-            group.replicate(payloads[next++ & (VARIETY - 1)]);
+            group.replicate(payloads[next++ & (VARIANTS - 1)]);
         }
         group.awaitApplied(applied + (long) entries * peers);
         return group.now();

@@ -14,7 +14,7 @@ import wavetank.core.placement.ServerView;
  * One decision an operation: where the three replicas of a stream go that wants a tag and zones of its own, among servers that differ in room and load. Good: 0.4
  * million a second among nine servers, and a server costs the same among a hundred.
  */
-public class PlacementBench extends Measured {
+public class PlacementBench extends BenchmarkDefaults {
     private static final int ZONES = 3;
     private static final long GIB = 1L << 30;
 
@@ -26,7 +26,7 @@ public class PlacementBench extends Measured {
     private final List<ServerView> views = new ArrayList<>();
 
     @Setup
-    public void know() {
+    public void setUp() {
         views.clear();
         for (int i = 0; i < servers; i++) {
             List<String> tags = List.of("ssd", "az:" + i % ZONES);

@@ -10,8 +10,8 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.core.api.Headers;
 import wavetank.core.api.Payload;
-import wavetank.sim.cluster.ClientListener;
 import wavetank.sim.cluster.ClusterSpec;
+import wavetank.sim.cluster.ResponseListener;
 import wavetank.sim.cluster.SimClient;
 import wavetank.sim.cluster.SimCluster;
 
@@ -20,10 +20,10 @@ import wavetank.sim.cluster.SimCluster;
  * its RAFT group into the stores of the replicas, and as a PubAck back to the client. 128 B each, a stream that keeps the last 10,000. Good: 0.5,
  * 0.3 and 0.2 million a second with 1, 3 and 5 replicas one by one; there is no peer and no issue that says more.
  */
-public class PublishBench extends Measured {
+public class PublishBench extends BenchmarkDefaults {
     private static final int SERVERS = 5;
     private static final int BATCH = 64;
-    private static final int VARIETY = 256;
+    private static final int VARIANTS = 256;
     private static final String CREATE = "$JS.API.STREAM.CREATE.ORDERS";
 
     @Param({"1", "3", "5"})
@@ -34,36 +34,36 @@ public class PublishBench extends Measured {
     public int payload = 128;
 
     /** Counts acknowledgements; anything else is a fault of the benchmark. */
-    private static final class Acks implements ClientListener {
+    private static final class AckCounter implements ResponseListener {
         long count;
 
         @Override
-        public void answered(Headers headers, Payload answer) {
-            if (answer.size() == 0) {
+        public void onResponse(Headers headers, Payload response) {
+            if (response.size() == 0) {
                 throw new IllegalStateException("not an acknowledgement");
             }
             count++;
         }
 
         @Override
-        public void noResponders() {
+        public void onNoResponders() {
             throw new IllegalStateException("nobody stores it");
         }
     }
 
-    private final Acks acks = new Acks();
-    private final Payload[] payloads = new Payload[VARIETY];
-    private SimCluster cluster = cluster();
-    private SimClient client = connected();
+    private final AckCounter acks = new AckCounter();
+    private final Payload[] payloads = new Payload[VARIANTS];
+    private SimCluster cluster = createCluster();
+    private SimClient client = connect();
     private int next;
 
     @Setup
-    public void fill() {
-        for (int i = 0; i < VARIETY; i++) {
+    public void setUp() {
+        for (int i = 0; i < VARIANTS; i++) {
             payloads[i] = Payload.sized("message " + i, payload);
         }
-        cluster = cluster();
-        client = connected();
+        cluster = createCluster();
+        client = connect();
         String config = "{\"name\":\"ORDERS\",\"subjects\":[\"orders.>\"],\"num_replicas\":" + replicas
                 + ",\"max_msgs\":10000,\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}";
         send(CREATE, Payload.of(config));
@@ -71,9 +71,9 @@ public class PublishBench extends Measured {
         cluster.loop().runUntil(cluster.now() + 10 * SECOND);
     }
 
-    private static SimCluster cluster() {
+    private static SimCluster createCluster() {
         SimCluster cluster = new SimCluster(ClusterSpec.of(
-                Tanks.SEED,
+                RaftSimulations.SEED,
                 IntStream.rangeClosed(1, SERVERS)
                         .mapToObj(i -> ClusterSpec.server("n" + i + "-c1", "C1"))
                         .toList()));
@@ -82,7 +82,7 @@ public class PublishBench extends Measured {
         return cluster;
     }
 
-    private SimClient connected() {
+    private SimClient connect() {
         return cluster.connect(cluster.servers().get(0), "APP", "app");
     }
 
@@ -103,12 +103,12 @@ public class PublishBench extends Measured {
         long before = acks.count;
         long first = 0;
         for (int i = 0; i < messages; i++) {
-            long request = send("orders.new", payloads[next++ & (VARIETY - 1)]);
+            long request = send("orders.new", payloads[next++ & (VARIANTS - 1)]);
             first = i == 0 ? request : first;
         }
         await(before + messages);
         for (int i = 0; i < messages; i++) {
-            client.forget(first + i);
+            client.cancelRequest(first + i);
         }
         return cluster.digest();
     }

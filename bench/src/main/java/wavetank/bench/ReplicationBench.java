@@ -7,37 +7,37 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.Operation;
-import wavetank.sim.cluster.RaftTank;
-import wavetank.sim.cluster.TankGroup;
+import wavetank.sim.cluster.RaftSimulation;
+import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
  * One replicated entry an operation: proposed at the leader, written there, sent, written and acknowledged by the followers, committed, made
  * known to all by the heartbeat that NATS sends at once, applied everywhere. Good: 2 and 1 million a second with 3 and 5 peers one by one,
  * 25 and 12 million in batches of 64. The entries themselves are made once; apart from them nothing is allocated.
  */
-public class ReplicationBench extends Measured {
+public class ReplicationBench extends BenchmarkDefaults {
     private static final int BATCH = 64;
 
     /** Bytes of the payload that an operation stands for. */
     private static final int PAYLOAD = 128;
 
-    private static final int VARIETY = 256;
+    private static final int VARIANTS = 256;
 
     @Param({"3", "5"})
     public int peers = 3;
 
-    private RaftTank tank = new RaftTank(RaftTank.Spec.of(Tanks.SEED, peers));
-    private TankGroup group = tank.addGroup(1);
-    private final Operation[] operations = new Operation[VARIETY];
-    private final EntryBatch[] batches = new EntryBatch[VARIETY];
+    private RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, peers));
+    private RaftSimulationGroup group = simulation.addGroup(1);
+    private final Operation[] operations = new Operation[VARIANTS];
+    private final EntryBatch[] batches = new EntryBatch[VARIANTS];
     private int next;
 
     @Setup
-    public void fill() {
-        tank = new RaftTank(RaftTank.Spec.of(Tanks.SEED, peers));
-        group = tank.addGroup(Tanks.firstServers(peers));
-        Tanks.settle(tank);
-        for (int i = 0; i < VARIETY; i++) {
+    public void setUp() {
+        simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, peers));
+        group = simulation.addGroup(RaftSimulations.firstServers(peers));
+        RaftSimulations.awaitLeaders(simulation);
+        for (int i = 0; i < VARIANTS; i++) {
             int size = PAYLOAD + i % 8;
             operations[i] = () -> size;
             batches[i] = EntryBatch.of(Collections.nCopies(BATCH, operations[i]));
@@ -61,16 +61,16 @@ public class ReplicationBench extends Measured {
     @Benchmark
     public long proposed() {
         long applied = group.applied();
-        if (!group.propose(operations[next++ & (VARIETY - 1)])) {
+        if (!group.propose(operations[next++ & (VARIANTS - 1)])) {
             throw new IllegalStateException("the leader refuses");
         }
         group.flush();
-        Tanks.awaitApplied(tank, group, applied + peers);
-        return tank.now();
+        RaftSimulations.awaitApplied(simulation, group, applied + peers);
+        return simulation.now();
     }
 
     private long replicate(EntryBatch[] entries) {
-        Tanks.replicate(tank, group, entries[next++ & (VARIETY - 1)], peers);
-        return tank.now();
+        RaftSimulations.replicate(simulation, group, entries[next++ & (VARIANTS - 1)], peers);
+        return simulation.now();
     }
 }

@@ -21,16 +21,16 @@ import wavetank.core.api.ServerInfo;
 import wavetank.core.api.StreamConfig;
 import wavetank.core.api.StreamInfo;
 import wavetank.core.api.StreamState;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.report.JetStreamReport;
 import wavetank.sim.report.ReportContext;
 import wavetank.sim.report.StreamReport;
-import wavetank.sim.report.Style;
 
 /**
  * One {@code nats stream report} and one {@code nats server report jetstream} an operation, from answers to text: streams of three replicas on nine
  * servers. Good: half a second for 10,000 streams, so two a second, and ten times that for 1,000: a row costs the same in a long table.
  */
-public class ReportBench extends Measured {
+public class ReportBench extends BenchmarkDefaults {
     private static final int SERVERS = 9;
     private static final int REPLICAS = 3;
     private static final int MESSAGE_BYTES = 140;
@@ -39,21 +39,21 @@ public class ReportBench extends Measured {
     @Param({"1000", "10000"})
     public int streams = 1_000;
 
-    private final ReportContext reader = ReportContext.of(Style.MODERN);
+    private final ReportContext context = ReportContext.of(CliStyle.MODERN);
     private ApiResponse.StreamList list = listOf(1);
-    private List<ApiResponse.Jsz> servers = repliesAbout(1);
+    private List<ApiResponse.Jsz> servers = jszResponses(1);
 
     @Setup
-    public void answer() {
+    public void setUp() {
         list = listOf(streams);
-        servers = repliesAbout(streams);
+        servers = jszResponses(streams);
     }
 
     @Benchmark
     public int bothReports() {
         int length =
-                StreamReport.render(list, StreamReport.Options.DEFAULT, reader).length()
-                        + JetStreamReport.render(servers, JetStreamReport.Options.DEFAULT, reader)
+                StreamReport.render(list, StreamReport.Options.DEFAULT, context).length()
+                        + JetStreamReport.render(servers, JetStreamReport.Options.DEFAULT, context)
                                 .length();
         if (length < streams) {
             throw new IllegalStateException("not a row for each stream");
@@ -102,13 +102,14 @@ public class ReportBench extends Measured {
         return new PeerInfo(name(server), true, false, 250_000_000, 0, "peer" + server % SERVERS);
     }
 
-    private static List<ApiResponse.Jsz> repliesAbout(int streams) {
+    private static List<ApiResponse.Jsz> jszResponses(int streams) {
         List<PeerInfo> followers = new ArrayList<>();
         for (int server = 1; server < SERVERS; server++) {
             followers.add(peer(server));
         }
-        int each = streams * REPLICAS / SERVERS;
-        JetStreamUsage usage = new JetStreamUsage(0, 1L << 30, 0, 0, 1, each, new ApiStats(4, streams, 0, 0));
+        int streamsPerServer = streams * REPLICAS / SERVERS;
+        JetStreamUsage usage =
+                new JetStreamUsage(0, 1L << 30, 0, 0, 1, streamsPerServer, new ApiStats(4, streams, 0, 0));
         List<ApiResponse.Jsz> replies = new ArrayList<>();
         for (int server = 0; server < SERVERS; server++) {
             String id = "N" + server;
@@ -121,12 +122,12 @@ public class ReportBench extends Measured {
                     false,
                     new JetStreamConfig(1L << 30, 1L << 40, "", 0, false, "", true, "", false),
                     JetStreamLimits.NONE,
-                    each,
+                    streamsPerServer,
                     0,
                     0,
                     0,
-                    each * 50_000L,
-                    each * 50_000L * MESSAGE_BYTES,
+                    streamsPerServer * 50_000L,
+                    streamsPerServer * 50_000L * MESSAGE_BYTES,
                     meta,
                     List.of(),
                     1);

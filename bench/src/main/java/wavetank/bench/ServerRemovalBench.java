@@ -13,7 +13,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.core.meta.MetaState;
 import wavetank.core.raft.RaftView;
-import wavetank.core.server.ServerInsight;
+import wavetank.core.server.ServerInspector;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.ClusterSpec;
 import wavetank.sim.cluster.SimClient;
@@ -25,22 +25,22 @@ import wavetank.sim.cluster.SimServer;
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)
-public class ServerRemovalBench extends Measured {
-    private static final int FULL = 5;
+public class ServerRemovalBench extends BenchmarkDefaults {
+    private static final int LOADED_SERVERS = 5;
     private static final int REPLICAS = 3;
 
     /** Streams that each of the five servers holds that are not empty. */
     @Param({"100", "1000"})
     public int held = 100;
 
-    private Cluster cluster = new Cluster(FULL);
+    private BenchCluster cluster = new BenchCluster(LOADED_SERVERS);
     private @Nullable SimServer removed;
 
     @Setup
-    public void fill() {
-        cluster = new Cluster(FULL);
+    public void setUp() {
+        cluster = new BenchCluster(LOADED_SERVERS);
         SimClient client = cluster.client("APP");
-        int streams = held * FULL / REPLICAS;
+        int streams = held * LOADED_SERVERS / REPLICAS;
         for (int i = 0; i < streams; i++) {
             cluster.request(
                     client,
@@ -50,37 +50,37 @@ public class ServerRemovalBench extends Measured {
         }
         removed = null;
         cluster.simulated().add(ClusterSpec.server("n6", "C1"));
-        cluster.pass(15 * SECOND);
+        cluster.advance(15 * SECOND);
     }
 
     /** The one that was removed last is started again with an empty disk. */
     @Setup(Level.Invocation)
-    public void comeBack() {
+    public void restartRemovedServer() {
         SimServer server = removed;
         if (server != null) {
-            cluster.simulated().endNow(server);
+            cluster.simulated().exitNow(server);
             cluster.simulated().wipe(server);
             cluster.simulated().start(server);
-            cluster.pass(15 * SECOND);
+            cluster.advance(15 * SECOND);
         }
     }
 
     @Benchmark
     public long serverRemoved() {
-        SimServer victim = fullest();
+        SimServer victim = mostLoadedServer();
         int moving = assignments().streamsOn(victim.index());
         removed = victim;
         cluster.request(cluster.client("$SYS"), "$JS.API.SERVER.REMOVE", "{\"peer\":\"" + victim.name() + "\"}");
         while (!isMoved(victim)) {
-            cluster.pass(SECOND);
+            cluster.advance(SECOND);
         }
         return moving;
     }
 
-    private ServerInsight leader() {
+    private ServerInspector leader() {
         for (SimServer server : cluster.simulated().servers()) {
-            ServerInsight insight = server.insightOrNull();
-            if (insight != null && insight.leadsMeta()) {
+            ServerInspector insight = server.insightOrNull();
+            if (insight != null && insight.isMetaLeader()) {
                 return insight;
             }
         }
@@ -92,37 +92,37 @@ public class ServerRemovalBench extends Measured {
     }
 
     /** Neither the client's server nor the meta leader. */
-    private SimServer fullest() {
-        SimServer fullest = null;
+    private SimServer mostLoadedServer() {
+        SimServer mostLoaded = null;
         for (SimServer server : cluster.simulated().servers()) {
-            ServerInsight insight = server.insightOrNull();
-            boolean spared = server.index() == 0 || insight == null || insight.leadsMeta();
-            boolean fuller = fullest == null
-                    || assignments().streamsOn(server.index()) > assignments().streamsOn(fullest.index());
-            if (!spared && fuller) {
-                fullest = server;
+            ServerInspector insight = server.insightOrNull();
+            boolean excluded = server.index() == 0 || insight == null || insight.isMetaLeader();
+            boolean moreLoaded = mostLoaded == null
+                    || assignments().streamsOn(server.index()) > assignments().streamsOn(mostLoaded.index());
+            if (!excluded && moreLoaded) {
+                mostLoaded = server;
             }
         }
-        if (fullest == null) {
+        if (mostLoaded == null) {
             throw new IllegalStateException("nobody to remove");
         }
-        return fullest;
+        return mostLoaded;
     }
 
     private boolean isMoved(SimServer victim) {
         MetaState state = assignments();
         boolean isMoved = state.streamsOn(victim.index()) == 0;
         for (SimServer server : cluster.simulated().servers()) {
-            ServerInsight insight = server.insightOrNull();
+            ServerInspector insight = server.insightOrNull();
             if (server != victim && insight != null) {
                 isMoved &= insight.streams().size() == state.streamsOn(server.index())
-                        && insight.streams().stream().allMatch(ServerRemovalBench::isLed);
+                        && insight.streams().stream().allMatch(ServerRemovalBench::hasLeader);
             }
         }
         return isMoved;
     }
 
-    private static boolean isLed(StreamNode stream) {
-        return !stream.isCatchingUp() && stream.member().view().leader() != RaftView.NOBODY;
+    private static boolean hasLeader(StreamNode stream) {
+        return !stream.isCatchingUp() && stream.member().view().leader() != RaftView.NO_PEER;
     }
 }

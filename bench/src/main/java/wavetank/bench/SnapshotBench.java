@@ -12,8 +12,8 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.Operation;
-import wavetank.sim.cluster.RaftTank;
-import wavetank.sim.cluster.TankGroup;
+import wavetank.sim.cluster.RaftSimulation;
+import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
  * One snapshot an operation, after which the member's log holds nothing: what was in it is {@code entries} indices. Before each, outside of
@@ -22,7 +22,7 @@ import wavetank.sim.cluster.TankGroup;
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)
-public class SnapshotBench extends Measured {
+public class SnapshotBench extends BenchmarkDefaults {
     private static final int PEERS = 3;
     private static final int PAYLOAD = 128;
 
@@ -30,19 +30,20 @@ public class SnapshotBench extends Measured {
     public int entries = 1_000;
 
     private final EntryBatch[] batches = {(Operation) () -> PAYLOAD};
-    private RaftTank tank = new RaftTank(RaftTank.Spec.of(Tanks.SEED, PEERS));
-    private TankGroup group = tank.addGroup(1);
+    private RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, PEERS));
+    private RaftSimulationGroup group = simulation.addGroup(1);
 
     @Setup
-    public void settle() {
-        tank = new RaftTank(RaftTank.Spec.of(Tanks.SEED, PEERS).withSnapshotEvery(Integer.MAX_VALUE));
-        group = tank.addGroup(Tanks.firstServers(PEERS));
-        Tanks.settle(tank);
+    public void setUp() {
+        simulation = new RaftSimulation(
+                RaftSimulation.Spec.of(RaftSimulations.SEED, PEERS).withSnapshotEvery(Integer.MAX_VALUE));
+        group = simulation.addGroup(RaftSimulations.firstServers(PEERS));
+        RaftSimulations.awaitLeaders(simulation);
     }
 
     @Setup(Level.Invocation)
-    public void fill() {
-        Tanks.replicate(tank, group, batches, entries);
+    public void fillLogs() {
+        RaftSimulations.replicate(simulation, group, batches, entries);
     }
 
     @Benchmark
@@ -54,6 +55,6 @@ public class SnapshotBench extends Measured {
                 throw new IllegalStateException("no snapshot of all that is applied");
             }
         }
-        return tank.digest();
+        return simulation.digest();
     }
 }

@@ -1,16 +1,16 @@
 /**
  * What the engine costs, measured by JMH, one class a question. {@link wavetank.bench.Report} asks all of them and prints the answers beside
- * those of peers and beside the targets; {@link wavetank.bench.Question} is the list.
+ * those of peers and beside the targets; {@link wavetank.bench.BenchmarkTarget} is the list.
  *
  * <ul>
  *   <li>{@link wavetank.bench.ElectionBench}, {@link wavetank.bench.LeaderLossBench}, {@link wavetank.bench.StepDownBench}, {@link wavetank.bench.ReplicationBench}, {@link
  *       wavetank.bench.CatchupBench}, {@link wavetank.bench.SnapshotBench}, {@link wavetank.bench.IdleBench}, {@link wavetank.bench.IdleHourBench}, {@link wavetank.bench.LoadBench} drive {@link
- *       wavetank.sim.cluster.RaftTank}, that is, the loop, links, disks and RAFT nodes of every simulation.
+ *       wavetank.sim.cluster.RaftSimulation}, that is, the loop, links, disks and RAFT nodes of every simulation.
  *   <li>{@link wavetank.bench.PublishBench} drives a whole cluster from a client to its PubAck.
  *   <li>{@link wavetank.bench.PlacementBench}, {@link wavetank.bench.MetaStateBench}: decisions of the meta group; {@link wavetank.bench.ServerRemovalBench}, {@link
- *       wavetank.bench.DeliveryBench}: whole clusters again. {@link wavetank.bench.Supercluster} is a command, a thousand streams on nine servers.
+ *       wavetank.bench.DeliveryBench}: whole clusters again. {@link wavetank.bench.SuperclusterLoad} is a command, a thousand streams on nine servers.
  *   <li>{@link wavetank.bench.EventQueueBench}: the queue alone, beside {@link java.util.PriorityQueue}.
- *   <li>{@link wavetank.bench.Startup}: the launcher's processes, by the wall clock.
+ *   <li>{@link wavetank.bench.StartupTimer}: the launcher's processes, by the wall clock.
  *   <li>{@link wavetank.bench.MicroRaftElectionBench}, {@link wavetank.bench.MicroRaftLeaderLossBench}, {@link wavetank.bench.MicroRaftStepDownBench}, {@link
  *       wavetank.bench.MicroRaftReplicationBench}: the same work by MicroRaft. {@code OpenSearchTaskQueueBench}, in {@code src/peers}, is
  *       part of the build with the profile {@code peers} alone.

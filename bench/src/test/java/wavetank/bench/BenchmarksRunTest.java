@@ -34,7 +34,7 @@ class BenchmarksRunTest {
     private static final int META_ENTRY = 2;
     private static final int SERVER_REMOVAL = 1;
     private static final int DELIVERY = 1;
-    private static final int PRODUCT = ELECTION
+    private static final int WAVETANK = ELECTION
             + LEADER_LOSS
             + REPLICATION
             + STEP_DOWN
@@ -55,7 +55,7 @@ class BenchmarksRunTest {
     private static final int MICRO_RAFT = 2 * 3 + 2 * 2 + 3;
 
     @Test
-    void everyBenchmarkDoesItsWork() throws RunnerException {
+    void everyBenchmarkRuns() throws RunnerException {
         Options options = new OptionsBuilder()
                 .include("wavetank\\.bench\\..*")
                 .exclude(".*OpenSearch.*")
@@ -77,7 +77,7 @@ class BenchmarksRunTest {
 
         Collection<RunResult> results = new Runner(options).run();
 
-        assertThat(results).hasSize(PRODUCT + MICRO_RAFT).allSatisfy(result -> {
+        assertThat(results).hasSize(WAVETANK + MICRO_RAFT).allSatisfy(result -> {
             assertThat(result.getPrimaryResult().getScore()).isPositive();
             assertThat(result.getSecondaryResults()).containsKey("cpu");
         });

@@ -1,5 +1,5 @@
 /**
- * Rules of architecture that several modules hold their classes against, with {@link wavetank.architecture.Determinism} as the
+ * Rules of architecture that several modules hold their classes against, with {@link wavetank.architecture.DeterminismRules} as the
  * heart. Each module's tests choose the rules and prove each on a class that breaks it.
  */
 @NullMarked

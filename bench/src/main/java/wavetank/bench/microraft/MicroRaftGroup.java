@@ -15,8 +15,8 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.kernel.Purpose;
 import wavetank.core.kernel.RandomSource;
+import wavetank.core.kernel.RandomStream;
 import wavetank.sim.cluster.ClusterSpec;
 import wavetank.sim.net.Latency;
 
@@ -35,9 +35,9 @@ public final class MicroRaftGroup {
     private static final int REPORT_SECONDS = 1_000;
 
     /** Longer than anything that is waited for; reaching it is a fault of the benchmark. */
-    private static final long PATIENCE = 10 * MINUTE;
+    private static final long TIMEOUT = 10 * MINUTE;
 
-    private static final int NOBODY = -1;
+    private static final int NO_PEER = -1;
 
     /** What a new leader commits first. */
     private static final Object NEW_TERM = "new term";
@@ -63,7 +63,7 @@ public final class MicroRaftGroup {
             int to = ((Peer) target).number();
             if (isOpen(from, to)) {
                 RaftNode node = nodes.get(to);
-                time.at(arrival(from, to), () -> {
+                time.scheduleAt(arrival(from, to), () -> {
                     if (isOpen(from, to)) {
                         messages++;
                         node.handle(message);
@@ -79,10 +79,10 @@ public final class MicroRaftGroup {
     }
 
     /** Counts what is applied, and is the first to hear that its member leads. */
-    private final class Above implements StateMachine {
+    private final class CountingStateMachine implements StateMachine {
         private final int number;
 
-        Above(int number) {
+        CountingStateMachine(int number) {
             this.number = number;
         }
 
@@ -111,7 +111,7 @@ public final class MicroRaftGroup {
         }
     }
 
-    private final VirtualTime time = new VirtualTime();
+    private final VirtualTimeExecutor time = new VirtualTimeExecutor();
     private final RandomSource random;
     private final Latency latency = ClusterSpec.Network.DEFAULT.route();
     private final List<Peer> peers = new ArrayList<>();
@@ -122,7 +122,7 @@ public final class MicroRaftGroup {
     private final long[] lastArrival;
 
     /** The member that became leader last. */
-    private int leader = NOBODY;
+    private int leader = NO_PEER;
 
     private long applied;
     private long messages;
@@ -137,14 +137,14 @@ public final class MicroRaftGroup {
             peers.add(new Peer(i));
         }
         for (int i = 0; i < size; i++) {
-            nodes.add(node(i, seed));
+            nodes.add(createNode(i, seed));
         }
-        nodes.forEach(node -> done(node.start()));
-        awaitLeaderOtherThan(NOBODY);
+        nodes.forEach(node -> checkNotFailed(node.start()));
+        awaitLeaderOtherThan(NO_PEER);
         awaitAgreement();
     }
 
-    private RaftNode node(int number, long seed) {
+    private RaftNode createNode(int number, long seed) {
         RaftConfig config = RaftConfig.newBuilder()
                 .setLeaderHeartbeatPeriodSecs(HEARTBEAT_SECONDS)
                 .setLeaderHeartbeatTimeoutSecs(HEARTBEAT_TIMEOUT_SECONDS)
@@ -159,11 +159,11 @@ public final class MicroRaftGroup {
                 .setClock(time)
                 .setRandom(new Random(seed + number))
                 .setTransport(new Link(number))
-                .setStateMachine(new Above(number))
+                .setStateMachine(new CountingStateMachine(number))
                 .build();
     }
 
-    private static void done(CompletableFuture<?> future) {
+    private static void checkNotFailed(CompletableFuture<?> future) {
         if (future.isCompletedExceptionally()) {
             throw new IllegalStateException("MicroRaft refuses: " + future);
         }
@@ -175,7 +175,7 @@ public final class MicroRaftGroup {
 
     private long arrival(int from, int to) {
         int link = from * connected.length + to;
-        long sample = latency.sample(random.bits(Purpose.LATENCY, 0, link, time.now()));
+        long sample = latency.sample(random.bits(RandomStream.LATENCY, 0, link, time.now()));
         lastArrival[link] = Math.max(lastArrival[link], time.now() + sample);
         return lastArrival[link];
     }
@@ -226,17 +226,17 @@ public final class MicroRaftGroup {
 
     /** Asks the leader to replicate a payload. */
     public void replicate(byte[] payload) {
-        done(nodes.get(leader).replicate(payload));
+        checkNotFailed(nodes.get(leader).replicate(payload));
     }
 
     /** The leader hands over to that member, which may take more than one attempt. */
     public void transferLeadership(int member) {
-        long limit = time.now() + PATIENCE;
-        int old = leader;
-        CompletableFuture<?> attempt = nodes.get(old).transferLeadership(peers.get(member));
-        while (leader == old) {
+        long limit = time.now() + TIMEOUT;
+        int oldLeader = leader;
+        CompletableFuture<?> attempt = nodes.get(oldLeader).transferLeadership(peers.get(member));
+        while (leader == oldLeader) {
             if (attempt.isCompletedExceptionally()) {
-                attempt = nodes.get(old).transferLeadership(peers.get(member));
+                attempt = nodes.get(oldLeader).transferLeadership(peers.get(member));
             }
             step(limit);
         }
@@ -244,16 +244,16 @@ public final class MicroRaftGroup {
 
     /** Runs until so many operations have been applied, each counted once a member. */
     public void awaitApplied(long count) {
-        long limit = time.now() + PATIENCE;
+        long limit = time.now() + TIMEOUT;
         while (applied < count) {
             step(limit);
         }
     }
 
-    /** Runs until a member other than {@code old} leads; returns it. */
-    public int awaitLeaderOtherThan(int old) {
-        long limit = time.now() + PATIENCE;
-        while (leader == old) {
+    /** Runs until a member other than {@code oldLeader} leads; returns it. */
+    public int awaitLeaderOtherThan(int oldLeader) {
+        long limit = time.now() + TIMEOUT;
+        while (leader == oldLeader) {
             step(limit);
         }
         return leader;
@@ -261,7 +261,7 @@ public final class MicroRaftGroup {
 
     /** Runs until that member takes the member that became leader last for its leader. */
     public void awaitFollows(int member) {
-        long limit = time.now() + PATIENCE;
+        long limit = time.now() + TIMEOUT;
         while (!peers.get(leader).equals(nodes.get(member).getTerm().getLeaderEndpoint())) {
             step(limit);
         }

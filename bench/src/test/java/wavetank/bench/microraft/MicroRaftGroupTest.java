@@ -12,32 +12,32 @@ class MicroRaftGroupTest {
     private static List<Long> elections(long seed) {
         MicroRaftGroup group = new MicroRaftGroup(seed, PEERS);
         for (int i = 0; i < 20; i++) {
-            int old = group.leader();
-            group.disconnect(old);
-            group.awaitLeaderOtherThan(old);
-            group.reconnect(old);
-            group.awaitFollows(old);
+            int oldLeader = group.leader();
+            group.disconnect(oldLeader);
+            group.awaitLeaderOtherThan(oldLeader);
+            group.reconnect(oldLeader);
+            group.awaitFollows(oldLeader);
         }
         return List.of(group.now(), group.steps(), group.messages());
     }
 
     @Test
-    void aSeedIsARun() {
+    void seedDeterminesRun() {
         assertThat(elections(1)).isEqualTo(elections(1)).isNotEqualTo(elections(2));
     }
 
     @Test
-    void aLeaderIsMissedAfterFourSeconds() {
+    void followersDetectLeaderLossAfterTimeout() {
         MicroRaftGroup group = new MicroRaftGroup(1, PEERS);
-        int old = group.leader();
+        int oldLeader = group.leader();
         long before = group.now();
-        group.disconnect(old);
-        assertThat(group.awaitLeaderOtherThan(old)).isNotEqualTo(old);
+        group.disconnect(oldLeader);
+        assertThat(group.awaitLeaderOtherThan(oldLeader)).isNotEqualTo(oldLeader);
         assertThat(group.now() - before).isBetween(3_000_000L, 10_000_000L);
     }
 
     @Test
-    void whatIsReplicatedIsAppliedByAll() {
+    void allMembersApplyReplicatedEntries() {
         MicroRaftGroup group = new MicroRaftGroup(1, PEERS);
         for (int i = 1; i <= 64; i++) {
             group.replicate(new byte[128]);
@@ -47,7 +47,7 @@ class MicroRaftGroupTest {
     }
 
     @Test
-    void aLeaderHandsOver() {
+    void transfersLeadership() {
         MicroRaftGroup group = new MicroRaftGroup(1, PEERS);
         int target = (group.leader() + 1) % PEERS;
         group.transferLeadership(target);

@@ -20,19 +20,19 @@ public sealed interface Advisory {
      *
      * @param id 22 letters and digits
      */
-    record Notice(String id, Instant time, Advisory advisory) {}
+    record Event(String id, Instant time, Advisory advisory) {}
 
     /** {@code leader}: a peer id, not a name. */
     record DomainLeaderElected(String leader, List<PeerInfo> replicas, String cluster, String domain)
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "domain_leader_elected";
+            return JETSTREAM_TYPE_PREFIX + "domain_leader_elected";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "DOMAIN.LEADER_ELECTED";
+            return SUBJECT_PREFIX + "DOMAIN.LEADER_ELECTED";
         }
     }
 
@@ -41,12 +41,12 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "stream_leader_elected";
+            return JETSTREAM_TYPE_PREFIX + "stream_leader_elected";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "STREAM.LEADER_ELECTED." + stream;
+            return SUBJECT_PREFIX + "STREAM.LEADER_ELECTED." + stream;
         }
     }
 
@@ -55,24 +55,24 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "stream_batch_abandoned";
+            return JETSTREAM_TYPE_PREFIX + "stream_batch_abandoned";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "STREAM.BATCH_ABANDONED." + stream;
+            return SUBJECT_PREFIX + "STREAM.BATCH_ABANDONED." + stream;
         }
     }
 
     record StreamQuorumLost(String account, String stream, List<PeerInfo> replicas, String domain) implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "stream_quorum_lost";
+            return JETSTREAM_TYPE_PREFIX + "stream_quorum_lost";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "STREAM.QUORUM_LOST." + stream;
+            return SUBJECT_PREFIX + "STREAM.QUORUM_LOST." + stream;
         }
     }
 
@@ -81,12 +81,12 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "consumer_leader_elected";
+            return JETSTREAM_TYPE_PREFIX + "consumer_leader_elected";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "CONSUMER.LEADER_ELECTED." + stream + "." + consumer;
+            return SUBJECT_PREFIX + "CONSUMER.LEADER_ELECTED." + stream + "." + consumer;
         }
     }
 
@@ -94,43 +94,43 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "consumer_quorum_lost";
+            return JETSTREAM_TYPE_PREFIX + "consumer_quorum_lost";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "CONSUMER.QUORUM_LOST." + stream + "." + consumer;
+            return SUBJECT_PREFIX + "CONSUMER.QUORUM_LOST." + stream + "." + consumer;
         }
     }
 
     /** What has been done to a stream or consumer. */
-    enum Act {
+    enum ActionType {
         CREATE,
         DELETE,
         MODIFY
     }
 
-    record StreamAction(String stream, Act act, String domain) implements Advisory {
+    record StreamAction(String stream, ActionType action, String domain) implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "stream_action";
+            return JETSTREAM_TYPE_PREFIX + "stream_action";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "STREAM." + verb(act) + "." + stream;
+            return SUBJECT_PREFIX + "STREAM." + subjectToken(action) + "." + stream;
         }
     }
 
-    record ConsumerAction(String stream, String consumer, Act act, String domain) implements Advisory {
+    record ConsumerAction(String stream, String consumer, ActionType action, String domain) implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "consumer_action";
+            return JETSTREAM_TYPE_PREFIX + "consumer_action";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "CONSUMER." + verb(act) + "." + stream + "." + consumer;
+            return SUBJECT_PREFIX + "CONSUMER." + subjectToken(action) + "." + stream + "." + consumer;
         }
     }
 
@@ -139,12 +139,12 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "consumer_pause";
+            return JETSTREAM_TYPE_PREFIX + "consumer_pause";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "CONSUMER.PAUSE." + stream + "." + consumer;
+            return SUBJECT_PREFIX + "CONSUMER.PAUSE." + stream + "." + consumer;
         }
     }
 
@@ -153,12 +153,12 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "consumer_group_pinned";
+            return JETSTREAM_TYPE_PREFIX + "consumer_group_pinned";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "CONSUMER.PINNED." + stream + "." + consumer;
+            return SUBJECT_PREFIX + "CONSUMER.PINNED." + stream + "." + consumer;
         }
     }
 
@@ -167,12 +167,12 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "consumer_group_unpinned";
+            return JETSTREAM_TYPE_PREFIX + "consumer_group_unpinned";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "CONSUMER.UNPINNED." + stream + "." + consumer;
+            return SUBJECT_PREFIX + "CONSUMER.UNPINNED." + stream + "." + consumer;
         }
     }
 
@@ -201,12 +201,12 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "max_deliver";
+            return JETSTREAM_TYPE_PREFIX + "max_deliver";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "CONSUMER.MAX_DELIVERIES." + stream + "." + consumer;
+            return SUBJECT_PREFIX + "CONSUMER.MAX_DELIVERIES." + stream + "." + consumer;
         }
     }
 
@@ -214,12 +214,12 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "nak";
+            return JETSTREAM_TYPE_PREFIX + "nak";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "CONSUMER.MSG_NAKED." + stream + "." + consumer;
+            return SUBJECT_PREFIX + "CONSUMER.MSG_NAKED." + stream + "." + consumer;
         }
     }
 
@@ -234,40 +234,40 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "terminated";
+            return JETSTREAM_TYPE_PREFIX + "terminated";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "CONSUMER.MSG_TERMINATED." + stream + "." + consumer;
+            return SUBJECT_PREFIX + "CONSUMER.MSG_TERMINATED." + stream + "." + consumer;
         }
     }
 
     /** A backup of a stream is sent to a client from now on, or comes from one. {@code state}: what is in it; null if it comes. */
-    record BackupBegun(String stream, @Nullable StreamState state, ClientInfo client, String domain)
+    record BackupStarted(String stream, @Nullable StreamState state, ClientInfo client, String domain)
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + (state == null ? "restore_create" : "snapshot_create");
+            return JETSTREAM_TYPE_PREFIX + (state == null ? "restore_create" : "snapshot_create");
         }
 
         @Override
         public String subject() {
-            return PREFIX + (state == null ? "STREAM.RESTORE_CREATE." : "STREAM.SNAPSHOT_CREATE.") + stream;
+            return SUBJECT_PREFIX + (state == null ? "STREAM.RESTORE_CREATE." : "STREAM.SNAPSHOT_CREATE.") + stream;
         }
     }
 
     /** {@code bytes}: how many have come; −1 if the backup was sent. */
-    record BackupEnded(String stream, Instant start, Instant end, long bytes, ClientInfo client, String domain)
+    record BackupCompleted(String stream, Instant start, Instant end, long bytes, ClientInfo client, String domain)
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + (bytes < 0 ? "snapshot_complete" : "restore_complete");
+            return JETSTREAM_TYPE_PREFIX + (bytes < 0 ? "snapshot_complete" : "restore_complete");
         }
 
         @Override
         public String subject() {
-            return PREFIX + (bytes < 0 ? "STREAM.SNAPSHOT_COMPLETE." : "STREAM.RESTORE_COMPLETE.") + stream;
+            return SUBJECT_PREFIX + (bytes < 0 ? "STREAM.SNAPSHOT_COMPLETE." : "STREAM.RESTORE_COMPLETE.") + stream;
         }
     }
 
@@ -275,56 +275,56 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "server_out_of_space";
+            return JETSTREAM_TYPE_PREFIX + "server_out_of_space";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "SERVER.OUT_OF_STORAGE";
+            return SUBJECT_PREFIX + "SERVER.OUT_OF_STORAGE";
         }
     }
 
     record ServerRemoved(String server, String serverId, String cluster, String domain) implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "server_removed";
+            return JETSTREAM_TYPE_PREFIX + "server_removed";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "SERVER.REMOVED";
+            return SUBJECT_PREFIX + "SERVER.REMOVED";
         }
     }
 
     record ApiLimitReached(String server, String domain, long dropped) implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "api_limit_reached";
+            return JETSTREAM_TYPE_PREFIX + "api_limit_reached";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "API.LIMIT_REACHED";
+            return SUBJECT_PREFIX + "API.LIMIT_REACHED";
         }
     }
 
     /** {@code server} has answered a call. */
-    record ApiAudit(String server, AuditedCall call, ApiResponse response, String domain) implements Advisory {
+    record ApiAudit(String server, AuditedRequest request, ApiResponse response, String domain) implements Advisory {
         @Override
         public String type() {
-            return JETSTREAM + "api_audit";
+            return JETSTREAM_TYPE_PREFIX + "api_audit";
         }
 
         @Override
         public String subject() {
-            return PREFIX + "API";
+            return SUBJECT_PREFIX + "API";
         }
     }
 
     record ClientConnect(ServerInfo server, ClientInfo client) implements Advisory {
         @Override
         public String type() {
-            return SERVER + "client_connect";
+            return SERVER_TYPE_PREFIX + "client_connect";
         }
 
         @Override
@@ -344,7 +344,7 @@ public sealed interface Advisory {
             implements Advisory {
         @Override
         public String type() {
-            return SERVER + "client_disconnect";
+            return SERVER_TYPE_PREFIX + "client_disconnect";
         }
 
         @Override
@@ -362,7 +362,7 @@ public sealed interface Advisory {
     record AccountConnections(String subject, ServerInfo server, MonitorData.AccountStat stat) implements Advisory {
         @Override
         public String type() {
-            return SERVER + "account_connections";
+            return SERVER_TYPE_PREFIX + "account_connections";
         }
 
         /** Where that is told of an account. */
@@ -372,7 +372,7 @@ public sealed interface Advisory {
     }
 
     /** A server stops, or goes into lame-duck mode. Its body is nothing but the server. */
-    record ServerLeaves(ServerInfo server, boolean lameDuck) implements Advisory {
+    record ServerShutdown(ServerInfo server, boolean lameDuck) implements Advisory {
         @Override
         public String type() {
             return "";
@@ -390,16 +390,16 @@ public sealed interface Advisory {
     }
 
     /** What the subjects of JetStream's advisories begin with. */
-    String PREFIX = "$JS.EVENT.ADVISORY.";
+    String SUBJECT_PREFIX = "$JS.EVENT.ADVISORY.";
 
     /** What the schemas' names of JetStream's advisories begin with. */
-    String JETSTREAM = "io.nats.jetstream.advisory.v1.";
+    String JETSTREAM_TYPE_PREFIX = "io.nats.jetstream.advisory.v1.";
 
     /** What the schemas' names of events of clients begin with. */
-    String SERVER = "io.nats.server.advisory.v1.";
+    String SERVER_TYPE_PREFIX = "io.nats.server.advisory.v1.";
 
-    private static String verb(Act act) {
-        return switch (act) {
+    private static String subjectToken(ActionType action) {
+        return switch (action) {
             case CREATE -> "CREATED";
             case DELETE -> "DELETED";
             case MODIFY -> "UPDATED";

@@ -386,55 +386,55 @@ public final class ApiErrors {
     private ApiErrors() {}
 
     /** Placement or step-down found nobody; the text says why. */
-    public static ApiError noPeers(String text) {
-        return new ApiError(400, 10005, text);
+    public static ApiError noPeers(String detail) {
+        return new ApiError(400, 10005, detail);
     }
 
-    public static ApiError consumerCreate(String text) {
-        return new ApiError(500, 10012, text);
+    public static ApiError consumerCreate(String detail) {
+        return new ApiError(500, 10012, detail);
     }
 
-    /** {@code mistake} in the words of Go's decoder. */
-    public static ApiError invalidJson(String mistake) {
-        return new ApiError(400, 10025, "invalid JSON: " + mistake);
+    /** {@code decodeError} in the words of Go's decoder. */
+    public static ApiError invalidJson(String decodeError) {
+        return new ApiError(400, 10025, "invalid JSON: " + decodeError);
     }
 
     /** A text of the RAFT layer, for example {@code raft: not leader}. */
-    public static ApiError raft(String text) {
-        return new ApiError(500, 10041, text);
+    public static ApiError raft(String detail) {
+        return new ApiError(500, 10041, detail);
     }
 
     public static ApiError sequenceNotFound(long seq) {
         return new ApiError(400, 10043, "sequence " + seq + " not found");
     }
 
-    public static ApiError streamAssignment(String text) {
-        return new ApiError(500, 10048, text);
+    public static ApiError streamAssignment(String detail) {
+        return new ApiError(500, 10048, detail);
     }
 
-    public static ApiError streamCreate(String text) {
-        return new ApiError(500, 10049, text);
+    public static ApiError streamCreate(String detail) {
+        return new ApiError(500, 10049, detail);
     }
 
-    public static ApiError streamGeneral(String text) {
-        return new ApiError(500, 10051, text);
+    public static ApiError streamGeneral(String detail) {
+        return new ApiError(500, 10051, detail);
     }
 
     /** Also for what is wrong with the name of a consumer. */
-    public static ApiError streamInvalidConfig(String text) {
-        return new ApiError(500, 10052, text);
+    public static ApiError streamInvalidConfig(String detail) {
+        return new ApiError(500, 10052, detail);
     }
 
-    public static ApiError streamLimits(String text) {
-        return new ApiError(500, 10053, text);
+    public static ApiError streamLimits(String detail) {
+        return new ApiError(500, 10053, detail);
     }
 
-    public static ApiError messageDeleteFailed(String text) {
-        return new ApiError(500, 10057, text);
+    public static ApiError messageDeleteFailed(String detail) {
+        return new ApiError(500, 10057, detail);
     }
 
-    public static ApiError streamUpdate(String text) {
-        return new ApiError(500, 10069, text);
+    public static ApiError streamUpdate(String detail) {
+        return new ApiError(500, 10069, detail);
     }
 
     public static ApiError wrongLastMsgId(String id) {
@@ -446,16 +446,16 @@ public final class ApiErrors {
     }
 
     /** For example {@code maximum messages exceeded}. */
-    public static ApiError storeFailed(String text) {
-        return new ApiError(503, 10077, text);
+    public static ApiError storeFailed(String detail) {
+        return new ApiError(503, 10077, detail);
     }
 
-    public static ApiError consumerInvalidPolicy(String text) {
-        return new ApiError(400, 10094, text);
+    public static ApiError consumerInvalidPolicy(String detail) {
+        return new ApiError(400, 10094, detail);
     }
 
-    public static ApiError consumerInvalidSampling(String text) {
-        return new ApiError(400, 10095, "failed to parse consumer sampling configuration: " + text);
+    public static ApiError consumerInvalidSampling(String detail) {
+        return new ApiError(400, 10095, "failed to parse consumer sampling configuration: " + detail);
     }
 
     public static ApiError consumerNameTooLong(int max) {
@@ -470,12 +470,12 @@ public final class ApiErrors {
         return new ApiError(400, 10121, "consumer max ack pending exceeds system limit of " + limit);
     }
 
-    public static ApiError consumerMetadataTooLong(String text) {
-        return new ApiError(400, 10135, "consumer metadata exceeds maximum size of " + text);
+    public static ApiError consumerMetadataTooLong(String detail) {
+        return new ApiError(400, 10135, "consumer metadata exceeds maximum size of " + detail);
     }
 
-    public static ApiError consumerInactiveThresholdExcess(String text) {
-        return new ApiError(400, 10153, "consumer inactive threshold exceeds system limit of " + text);
+    public static ApiError consumerInactiveThresholdExcess(String detail) {
+        return new ApiError(400, 10153, "consumer inactive threshold exceeds system limit of " + detail);
     }
 
     // Scheduled messages and atomic batches.
@@ -537,13 +537,13 @@ public final class ApiErrors {
         return new ApiError(400, 10177, "atomic publish unsupported header used: " + name);
     }
 
-    public static ApiError atomicPublishTooLarge(int most) {
-        return new ApiError(400, 10199, "atomic publish batch is too large: " + most);
+    public static ApiError atomicPublishTooLarge(int max) {
+        return new ApiError(400, 10199, "atomic publish batch is too large: " + max);
     }
 
-    /** {@code text}: why a consumer cannot begin again there. */
-    public static ApiError consumerInvalidReset(String text) {
-        return new ApiError(400, 10204, "invalid reset: " + text);
+    /** {@code detail}: why a consumer cannot begin again there. */
+    public static ApiError consumerInvalidReset(String detail) {
+        return new ApiError(400, 10204, "invalid reset: " + detail);
     }
 
     public static final ApiError SNAPSHOT_DELIVER_SUBJECT_INVALID =
@@ -552,35 +552,35 @@ public final class ApiErrors {
     public static final ApiError STREAM_NAME_EXISTS_RESTORE_FAILED =
             new ApiError(400, 10130, "stream name already in use, cannot restore");
 
-    public static ApiError restoreFailed(String text) {
-        return new ApiError(500, 10062, "restore failed: " + text);
+    public static ApiError restoreFailed(String detail) {
+        return new ApiError(500, 10062, "restore failed: " + detail);
     }
 
-    public static ApiError snapshotFailed(String text) {
-        return new ApiError(500, 10064, "snapshot failed: " + text);
+    public static ApiError snapshotFailed(String detail) {
+        return new ApiError(500, 10064, "snapshot failed: " + detail);
     }
 
-    public static ApiError purgeFailed(String text) {
-        return new ApiError(500, 10110, text);
+    public static ApiError purgeFailed(String detail) {
+        return new ApiError(500, 10110, detail);
     }
 
-    public static ApiError rollupFailed(String text) {
-        return new ApiError(500, 10111, text);
+    public static ApiError rollupFailed(String detail) {
+        return new ApiError(500, 10111, detail);
     }
 
-    public static ApiError moveInProgress(String text) {
-        return new ApiError(400, 10124, "stream move already in progress: " + text);
+    public static ApiError moveInProgress(String detail) {
+        return new ApiError(400, 10124, "stream move already in progress: " + detail);
     }
 
-    public static ApiError pedantic(String text) {
-        return new ApiError(400, 10157, "pedantic mode: " + text);
+    public static ApiError pedantic(String detail) {
+        return new ApiError(400, 10157, "pedantic mode: " + detail);
     }
 
-    public static ApiError streamOfflineReason(String text) {
-        return new ApiError(500, 10194, "stream is offline: " + text);
+    public static ApiError streamOfflineReason(String detail) {
+        return new ApiError(500, 10194, "stream is offline: " + detail);
     }
 
-    public static ApiError consumerOfflineReason(String text) {
-        return new ApiError(500, 10195, "consumer is offline: " + text);
+    public static ApiError consumerOfflineReason(String detail) {
+        return new ApiError(500, 10195, "consumer is offline: " + detail);
     }
 }

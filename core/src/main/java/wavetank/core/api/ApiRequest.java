@@ -29,26 +29,26 @@ public sealed interface ApiRequest {
     /**
      * Asks for a message, by its sequence or time, the last one or the next one of a subject.
      *
-     * @param since the first one stored then or later; null = any
+     * @param startTime the first one stored then or later; null = any
      */
     record MessageGet(
             long seq,
             String lastBySubject,
             String nextBySubject,
-            @Nullable Instant since,
+            @Nullable Instant startTime,
             boolean withoutHeaders,
-            Many many)
+            MultiGet multi)
             implements ApiRequest {
         public MessageGet(long seq, String lastBySubject, String nextBySubject) {
-            this(seq, lastBySubject, nextBySubject, null, false, Many.NONE);
+            this(seq, lastBySubject, nextBySubject, null, false, MultiGet.NONE);
         }
     }
 
     /**
      * Several messages at once: so many, so many bytes (0 = what the server allows), or the last ones of subjects up to a sequence or time.
      */
-    record Many(int batch, int maxBytes, List<String> lastOf, long upToSeq, @Nullable Instant upToTime) {
-        public static final Many NONE = new Many(0, 0, List.of(), 0, null);
+    record MultiGet(int batch, int maxBytes, List<String> lastForSubjects, long upToSeq, @Nullable Instant upToTime) {
+        public static final MultiGet NONE = new MultiGet(0, 0, List.of(), 0, null);
     }
 
     record MessageDelete(long seq, boolean noErase) implements ApiRequest {}
@@ -90,13 +90,13 @@ public sealed interface ApiRequest {
     /**
      * When a pull of a priority group has its turn.
      *
-     * @param isTold whether the request could have said so: it was an object
+     * @param isSpecified whether the request could have said so: it was an object
      * @param minPending only when so many messages are still to come; 0 = always
      * @param minAckPending only when so many are open; 0 = always
      * @param id by which the only client is known that gets messages
      * @param priority 0 comes first
      */
-    record Priority(boolean isTold, String group, long minPending, long minAckPending, String id, int priority) {
+    record Priority(boolean isSpecified, String group, long minPending, long minAckPending, String id, int priority) {
         public static final Priority NONE = new Priority(false, "", 0, 0, "", 0);
     }
 

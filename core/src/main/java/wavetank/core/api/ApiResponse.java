@@ -62,7 +62,7 @@ public sealed interface ApiResponse {
     record Statsz(ServerInfo server, ServerStats stats) implements ApiResponse {}
 
     /** What is also told unasked. */
-    record Told(Advisory.Notice notice) implements ApiResponse {}
+    record AdvisoryEvent(Advisory.Event event) implements ApiResponse {}
 
     /** What a monitoring service answers. */
     record Monitor(ServerInfo server, MonitorData data) implements ApiResponse {}
@@ -71,7 +71,7 @@ public sealed interface ApiResponse {
     record SystemError(ServerInfo server, boolean nullData, int code, String description) implements ApiResponse {}
 
     /** What clients hear of what they publish. */
-    sealed interface OfPublish extends ApiResponse {}
+    sealed interface PublishResponse extends ApiResponse {}
 
     /**
      * The acknowledgment of a publish.
@@ -81,21 +81,21 @@ public sealed interface ApiResponse {
      * @param value what a counter has come to, or empty
      */
     record PubAck(String stream, String domain, long seq, boolean duplicate, String batch, int count, String value)
-            implements OfPublish {
+            implements PublishResponse {
         public PubAck(String stream, String domain, long seq, boolean duplicate) {
             this(stream, domain, seq, duplicate, "", 0, "");
         }
     }
 
     /** The refusal of a publish. */
-    record PubFailed(String stream, ApiError error) implements OfPublish {}
+    record PubFailed(String stream, ApiError error) implements PublishResponse {}
 
     /** How far a fast batch has come: messages up to {@code seq} are stored, the next word comes after {@code messages} more. */
-    record FlowAck(long seq, int messages) implements OfPublish {}
+    record FlowAck(long seq, int messages) implements PublishResponse {}
 
     /** Messages of a fast batch are missing: {@code expected} and those after it, until {@code seq}, which has come. */
-    record FlowGap(long expected, long seq) implements OfPublish {}
+    record FlowGap(long expected, long seq) implements PublishResponse {}
 
     /** A message of a fast batch is refused. */
-    record FlowError(long seq, ApiError error) implements OfPublish {}
+    record FlowError(long seq, ApiError error) implements PublishResponse {}
 }

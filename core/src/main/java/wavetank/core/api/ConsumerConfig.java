@@ -64,7 +64,7 @@ public record ConsumerConfig(
     }
 
     /** Its name, by whichever member it is given. */
-    public String givenName() {
+    public String effectiveName() {
         return name.isEmpty() ? durableName : name;
     }
 
@@ -95,7 +95,7 @@ public record ConsumerConfig(
         String digits = sampleFrequency.endsWith("%")
                 ? sampleFrequency.substring(0, sampleFrequency.length() - 1)
                 : sampleFrequency;
-        return (int) Digits.read(digits, Digits.FEW, 0);
+        return (int) DigitParser.parse(digits, DigitParser.MAX_INT_DIGITS, 0);
     }
 
     public static Builder builder() {

@@ -28,14 +28,14 @@ public record ConsumerInfo(
         Instant ts) {
     /** The client that has the consumer for itself, by the id that it was given. */
     public record Pinned(String client, Instant since) {
-        public static final Pinned NOBODY = new Pinned("", ApiTime.ZERO);
+        public static final Pinned NONE = new Pinned("", ApiTime.ZERO);
 
         /** An answer has priority groups, but does not tell of their clients. */
-        public static final Pinned UNTOLD = new Pinned("", Instant.EPOCH);
+        public static final Pinned UNREPORTED = new Pinned("", Instant.EPOCH);
     }
 
-    public ConsumerInfo withConfig(ConsumerConfig other) {
-        return with(cluster, other);
+    public ConsumerInfo withConfig(ConsumerConfig newConfig) {
+        return with(cluster, newConfig);
     }
 
     public ConsumerInfo with(@Nullable ClusterInfo newCluster, ConsumerConfig newConfig) {

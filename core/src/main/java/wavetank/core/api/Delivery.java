@@ -23,7 +23,7 @@ public record Delivery(
         long streamSeq,
         long consumerSeq,
         int delivered) {
-    private static final long NANOS = 1_000_000_000L;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /** A status message, such as {@code 404 No Messages} or {@code 409 Leadership Change}. */
     public static Delivery status(String stream, String consumer, int code, String text) {
@@ -46,9 +46,9 @@ public record Delivery(
             int delivered,
             long streamSeq,
             long consumerSeq,
-            Instant stored,
+            Instant storedAt,
             long pending) {
-        long nanos = stored.getEpochSecond() * NANOS + stored.getNano();
+        long nanos = storedAt.getEpochSecond() * NANOS_PER_SECOND + storedAt.getNano();
         return "$JS.ACK." + stream + "." + consumer + "." + delivered + "." + streamSeq + "." + consumerSeq + "."
                 + nanos + "." + pending;
     }

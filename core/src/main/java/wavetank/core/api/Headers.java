@@ -41,9 +41,9 @@ public record Headers(List<Header> fields, int size) {
     }
 
     public Headers with(String name, String value) {
-        List<Header> more = new ArrayList<>(fields);
-        more.add(new Header(name, value));
-        return new Headers(more);
+        List<Header> extended = new ArrayList<>(fields);
+        extended.add(new Header(name, value));
+        return new Headers(extended);
     }
 
     /** Without the headers of that name. */
@@ -53,13 +53,13 @@ public record Headers(List<Header> fields, int size) {
     }
 
     /** With that value in place of the one that the name has, or besides the others. */
-    public Headers replaced(String name, String value) {
+    public Headers withReplaced(String name, String value) {
         if (get(name).isEmpty()) {
             return with(name, value);
         }
-        List<Header> next = new ArrayList<>(fields);
-        next.replaceAll(field -> field.name().equals(name) ? new Header(name, value) : field);
-        return new Headers(next);
+        List<Header> updated = new ArrayList<>(fields);
+        updated.replaceAll(field -> field.name().equals(name) ? new Header(name, value) : field);
+        return new Headers(updated);
     }
 
     /** The value of the first header of that name, or empty. */

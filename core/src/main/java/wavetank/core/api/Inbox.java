@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param client number of the client's connection; of a subject's inbox the number of its account
  * @param request number of the request on it
  * @param subject where whoever listens gets the answer; empty when it is for that client alone
- * @param call what the audit of the answer tells of the request, or null where answers are not audited
+ * @param audit what the audit of the answer tells of the request, or null where answers are not audited
  */
-public record Inbox(int server, long client, long request, String subject, @Nullable AuditedCall call) {
+public record Inbox(int server, long client, long request, String subject, @Nullable AuditedRequest audit) {
     public static final Inbox NONE = new Inbox(-1, 0, 0);
 
     public Inbox(int server, long client, long request) {
@@ -31,13 +31,15 @@ public record Inbox(int server, long client, long request, String subject, @Null
         return server < 0;
     }
 
-    public Inbox of(AuditedCall audited) {
+    public Inbox withAudit(AuditedRequest audited) {
         return new Inbox(server, client, request, subject, audited);
     }
 
     /** The same for an answer that comes through a log: what was asked is not known there any more. */
-    public Inbox later() {
-        AuditedCall asked = call;
-        return asked == null ? this : of(new AuditedCall(asked.subject(), Payload.EMPTY, asked.client()));
+    public Inbox withoutAuditBody() {
+        AuditedRequest original = audit;
+        return original == null
+                ? this
+                : withAudit(new AuditedRequest(original.subject(), Payload.EMPTY, original.client()));
     }
 }

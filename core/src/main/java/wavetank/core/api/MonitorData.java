@@ -20,7 +20,7 @@ public sealed interface MonitorData
                 MonitorData.AccountStats,
                 MonitorData.JetStreamAccount,
                 MonitorData.Queues,
-                MonitorData.Nothing {
+                MonitorData.NoData {
     /** IDZ. */
     record Identity(String name, String host, String id) implements MonitorData {}
 
@@ -39,7 +39,7 @@ public sealed interface MonitorData
     record JetStreamAccount(AccountDetail detail) implements MonitorData {}
 
     /** An answer of which only the envelope counts: a client was kicked. */
-    record Nothing() implements MonitorData {}
+    record NoData() implements MonitorData {}
 
     /** Messages in one direction, in all and by the kind of connection; what is left came from clients. */
     record Traffic(DataStats all, DataStats gateways, DataStats routes, DataStats leafNodes) {

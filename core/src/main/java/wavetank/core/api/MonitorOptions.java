@@ -52,7 +52,7 @@ public sealed interface MonitorOptions {
         public static final Connz ALL = new Connz("", false, false, false, 0, 0, 0, "", 0, "", "", "");
 
         /** The same, of one account. */
-        public Connz of(String only) {
+        public Connz forAccount(String accountName) {
             return new Connz(
                     sort,
                     auth,
@@ -64,7 +64,7 @@ public sealed interface MonitorOptions {
                     mqttClient,
                     state,
                     user,
-                    only,
+                    accountName,
                     filterSubject);
         }
     }
@@ -93,8 +93,8 @@ public sealed interface MonitorOptions {
      */
     record Subsz(int offset, int limit, boolean subscriptions, String account, String test) implements MonitorOptions {
         /** The same, of one account: with its subscriptions. */
-        public Subsz of(String only) {
-            return new Subsz(offset, limit, true, only, test);
+        public Subsz forAccount(String accountName) {
+            return new Subsz(offset, limit, true, accountName, test);
         }
     }
 
@@ -104,8 +104,8 @@ public sealed interface MonitorOptions {
     /** {@code accounts} empty: all that have connections, or all there are with {@code unused}. */
     record Accstatz(List<String> accounts, boolean unused) implements MonitorOptions {
         /** The same, of one account. */
-        public Accstatz of(String only) {
-            return new Accstatz(List.of(only), unused);
+        public Accstatz forAccount(String accountName) {
+            return new Accstatz(List.of(accountName), unused);
         }
     }
 

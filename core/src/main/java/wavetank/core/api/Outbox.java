@@ -9,7 +9,7 @@ public interface Outbox {
     boolean deliver(Inbox to, Delivery delivery);
 
     /** Whether somebody of that account listens where this would be published. */
-    boolean isHeard(String account, String subject);
+    boolean hasInterest(String account, String subject);
 
     /** Whether there are other clusters: who listens there is not always known at once. */
     boolean hasGateways();
@@ -18,7 +18,7 @@ public interface Outbox {
     boolean isConnected(Inbox to);
 
     /** Tells all who listen in that account. */
-    void publish(String account, Advisory.Notice notice);
+    void publish(String account, Advisory.Event event);
 
     /** A message of the server's own, to all who listen in that account, its streams among them. */
     void publish(String account, String subject, Headers headers, Payload payload);
@@ -27,13 +27,13 @@ public interface Outbox {
     Inbox inbox(String account, String subject);
 
     /** Whether somebody has subscribed to exactly that: the subject without wildcards, and the queue group if there is one. */
-    boolean isAwaited(Listening where);
+    boolean hasExactInterest(Interest interest);
 
-    /** From now on {@code changed} is run whenever somebody has begun to listen there, or has ceased to. */
-    void watch(Listening where, Runnable changed);
+    /** From now on {@code listener} is run whenever somebody has begun to listen there, or has ceased to. */
+    void addInterestListener(Interest interest, Runnable listener);
 
-    void unwatch(Listening where, Runnable changed);
+    void removeInterestListener(Interest interest, Runnable listener);
 
     /** What a client subscribes to; {@code queue} empty: for itself. */
-    record Listening(String account, String subject, String queue) {}
+    record Interest(String account, String subject, String queue) {}
 }

@@ -7,18 +7,18 @@ public record Page(int total, int offset, int limit) {
     /** Of a list that nobody has made. */
     public static final Page NONE = new Page(0, 0, 0);
 
-    /** The page that begins at {@code asked}, or where the list begins or ends. */
-    public static Page at(int asked, int total, int limit) {
-        return new Page(total, Math.min(Math.max(0, asked), total), limit);
+    /** The page that begins at {@code requestedOffset}, or where the list begins or ends. */
+    public static Page at(int requestedOffset, int total, int limit) {
+        return new Page(total, Math.min(Math.max(0, requestedOffset), total), limit);
     }
 
     /** What is on this page of the whole list. */
-    public <T> List<T> of(List<T> all) {
-        return List.copyOf(all.subList(offset, offset + Math.min(total - offset, limit)));
+    public <T> List<T> slice(List<T> items) {
+        return List.copyOf(items.subList(offset, offset + Math.min(total - offset, limit)));
     }
 
     /** How lists with details say that there is nothing on this page: as if there were nothing at all. */
-    public Page orNothing() {
+    public Page withZeroTotalIfEmpty() {
         return offset == total ? new Page(0, offset, limit) : this;
     }
 }

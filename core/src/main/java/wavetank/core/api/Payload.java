@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 public final class Payload {
     public static final Payload EMPTY = new Payload(new byte[0], 0);
 
-    private final byte[] start;
+    private final byte[] prefix;
     private final int size;
 
-    private Payload(byte[] start, int size) {
-        this.start = start;
+    private Payload(byte[] prefix, int size) {
+        this.prefix = prefix;
         this.size = size;
     }
 
@@ -29,9 +29,9 @@ public final class Payload {
         return new Payload(bytes, bytes.length);
     }
 
-    /** A body of {@code size} bytes that begins with {@code start}, cut to the size where it is longer. */
-    public static Payload sized(String start, int size) {
-        byte[] bytes = start.getBytes(StandardCharsets.UTF_8);
+    /** A body of {@code size} bytes that begins with {@code prefix}, cut to the size where it is longer. */
+    public static Payload sized(String prefix, int size) {
+        byte[] bytes = prefix.getBytes(StandardCharsets.UTF_8);
         return new Payload(bytes.length > size ? Arrays.copyOf(bytes, size) : bytes, size);
     }
 
@@ -41,12 +41,12 @@ public final class Payload {
     }
 
     public byte[] toBytes() {
-        return Arrays.copyOf(start, size);
+        return Arrays.copyOf(prefix, size);
     }
 
     /** The whole body as text, UTF-8. */
     public String text() {
-        return new String(start.length == size ? start : toBytes(), StandardCharsets.UTF_8);
+        return new String(prefix.length == size ? prefix : toBytes(), StandardCharsets.UTF_8);
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class Payload {
 
     @Override
     public int hashCode() {
-        return 31 * size + Arrays.hashCode(start);
+        return 31 * size + Arrays.hashCode(prefix);
     }
 
     @Override

@@ -10,7 +10,7 @@ package wavetank.core.api;
  */
 public record PeerInfo(String name, boolean current, boolean offline, long activeNanos, long lag, String peer) {
     /** The order in which lists of replicas come. */
-    public static int byName(PeerInfo a, PeerInfo b) {
+    public static int compareByName(PeerInfo a, PeerInfo b) {
         return a.name.compareTo(b.name);
     }
 }

@@ -32,7 +32,7 @@ public record ServerVariables(
         Instant start,
         Instant now,
         long uptimeNanos,
-        Machine process,
+        ProcessStats process,
         Counters counters,
         Instant configLoadTime,
         String configDigest,
@@ -75,7 +75,7 @@ public record ServerVariables(
     public record RemoteGateway(String name, double tlsTimeout, List<String> urls) {}
 
     /** The process: memory in bytes, cpu in percent. */
-    public record Machine(long mem, int cores, int maxProcs, double cpu) {}
+    public record ProcessStats(long mem, int cores, int maxProcs, double cpu) {}
 
     /** {@code in}, {@code out}: with other servers and clients; the client's share is told apart. */
     public record Counters(

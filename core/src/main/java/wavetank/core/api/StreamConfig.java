@@ -74,7 +74,7 @@ public record StreamConfig(
     }
 
     /** Whether who looks a stream up by its subjects, or by what it mirrors, finds one with the other configuration in the same places. */
-    public boolean isFoundAs(StreamConfig other) {
+    public boolean hasSameSubjectsAndMirror(StreamConfig other) {
         return subjects.equals(other.subjects) && Objects.equals(mirror, other.mirror);
     }
 

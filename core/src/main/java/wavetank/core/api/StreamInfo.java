@@ -17,25 +17,25 @@ public record StreamInfo(
         List<StreamSourceInfo> sources,
         List<StreamAlternate> alternates,
         Instant ts) {
-    public StreamInfo with(ClusterInfo newCluster, List<StreamAlternate> others) {
-        return new StreamInfo(config, created, state, domain, newCluster, mirror, sources, others, ts);
+    public StreamInfo with(ClusterInfo newCluster, List<StreamAlternate> newAlternates) {
+        return new StreamInfo(config, created, state, domain, newCluster, mirror, sources, newAlternates, ts);
     }
 
-    public StreamInfo with(StreamConfig other) {
-        return new StreamInfo(other, created, state, domain, cluster, mirror, sources, alternates, ts);
+    public StreamInfo with(StreamConfig newConfig) {
+        return new StreamInfo(newConfig, created, state, domain, cluster, mirror, sources, alternates, ts);
     }
 
     /** With those of its subjects that are on this page of them. */
-    public StreamInfo withSubjectsOn(Page page) {
+    public StreamInfo withSubjectsPage(Page page) {
         if (page.offset() == 0 && page.total() <= page.limit()) {
             return this;
         }
-        SortedMap<String, Long> shown = new TreeMap<>();
+        SortedMap<String, Long> pageSubjects = new TreeMap<>();
         state.subjects().entrySet().stream()
                 .skip(page.offset())
                 .limit(page.limit())
-                .forEach(subject -> shown.put(subject.getKey(), subject.getValue()));
+                .forEach(subject -> pageSubjects.put(subject.getKey(), subject.getValue()));
         return new StreamInfo(
-                config, created, state.withSubjects(shown), domain, cluster, mirror, sources, alternates, ts);
+                config, created, state.withSubjects(pageSubjects), domain, cluster, mirror, sources, alternates, ts);
     }
 }

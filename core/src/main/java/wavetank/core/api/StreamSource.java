@@ -12,9 +12,9 @@ public record StreamSource(
         String filterSubject,
         List<SubjectTransform> subjectTransforms,
         @Nullable ExternalStream external,
-        @Nullable Feeder consumer) {
+        @Nullable SourceConsumer consumer) {
     /** The origin's consumer that is to feed the copy. */
-    public record Feeder(String name, String deliverSubject) {}
+    public record SourceConsumer(String name, String deliverSubject) {}
 
     public StreamSource(
             String name,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * no objects: a subject's tokens are compared where they stand.
  */
 public final class SubjectTree<T> {
-    private static final int FIRST_SLOTS = 2;
+    private static final int INITIAL_SLOTS = 2;
 
     private static final class Node<T> {
         /** What stands at this level; not looked at for wildcards. */
@@ -20,19 +20,19 @@ public final class SubjectTree<T> {
 
         /** Another literal below the same node, in the same slot. */
         @Nullable
-        Node<T> neighbour;
+        Node<T> nextInSlot;
 
         /** Literal tokens below it, by hash; a power of two. */
         @Nullable
-        Node<T>[] slots = slots(FIRST_SLOTS);
+        Node<T>[] slots = slots(INITIAL_SLOTS);
 
         int literals;
 
         @Nullable
-        Node<T> any;
+        Node<T> partialWildcard;
 
         @Nullable
-        Node<T> rest;
+        Node<T> fullWildcard;
 
         final List<T> values = new ArrayList<>(1);
 
@@ -56,16 +56,16 @@ public final class SubjectTree<T> {
 
         @Nullable
         Node<T> literal(String subject, int from, int to) {
-            int asked = literals == 0 ? 0 : hash(subject, from, to);
-            Node<T> child = slots[asked & slots.length - 1];
-            while (child != null && !child.isAt(subject, from, to, asked)) {
-                child = child.neighbour;
+            int tokenHash = literals == 0 ? 0 : hash(subject, from, to);
+            Node<T> child = slots[tokenHash & slots.length - 1];
+            while (child != null && !child.matchesToken(subject, from, to, tokenHash)) {
+                child = child.nextInSlot;
             }
             return child;
         }
 
-        private boolean isAt(String subject, int from, int to, int asked) {
-            return hash == asked && token.length() == to - from && subject.regionMatches(from, token, 0, to - from);
+        private boolean matchesToken(String subject, int from, int to, int tokenHash) {
+            return hash == tokenHash && token.length() == to - from && subject.regionMatches(from, token, 0, to - from);
         }
 
         void put(Node<T> child) {
@@ -73,10 +73,10 @@ public final class SubjectTree<T> {
                 @Nullable Node<T>[] old = slots;
                 slots = slots(2 * old.length);
                 for (Node<T> first : old) {
-                    for (Node<T> each = first; each != null; ) {
-                        Node<T> next = each.neighbour;
-                        link(each);
-                        each = next;
+                    for (Node<T> current = first; current != null; ) {
+                        Node<T> next = current.nextInSlot;
+                        link(current);
+                        current = next;
                     }
                 }
             }
@@ -86,34 +86,34 @@ public final class SubjectTree<T> {
 
         private void link(Node<T> child) {
             int slot = child.hash & slots.length - 1;
-            child.neighbour = slots[slot];
+            child.nextInSlot = slots[slot];
             slots[slot] = child;
         }
 
-        void drop(Node<T> child) {
+        void unlink(Node<T> child) {
             int slot = child.hash & slots.length - 1;
-            Node<T> before = null;
-            for (Node<T> each = slots[slot]; each != child && each != null; each = each.neighbour) {
-                before = each;
+            Node<T> previous = null;
+            for (Node<T> current = slots[slot]; current != child && current != null; current = current.nextInSlot) {
+                previous = current;
             }
-            if (before == null) {
-                slots[slot] = child.neighbour;
+            if (previous == null) {
+                slots[slot] = child.nextInSlot;
             } else {
-                before.neighbour = child.neighbour;
+                previous.nextInSlot = child.nextInSlot;
             }
             literals--;
         }
 
-        void eachLiteral(Consumer<Node<T>> out) {
+        void forEachLiteral(Consumer<Node<T>> visitor) {
             for (Node<T> first : slots) {
-                for (Node<T> each = first; each != null; each = each.neighbour) {
-                    out.accept(each);
+                for (Node<T> current = first; current != null; current = current.nextInSlot) {
+                    visitor.accept(current);
                 }
             }
         }
 
         boolean isEmpty() {
-            return literals == 0 && any == null && rest == null && values.isEmpty();
+            return literals == 0 && partialWildcard == null && fullWildcard == null && values.isEmpty();
         }
     }
 
@@ -123,19 +123,19 @@ public final class SubjectTree<T> {
 
     public void add(String pattern, T value) {
         Node<T> node = root;
-        for (int from = 0; from <= pattern.length(); from = end(pattern, from) + 1) {
-            node = childOrNew(node, pattern.substring(from, end(pattern, from)));
+        for (int from = 0; from <= pattern.length(); from = tokenEnd(pattern, from) + 1) {
+            node = getOrCreateChild(node, pattern.substring(from, tokenEnd(pattern, from)));
         }
         node.values.add(value);
     }
 
-    private static <T> Node<T> childOrNew(Node<T> node, String token) {
+    private static <T> Node<T> getOrCreateChild(Node<T> node, String token) {
         Node<T> child = child(node, token);
         if (child == null) {
             child = new Node<>(token);
             switch (token) {
-                case "*" -> node.any = child;
-                case ">" -> node.rest = child;
+                case "*" -> node.partialWildcard = child;
+                case ">" -> node.fullWildcard = child;
                 default -> node.put(child);
             }
         }
@@ -144,8 +144,8 @@ public final class SubjectTree<T> {
 
     private static <T> @Nullable Node<T> child(Node<T> node, String token) {
         return switch (token) {
-            case "*" -> node.any;
-            case ">" -> node.rest;
+            case "*" -> node.partialWildcard;
+            case ">" -> node.fullWildcard;
             default -> node.literal(token, 0, token.length());
         };
     }
@@ -160,7 +160,7 @@ public final class SubjectTree<T> {
             node.values.remove(value);
             return;
         }
-        int end = end(pattern, from);
+        int end = tokenEnd(pattern, from);
         String token = pattern.substring(from, end);
         Node<T> child = child(node, token);
         if (child == null) {
@@ -169,9 +169,9 @@ public final class SubjectTree<T> {
         remove(child, pattern, end + 1, value);
         if (child.isEmpty()) {
             switch (token) {
-                case "*" -> node.any = null;
-                case ">" -> node.rest = null;
-                default -> node.drop(child);
+                case "*" -> node.partialWildcard = null;
+                case ">" -> node.fullWildcard = null;
+                default -> node.unlink(child);
             }
         }
     }
@@ -179,83 +179,83 @@ public final class SubjectTree<T> {
     // ---- finding
 
     /** Gives out what lies under patterns that the subject falls under. A subject's own {@code *} and {@code >} are tokens like others. */
-    public void match(String subject, Consumer<T> out) {
-        match(root, subject, 0, out);
+    public void match(String subject, Consumer<T> visitor) {
+        match(root, subject, 0, visitor);
     }
 
-    private static <T> void match(Node<T> node, String subject, int from, Consumer<T> out) {
+    private static <T> void match(Node<T> node, String subject, int from, Consumer<T> visitor) {
         if (from > subject.length()) {
-            give(node, out);
+            emitValues(node, visitor);
             return;
         }
-        int end = end(subject, from);
-        Node<T> same = node.literal(subject, from, end);
-        if (same != null) {
-            match(same, subject, end + 1, out);
+        int end = tokenEnd(subject, from);
+        Node<T> literalChild = node.literal(subject, from, end);
+        if (literalChild != null) {
+            match(literalChild, subject, end + 1, visitor);
         }
-        if (node.any != null) {
-            match(node.any, subject, end + 1, out);
+        if (node.partialWildcard != null) {
+            match(node.partialWildcard, subject, end + 1, visitor);
         }
-        if (node.rest != null) {
-            give(node.rest, out);
+        if (node.fullWildcard != null) {
+            emitValues(node.fullWildcard, visitor);
         }
     }
 
     /** Gives out what lies under patterns that some subject falls under which falls under this one, too (see {@link Subjects#overlap}); in no order to rely on. */
-    public void overlap(String pattern, Consumer<T> out) {
-        overlap(root, pattern, 0, out);
+    public void overlap(String pattern, Consumer<T> visitor) {
+        overlap(root, pattern, 0, visitor);
     }
 
-    private static <T> void overlap(Node<T> node, String pattern, int from, Consumer<T> out) {
+    private static <T> void overlap(Node<T> node, String pattern, int from, Consumer<T> visitor) {
         if (from > pattern.length()) {
-            give(node, out);
+            emitValues(node, visitor);
             return;
         }
-        int end = end(pattern, from);
+        int end = tokenEnd(pattern, from);
         String token = pattern.substring(from, end);
         if (token.equals(">")) {
-            allBelow(node, out);
+            emitDescendants(node, visitor);
             return;
         }
         if (token.equals("*")) {
-            node.eachLiteral(child -> overlap(child, pattern, end + 1, out));
+            node.forEachLiteral(child -> overlap(child, pattern, end + 1, visitor));
         } else {
-            Node<T> same = node.literal(pattern, from, end);
-            if (same != null) {
-                overlap(same, pattern, end + 1, out);
+            Node<T> literalChild = node.literal(pattern, from, end);
+            if (literalChild != null) {
+                overlap(literalChild, pattern, end + 1, visitor);
             }
         }
-        if (node.any != null) {
-            overlap(node.any, pattern, end + 1, out);
+        if (node.partialWildcard != null) {
+            overlap(node.partialWildcard, pattern, end + 1, visitor);
         }
-        if (node.rest != null) {
-            give(node.rest, out);
-        }
-    }
-
-    private static <T> void allBelow(Node<T> node, Consumer<T> out) {
-        node.eachLiteral(child -> all(child, out));
-        if (node.any != null) {
-            all(node.any, out);
-        }
-        if (node.rest != null) {
-            all(node.rest, out);
+        if (node.fullWildcard != null) {
+            emitValues(node.fullWildcard, visitor);
         }
     }
 
-    private static <T> void all(Node<T> node, Consumer<T> out) {
-        give(node, out);
-        allBelow(node, out);
+    private static <T> void emitDescendants(Node<T> node, Consumer<T> visitor) {
+        node.forEachLiteral(child -> emitSubtree(child, visitor));
+        if (node.partialWildcard != null) {
+            emitSubtree(node.partialWildcard, visitor);
+        }
+        if (node.fullWildcard != null) {
+            emitSubtree(node.fullWildcard, visitor);
+        }
     }
 
-    private static <T> void give(Node<T> node, Consumer<T> out) {
+    private static <T> void emitSubtree(Node<T> node, Consumer<T> visitor) {
+        emitValues(node, visitor);
+        emitDescendants(node, visitor);
+    }
+
+    private static <T> void emitValues(Node<T> node, Consumer<T> visitor) {
         for (int i = 0; i < node.values.size(); i++) {
-            out.accept(node.values.get(i));
+            visitor.accept(node.values.get(i));
         }
     }
 
     /** Where the token that begins at {@code from} ends. */
-    private static int end(String subject, int from) {
+    private static int tokenEnd(String subject, int from) {
         int dot = subject.indexOf('.', from);
         return dot < 0 ? subject.length() : dot;
     }

@@ -58,10 +58,10 @@ public final class Subjects {
             if (isToken(a, i, aEnd, '>') || isToken(b, j, bEnd, '>')) {
                 return true;
             }
-            boolean meet = isToken(a, i, aEnd, '*')
+            boolean tokensOverlap = isToken(a, i, aEnd, '*')
                     || isToken(b, j, bEnd, '*')
                     || (aEnd - i == bEnd - j && a.regionMatches(i, b, j, aEnd - i));
-            if (!meet) {
+            if (!tokensOverlap) {
                 return false;
             }
             i = aEnd + 1;
@@ -71,9 +71,9 @@ public final class Subjects {
     }
 
     /** Whether some subject falls under one of the first patterns and one of the others. */
-    public static boolean overlap(List<String> some, List<String> others) {
-        for (String a : some) {
-            for (String b : others) {
+    public static boolean overlap(List<String> patterns, List<String> otherPatterns) {
+        for (String a : patterns) {
+            for (String b : otherPatterns) {
                 if (overlap(a, b)) {
                     return true;
                 }

@@ -14,17 +14,17 @@ public interface BackupFormat {
     /** Takes the pieces of one backup. */
     interface Reader {
         /** The next bytes. Returns why no more are taken, or empty. */
-        String take(byte[] bytes);
+        String accept(byte[] bytes);
 
         /** That was all. */
-        Content end();
+        Content finish();
     }
 
     /** What has been read. */
     sealed interface Content {
-        record Whole(StreamBackup backup) implements Content {}
+        record Valid(StreamBackup backup) implements Content {}
 
         /** {@code error}: what the real server says of such a backup. */
-        record Damaged(String error) implements Content {}
+        record Corrupt(String error) implements Content {}
     }
 }

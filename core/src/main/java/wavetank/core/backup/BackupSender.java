@@ -9,7 +9,7 @@ import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.Outbox;
 import wavetank.core.api.Payload;
-import wavetank.core.api.Surroundings;
+import wavetank.core.api.ServerContext;
 
 /**
  * Sends the bytes of a backup in chunks, of which only so many may be without an acknowledgment (NATS {@code streamSnapshot}). An empty message ends it: with status 204 if any
@@ -17,143 +17,143 @@ import wavetank.core.api.Surroundings;
  */
 public final class BackupSender {
     /** Bytes of a chunk, and of all that may be under way; 0: as many as the server likes. */
-    public record Window(int chunk, int all) {
+    public record Window(int chunkBytes, int windowBytes) {
         private static final int KIB = 1_024;
         private static final int MIB = 1_024 * KIB;
-        private static final int USUAL_CHUNK = 128 * KIB;
-        private static final int USUAL_WINDOW = 8 * MIB;
+        private static final int DEFAULT_CHUNK = 128 * KIB;
+        private static final int DEFAULT_WINDOW = 8 * MIB;
         private static final int MAX_WINDOW = 32 * MIB;
 
         int chunkSize() {
-            return within(chunk == 0 ? USUAL_CHUNK : chunk, MIB);
+            return clamp(chunkBytes == 0 ? DEFAULT_CHUNK : chunkBytes, MIB);
         }
 
-        int chunks() {
-            return Math.max(1, within(all == 0 ? USUAL_WINDOW : all, MAX_WINDOW) / chunkSize());
+        int maxOutstandingChunks() {
+            return Math.max(1, clamp(windowBytes == 0 ? DEFAULT_WINDOW : windowBytes, MAX_WINDOW) / chunkSize());
         }
 
-        private static int within(int size, int max) {
+        private static int clamp(int size, int max) {
             return Math.min(Math.max(KIB, size), max);
         }
     }
 
     /** Who asks for a backup listens when the answer is there: it is given that long. */
-    private static final long INTEREST_WITHIN = 2 * SECOND;
+    private static final long INTEREST_TIMEOUT = 2 * SECOND;
 
     /** NATS {@code defaultSnapshotAckTimeout}. */
-    private static final long ACK_WITHIN = 5 * SECOND;
+    private static final long ACK_TIMEOUT = 5 * SECOND;
 
-    private final Surroundings env;
-    private final Outbox.Listening receiver;
+    private final ServerContext env;
+    private final Outbox.Interest receiver;
     private final Inbox inbox;
     private final String ackSubject;
     private final Window window;
-    private final Chunks chunks;
-    private final Runnable whenOver;
-    private final Runnable listeningChanged = this::listeningChanged;
-    private int free;
+    private final Chunker chunks;
+    private final Runnable onFinished;
+    private final Runnable interestListener = this::onInterestChanged;
+    private int credits;
     private int sent;
-    private boolean begun;
-    private boolean over;
+    private boolean started;
+    private boolean finished;
 
     /**
      * @param receiver who gets the chunks
      * @param ackSubject where they are acknowledged; size and number of the chunk follow as two more tokens
      */
     public BackupSender(
-            Surroundings env,
-            Outbox.Listening receiver,
+            ServerContext env,
+            Outbox.Interest receiver,
             String ackSubject,
             Window window,
             Iterator<byte[]> bytes,
-            Runnable whenOver) {
+            Runnable onFinished) {
         this.env = env;
         this.receiver = receiver;
         this.inbox = env.outbox().inbox(receiver.account(), receiver.subject());
         this.ackSubject = ackSubject;
         this.window = window;
-        this.chunks = new Chunks(bytes, window.chunkSize());
-        this.whenOver = whenOver;
-        this.free = window.chunks();
+        this.chunks = new Chunker(bytes, window.chunkSize());
+        this.onFinished = onFinished;
+        this.credits = window.maxOutstandingChunks();
     }
 
     /** Begins as soon as somebody listens. */
     public void start() {
-        env.outbox().watch(receiver, listeningChanged);
-        if (env.outbox().isAwaited(receiver)) {
-            begin();
+        env.outbox().addInterestListener(receiver, interestListener);
+        if (env.outbox().hasExactInterest(receiver)) {
+            startSending();
         } else {
-            env.alarm().after(INTEREST_WITHIN, this::begin);
+            env.scheduler().schedule(INTEREST_TIMEOUT, this::startSending);
         }
     }
 
     /** Who is told that listeners have come or gone may not cease to be told meanwhile. */
-    private void listeningChanged() {
-        env.alarm().after(0, this::look);
+    private void onInterestChanged() {
+        env.scheduler().schedule(0, this::checkInterest);
     }
 
-    private void look() {
-        boolean isAwaited = env.outbox().isAwaited(receiver);
-        if (isAwaited) {
-            begin();
-        } else if (begun) {
-            end("408", "No Interest");
+    private void checkInterest() {
+        boolean hasInterest = env.outbox().hasExactInterest(receiver);
+        if (hasInterest) {
+            startSending();
+        } else if (started) {
+            finish("408", "No Interest");
         }
     }
 
-    private void begin() {
-        if (!begun && !over) {
-            begun = true;
+    private void startSending() {
+        if (!started && !finished) {
+            started = true;
             send();
         }
     }
 
     /** The client has got a chunk. */
-    public void acknowledged() {
-        free = Math.min(free + 1, window.chunks());
-        if (begun) {
+    public void onAck() {
+        credits = Math.min(credits + 1, window.maxOutstandingChunks());
+        if (started) {
             send();
         }
     }
 
     private void send() {
-        while (!over && free > 0) {
+        while (!finished && credits > 0) {
             byte[] chunk = chunks.next();
             if (chunk.length < window.chunkSize()) {
                 if (chunk.length > 0) {
                     deliver(Headers.NONE, chunk, "");
                 }
-                end(sent == 0 ? "" : "204", "");
+                finish(sent == 0 ? "" : "204", "");
             } else {
-                free--;
+                credits--;
                 sent++;
                 deliver(Headers.NONE, chunk, ackSubject + "." + chunk.length + "." + sent);
-                int last = sent;
-                env.alarm().after(ACK_WITHIN, () -> giveUp(last));
+                int chunkNumber = sent;
+                env.scheduler().schedule(ACK_TIMEOUT, () -> onAckTimeout(chunkNumber));
             }
         }
     }
 
     /** Nothing could be sent since that chunk. */
-    private void giveUp(int last) {
-        if (last == sent) {
-            end("408", "No Flow Response");
+    private void onAckTimeout(int chunkNumber) {
+        if (chunkNumber == sent) {
+            finish("408", "No Flow Response");
         }
     }
 
-    private void end(String status, String description) {
-        if (!over) {
+    private void finish(String status, String description) {
+        if (!finished) {
             stop();
             Headers headers = status.isEmpty() ? Headers.NONE : Headers.of("Status", status);
             deliver(description.isEmpty() ? headers : headers.with("Description", description), new byte[0], "");
-            whenOver.run();
+            onFinished.run();
         }
     }
 
     /** Sends nothing more. */
     public void stop() {
-        over = true;
-        env.outbox().unwatch(receiver, listeningChanged);
+        finished = true;
+        env.outbox().removeInterestListener(receiver, interestListener);
     }
 
     private void deliver(Headers headers, byte[] bytes, String reply) {
@@ -161,13 +161,13 @@ public final class BackupSender {
     }
 
     /** Cuts what comes in pieces of any size into equal ones. */
-    private static final class Chunks {
+    private static final class Chunker {
         private final Iterator<byte[]> pieces;
         private final int size;
         private byte[] piece = new byte[0];
-        private int at;
+        private int position;
 
-        Chunks(Iterator<byte[]> pieces, int size) {
+        Chunker(Iterator<byte[]> pieces, int size) {
             this.pieces = pieces;
             this.size = size;
         }
@@ -176,15 +176,15 @@ public final class BackupSender {
         byte[] next() {
             byte[] chunk = new byte[size];
             int filled = 0;
-            while (filled < size && (at < piece.length || pieces.hasNext())) {
-                if (at == piece.length) {
+            while (filled < size && (position < piece.length || pieces.hasNext())) {
+                if (position == piece.length) {
                     piece = pieces.next();
-                    at = 0;
+                    position = 0;
                 }
-                int part = Math.min(size - filled, piece.length - at);
-                System.arraycopy(piece, at, chunk, filled, part);
-                filled += part;
-                at += part;
+                int length = Math.min(size - filled, piece.length - position);
+                System.arraycopy(piece, position, chunk, filled, length);
+                filled += length;
+                position += length;
             }
             return filled == size ? chunk : Arrays.copyOf(chunk, filled);
         }

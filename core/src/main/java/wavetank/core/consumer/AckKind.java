@@ -12,5 +12,5 @@ public enum AckKind {
     /** Never deliver it again. */
     TERM,
     /** Nothing that means anything; who wants to know is told that it has arrived. */
-    NOTHING
+    UNKNOWN
 }

@@ -25,11 +25,11 @@ public record Acknowledgment(
         return new Acknowledgment(kind, streamSeq, consumerSeq, deliveries, micros, reason, next);
     }
 
-    public Acknowledgment withReason(String why) {
-        return new Acknowledgment(kind, streamSeq, consumerSeq, deliveries, delayMicros, why, next);
+    public Acknowledgment withReason(String newReason) {
+        return new Acknowledgment(kind, streamSeq, consumerSeq, deliveries, delayMicros, newReason, next);
     }
 
-    public Acknowledgment withNext(ApiRequest.Next asked) {
-        return new Acknowledgment(kind, streamSeq, consumerSeq, deliveries, delayMicros, reason, asked);
+    public Acknowledgment withNext(ApiRequest.Next request) {
+        return new Acknowledgment(kind, streamSeq, consumerSeq, deliveries, delayMicros, reason, request);
     }
 }

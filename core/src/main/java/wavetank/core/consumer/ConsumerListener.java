@@ -5,38 +5,38 @@ import java.time.Instant;
 /** Who is told what happens in a consumer's replica. */
 public interface ConsumerListener {
     /** This replica leads its consumer from now on, or does not (any more). */
-    void leaderChanged(ConsumerNode consumer, boolean leader);
+    void onLeaderChanged(ConsumerNode consumer, boolean leader);
 
     /** A message needs no more from this consumer. */
-    void acknowledged(ConsumerNode consumer, long streamSeq);
+    void onAcknowledged(ConsumerNode consumer, long streamSeq);
 
     /** Nobody has used the consumer for as long as it may be left alone. */
-    void inactive(ConsumerNode consumer);
+    void onInactive(ConsumerNode consumer);
 
     /** A message has been given out as often as it may be, {@code deliveries} times, and is given up. */
-    void exceeded(ConsumerNode consumer, long streamSeq, int deliveries);
+    void onMaxDeliveriesExceeded(ConsumerNode consumer, long streamSeq, int deliveries);
 
     /** A client refuses a message for now. */
-    void refused(ConsumerNode consumer, Acknowledgment ack);
+    void onNak(ConsumerNode consumer, Acknowledgment ack);
 
     /** A message will not be given out again: a client does not want it, or it is gone; its reason may be empty. */
-    void terminated(ConsumerNode consumer, Acknowledgment ack);
+    void onTerminated(ConsumerNode consumer, Acknowledgment ack);
 
     /** A client has acknowledged a message, {@code micros} after it got it; told of the share of messages that the consumer wants sampled. */
-    void sampled(ConsumerNode consumer, Acknowledgment ack, long micros);
+    void onAckSampled(ConsumerNode consumer, Acknowledgment ack, long micros);
 
     /** The consumer pauses from now on, or goes on; {@code until}: when the pause ends or ended. */
-    void paused(ConsumerNode consumer, boolean isPaused, Instant until);
+    void onPauseChanged(ConsumerNode consumer, boolean isPaused, Instant until);
 
     /** One client of that group has the consumer for itself. */
-    void pinned(ConsumerNode consumer, String group, String client);
+    void onPinned(ConsumerNode consumer, String group, String client);
 
     /** It has it no more; {@code reason}: {@code admin} or {@code timeout}. */
-    void unpinned(ConsumerNode consumer, String group, String reason);
+    void onUnpinned(ConsumerNode consumer, String group, String reason);
 
     /** The consumer begins again as a client has asked. */
-    void reset(ConsumerNode consumer, ConsumerOp.Reset reset);
+    void onReset(ConsumerNode consumer, ConsumerOp.Reset reset);
 
     /** The RAFT node has closed itself for good. */
-    void closed(ConsumerNode consumer);
+    void onClosed(ConsumerNode consumer);
 }

@@ -14,33 +14,33 @@ import wavetank.core.api.ConsumerInfo;
 import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.Retention;
+import wavetank.core.api.ServerContext;
 import wavetank.core.api.Subjects;
-import wavetank.core.api.Surroundings;
-import wavetank.core.kernel.Purpose;
+import wavetank.core.kernel.RandomStream;
 import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.Operation;
-import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftSnapshot;
-import wavetank.core.stream.Purged;
+import wavetank.core.raft.StateMachine;
+import wavetank.core.stream.PurgeResult;
 import wavetank.core.stream.StoredMessage;
 import wavetank.core.stream.StreamStore;
 
 /**
  * One replica of a consumer (NATS {@code consumer}, {@code monitorConsumer}). It applies what its group has committed to its {@link ConsumerState}; as long as it leads,
- * {@link Delivering} gives messages out.
+ * {@link ConsumerLeader} gives messages out.
  */
-public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin.Listener {
+public final class ConsumerNode implements StateMachine, PendingMessages.ChangeListener, PinnedClient.Listener {
     /** The term of who leads alone; that of a group's first leader is the next. */
-    private static final long ALONE = 0;
+    private static final long UNREPLICATED_TERM = 0;
 
     /** What the advisory says of an open message that has left its stream. */
-    private static final String LOST = "Unacknowledged message was deleted";
+    private static final String DELETED_REASON = "Unacknowledged message was deleted";
 
     private static final int PERCENT = 100;
 
-    private final Surroundings env;
+    private final ServerContext env;
     private final String account;
     private final String stream;
     private final String name;
@@ -48,7 +48,7 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     private final StreamStore store;
     private final ConsumerListener listener;
     private final ConsumerState state;
-    private final SnapshotDuty snapshots;
+    private final ConsumerSnapshotPolicy snapshots;
 
     private ConsumerConfig config;
     private List<String> filters;
@@ -56,25 +56,25 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     private long term;
 
     /** What the group is to take as soon as it has made leader who has led alone. */
-    private final List<ConsumerOp> early = new ArrayList<>();
+    private final List<ConsumerOp> deferredOps = new ArrayList<>();
 
     /** There while it leads. */
-    private @Nullable Delivering delivering;
+    private @Nullable ConsumerLeader leaderState;
 
     /** How it was when this replica began to lead. */
-    private @Nullable ConsumerInfo firstInfo;
+    private @Nullable ConsumerInfo initialInfo;
 
     /** Whether it is known where the consumer begins. */
     private boolean started;
 
     /** Whether it begins with the first message, whatever it is to do. */
-    private boolean beginsAtFirst;
+    private boolean startsAtFirstSeq;
 
     /** Clients of another leader: they hear of it should this one take over, not alone. */
-    private final WaitingElsewhere waiting = new WaitingElsewhere();
+    private final ReplicatedPullRequests replicatedPulls = new ReplicatedPullRequests();
 
     public ConsumerNode(
-            Surroundings env,
+            ServerContext env,
             String account,
             String stream,
             String name,
@@ -92,9 +92,9 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
         this.created = created;
         this.store = store;
         this.state = state;
-        this.snapshots = new SnapshotDuty(env, state);
+        this.snapshots = new ConsumerSnapshotPolicy(env, state);
         this.listener = listener;
-        this.started = state.hasBegun();
+        this.started = state.hasStarted();
     }
 
     // ---- life
@@ -102,25 +102,25 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     /** Gives it a RAFT node. Who has led alone goes on, and expects to be made leader. */
     public void attach(RaftMember newMember) {
         if (isReplicated()) {
-            leave();
+            stopLeading();
         }
         member = newMember;
-        snapshots.begin(newMember);
+        snapshots.start(newMember);
     }
 
     /** It is alone: leads without asking anybody, or goes on to lead (NATS {@code setLeader}, {@code skipTeardown}). */
-    public void leadAlone() {
+    public void leadUnreplicated() {
         member = null;
-        snapshots.end();
-        term = ALONE;
+        snapshots.stop();
+        term = UNREPLICATED_TERM;
         if (!isLeader()) {
-            takeOffice(ALONE);
+            becomeLeader(UNREPLICATED_TERM);
         }
     }
 
     /** Where it begins is written down by nobody: it is to have replicas, and has none (NATS {@code selectStartingSeqNo}, {@code readStoredState}) [measured]. */
-    public void beginAtFirst() {
-        beginsAtFirst = true;
+    public void forceStartAtFirstSeq() {
+        startsAtFirstSeq = true;
     }
 
     /** Takes a changed configuration; whether it wants other subjects now. */
@@ -128,26 +128,26 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
         List<String> old = filters;
         config = newConfig;
         filters = newConfig.filters();
-        boolean isOther = !Set.copyOf(old).equals(Set.copyOf(filters));
-        Delivering office = delivering;
-        if (office != null) {
-            office.update(newConfig, filters);
+        boolean filtersChanged = !Set.copyOf(old).equals(Set.copyOf(filters));
+        ConsumerLeader leader = leaderState;
+        if (leader != null) {
+            leader.update(newConfig, filters);
         }
-        return isOther;
+        return filtersChanged;
     }
 
     /** Ends this replica's work. {@code status}: what waiting clients are told, or empty. */
     public void stop(String status) {
-        dismiss(status, false);
-        snapshots.end();
-        leave();
+        terminatePullRequests(status, false);
+        snapshots.stop();
+        stopLeading();
     }
 
-    /** Clients that wait for messages are told why they do in vain; {@code withRest}: and how much they still wanted. */
-    public void dismiss(String why, boolean withRest) {
-        Delivering office = delivering;
-        if (office != null) {
-            office.pulls().dismiss(why, withRest);
+    /** Clients that wait for messages are told why they do in vain; {@code includePending}: and how much they still wanted. */
+    public void terminatePullRequests(String reason, boolean includePending) {
+        ConsumerLeader leader = leaderState;
+        if (leader != null) {
+            leader.pulls().terminateAll(reason, includePending);
         }
     }
 
@@ -174,7 +174,7 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     }
 
     public boolean isLeader() {
-        return delivering != null;
+        return leaderState != null;
     }
 
     /** Its RAFT node, or null when it is alone. */
@@ -187,63 +187,67 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     }
 
     /** Everything that {@code CONSUMER.INFO} tells. */
-    public ConsumerInfo info(@Nullable ClusterInfo cluster, ConsumerConfig shown) {
-        Delivering office = delivering;
+    public ConsumerInfo info(@Nullable ClusterInfo cluster, ConsumerConfig reportedConfig) {
+        ConsumerLeader leader = leaderState;
         Instant now = env.clock().at(env.now());
         return new ConsumerInfo(
                 stream,
                 name,
                 created,
-                shown,
-                office == null || state.hasBegun() ? state.deliveredInfo(env.clock()) : office.position(),
+                reportedConfig,
+                leader == null || state.hasStarted() ? state.deliveredInfo(env.clock()) : leader.position(),
                 state.floorInfo(env.clock()),
-                office == null ? state.pending().size() : office.open().size(),
-                office == null ? state.redelivered().size() : office.open().redelivered(),
-                office == null ? 0 : office.pulls().heard(),
-                office == null ? 0 : office.open().checkedPending(),
+                leader == null
+                        ? state.pending().size()
+                        : leader.pendingMessages().size(),
+                leader == null
+                        ? state.redelivered().size()
+                        : leader.pendingMessages().redeliveredCount(),
+                leader == null ? 0 : leader.pulls().numWaiting(),
+                leader == null ? 0 : leader.pendingMessages().checkedNumPending(),
                 cluster,
-                office != null && office.isPushBound(),
+                leader != null && leader.isPushBound(),
                 isPaused(),
                 isPaused() ? ApiTime.nanosBetween(now, config.pauseEnd()) : 0,
-                office == null ? ConsumerInfo.Pinned.NOBODY : office.pulls().pinned(),
+                leader == null ? ConsumerInfo.Pinned.NONE : leader.pulls().pinned(),
                 now);
     }
 
     /** The same as it was when this replica began to lead, before anything was given out; told once (NATS {@code initialInfo}). */
-    public ConsumerInfo firstInfo(@Nullable ClusterInfo cluster, ConsumerConfig shown) {
-        ConsumerInfo first = firstInfo;
-        firstInfo = null;
-        return first == null ? info(cluster, shown) : first.with(cluster, shown);
+    public ConsumerInfo initialInfo(@Nullable ClusterInfo cluster, ConsumerConfig reportedConfig) {
+        ConsumerInfo first = initialInfo;
+        initialInfo = null;
+        return first == null ? info(cluster, reportedConfig) : first.with(cluster, reportedConfig);
     }
 
     /** Nobody asked for it. */
-    public void forgetFirstInfo() {
-        firstInfo = null;
+    public void clearInitialInfo() {
+        initialInfo = null;
     }
 
     /** Whether messages of that subject are for this consumer. */
-    public boolean wants(String subject) {
+    public boolean matchesFilter(String subject) {
         return Subjects.matchesAny(filters, subject);
     }
 
     /** Whether a message that is for this consumer is open, still to come, or to be kept. */
-    public boolean needs(long streamSeq) {
-        Delivering office = delivering;
-        return office == null
-                ? state.needs(streamSeq, config.ackPolicy())
-                : office.open().needs(streamSeq);
+    public boolean needsAck(long streamSeq) {
+        ConsumerLeader leader = leaderState;
+        return leader == null
+                ? state.needsAck(streamSeq, config.ackPolicy())
+                : leader.pendingMessages().needsAck(streamSeq);
     }
 
     /** Messages still to come for this consumer. */
-    public long pending() {
-        Delivering office = delivering;
-        return office == null
+    public long numPending() {
+        ConsumerLeader leader = leaderState;
+        return leader == null
                 ? store.pending(state.deliveredStream() + 1, filters)
-                : office.open().checkedPending();
+                : leader.pendingMessages().checkedNumPending();
     }
 
     /** Whether it listens to what clients say about messages. */
-    public boolean hearsAcks() {
+    public boolean acceptsAcks() {
         return isLeader() && config.ackPolicy() != AckPolicy.NONE;
     }
 
@@ -251,50 +255,50 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
 
     /** A pull request. */
     public void onNext(ApiRequest.Next request, Inbox reply) {
-        Delivering office = delivering;
-        if (office != null) {
-            office.onNext(request, reply);
+        ConsumerLeader leader = leaderState;
+        if (leader != null) {
+            leader.onNext(request, reply);
         }
     }
 
     /** Who asks how the consumer is has it find out which of those who wait for messages are still there. */
     public void sweepPulls() {
-        Delivering office = delivering;
-        if (office != null) {
-            office.pulls().sweep(false);
+        ConsumerLeader leader = leaderState;
+        if (leader != null) {
+            leader.pulls().sweep(false);
         }
     }
 
     /** Tells a client that its request for messages cannot be. */
-    public void refuse(Inbox reply, int code, String text) {
-        Delivering office = delivering;
-        if (office != null) {
-            office.pulls().refuse(reply, code, text);
+    public void rejectPull(Inbox reply, int code, String text) {
+        ConsumerLeader leader = leaderState;
+        if (leader != null) {
+            leader.pulls().reject(reply, code, text);
         }
     }
 
     /** What a client says about a message. {@code reply}: it wants to know that it counts. */
     public void onAck(Acknowledgment ack, Inbox reply) {
-        Delivering office = delivering;
-        if (office != null) {
-            office.onAck(ack, reply);
+        ConsumerLeader leader = leaderState;
+        if (leader != null) {
+            leader.onAck(ack, reply);
         }
     }
 
     /** A client has answered a flow-control request that told it to answer there. */
     public void onFlowControl(String subject, Headers headers) {
-        Delivering office = delivering;
-        if (office != null) {
-            office.onFlowControl(subject, headers);
+        ConsumerLeader leader = leaderState;
+        if (leader != null) {
+            leader.onFlowControl(subject, headers);
         }
     }
 
     /** Begins again at {@code seq}, or with the first message that is not acknowledged (0); why it may not, or empty. */
     public String reset(long seq, Inbox reply) {
-        String error = StartSequence.resetError(config, store, env.clock(), seq);
-        Delivering office = delivering;
-        if (error.isEmpty() && office != null) {
-            long next = seq == 0 ? office.open().floorStream() + 1 : seq;
+        String error = StartSequence.validateReset(config, store, env.clock(), seq);
+        ConsumerLeader leader = leaderState;
+        if (error.isEmpty() && leader != null) {
+            long next = seq == 0 ? leader.pendingMessages().floorStream() + 1 : seq;
             submit(new ConsumerOp.Reset(next, reply));
         }
         return error;
@@ -302,38 +306,38 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
 
     /** Whoever of that group has the consumer for itself has it no more. */
     public void unpin(String group) {
-        Delivering office = delivering;
-        if (office != null) {
-            office.unpin(group);
+        ConsumerLeader leader = leaderState;
+        if (leader != null) {
+            leader.unpin(group);
         }
     }
 
     /** The stream has a new message. */
     public void onStored(StoredMessage message) {
-        Delivering office = delivering;
-        if (office != null && hearsOf(message)) {
-            office.stored(message);
+        ConsumerLeader leader = leaderState;
+        if (leader != null && isNotifiedOf(message)) {
+            leader.onStored(message);
         }
     }
 
-    private boolean hearsOf(StoredMessage message) {
+    private boolean isNotifiedOf(StoredMessage message) {
         return Subjects.matchesAny(filters, message.subject());
     }
 
     /** A message has left the stream. */
     public void onRemoved(StoredMessage message) {
-        Delivering office = delivering;
-        if (office != null && hearsOf(message)) {
-            office.removed(message);
+        ConsumerLeader leader = leaderState;
+        if (leader != null && isNotifiedOf(message)) {
+            leader.onRemoved(message);
         }
     }
 
     /** The stream has been purged; {@code filter}: of which subjects, empty = all. */
-    public void onPurged(String filter, Purged purged) {
-        Delivering office = delivering;
-        if (office != null) {
-            StoredMessage only = purged.only();
-            office.purged(filter, purged, only != null && hearsOf(only), state);
+    public void onPurged(String filter, PurgeResult purged) {
+        ConsumerLeader leader = leaderState;
+        if (leader != null) {
+            StoredMessage single = purged.singleMessage();
+            leader.onPurged(filter, purged, single != null && isNotifiedOf(single), state);
         }
     }
 
@@ -343,74 +347,74 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     void submit(ConsumerOp op) {
         RaftMember raft = member;
         if (raft == null) {
-            state.change(env.now(), () -> applyOp(op));
-        } else if (term == ALONE) {
-            early.add(op);
+            state.mutate(env.now(), () -> applyOp(op));
+        } else if (term == UNREPLICATED_TERM) {
+            deferredOps.add(op);
         } else {
             raft.propose(term, op);
         }
     }
 
     @Override
-    public void delivered(long consumerSeq, long streamSeq, int count, long timeMicros) {
+    public void onDelivered(long consumerSeq, long streamSeq, int count, long timeMicros) {
         submit(new ConsumerOp.Delivered(consumerSeq, streamSeq, count, timeMicros));
     }
 
     @Override
-    public void acknowledged(long consumerSeq, long streamSeq) {
+    public void onAcknowledged(long consumerSeq, long streamSeq) {
         submit(new ConsumerOp.Ack(consumerSeq, streamSeq));
     }
 
     @Override
-    public void skipped(long nextSeq) {
+    public void onSkipped(long nextSeq) {
         if (isReplicated()) {
             submit(new ConsumerOp.Skip(nextSeq));
         }
     }
 
     @Override
-    public void exceeded(long streamSeq, int deliveries) {
-        listener.exceeded(this, streamSeq, deliveries);
+    public void onMaxDeliveriesExceeded(long streamSeq, int deliveries) {
+        listener.onMaxDeliveriesExceeded(this, streamSeq, deliveries);
     }
 
     @Override
-    public void lost(OpenMessages.Open message) {
-        terminated(Acknowledgment.of(AckKind.TERM, message.streamSeq(), message.consumerSeq(), message.deliveries())
-                .withReason(LOST));
+    public void onPendingDeleted(PendingMessages.PendingMessage message) {
+        onTerminated(Acknowledgment.of(AckKind.TERM, message.streamSeq(), message.consumerSeq(), message.deliveries())
+                .withReason(DELETED_REASON));
     }
 
-    void terminated(Acknowledgment ack) {
-        listener.terminated(this, ack);
+    void onTerminated(Acknowledgment ack) {
+        listener.onTerminated(this, ack);
     }
 
-    void refused(Acknowledgment ack) {
-        listener.refused(this, ack);
+    void onNak(Acknowledgment ack) {
+        listener.onNak(this, ack);
     }
 
     /** A client has acknowledged a message so long after it got it; some of these are told (NATS {@code sampleAck}). */
-    void sampled(Acknowledgment ack, long micros) {
-        int share = config.samplePercent();
-        boolean isTold = share >= PERCENT
-                || share > 0
-                        && env.random().below(PERCENT, Purpose.CLIENT, name.hashCode(), ack.streamSeq(), env.now())
-                                <= share;
-        if (isTold) {
-            listener.sampled(this, ack, micros);
+    void sampleAck(Acknowledgment ack, long micros) {
+        int percent = config.samplePercent();
+        boolean isSampled = percent >= PERCENT
+                || percent > 0
+                        && env.random().below(PERCENT, RandomStream.CLIENT, name.hashCode(), ack.streamSeq(), env.now())
+                                <= percent;
+        if (isSampled) {
+            listener.onAckSampled(this, ack, micros);
         }
     }
 
-    void leftAlone() {
-        listener.inactive(this);
+    void onInactive() {
+        listener.onInactive(this);
     }
 
-    void pauseChanged() {
-        listener.paused(this, isPaused(), config.pauseEnd());
+    void onPauseChanged() {
+        listener.onPauseChanged(this, isPaused(), config.pauseEnd());
     }
 
     /** Who hears that it was created hears next that it is paused, if it is. */
-    public void tellPause() {
+    public void notifyIfPaused() {
         if (isPaused()) {
-            pauseChanged();
+            onPauseChanged();
         }
     }
 
@@ -419,13 +423,13 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     }
 
     @Override
-    public void pinned(String group, String client) {
-        listener.pinned(this, group, client);
+    public void onPinned(String group, String client) {
+        listener.onPinned(this, group, client);
     }
 
     @Override
-    public void unpinned(String group, String reason) {
-        listener.unpinned(this, group, reason);
+    public void onUnpinned(String group, String reason) {
+        listener.onUnpinned(this, group, reason);
     }
 
     // ---- applying
@@ -449,67 +453,67 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     }
 
     private void applyOp(ConsumerOp op) {
-        Delivering office = delivering;
+        ConsumerLeader leader = leaderState;
         if (op instanceof ConsumerOp.Delivered delivered) {
-            state.delivered(delivered, config, env.now());
+            state.applyDelivered(delivered, config, env.now());
             if (config.ackPolicy() == AckPolicy.NONE) {
                 if (isReplicated() && store.config().retention() != Retention.LIMITS) {
-                    state.acknowledgedAt(env.now());
+                    state.setLastAckTime(env.now());
                 }
-                listener.acknowledged(this, delivered.streamSeq());
+                listener.onAcknowledged(this, delivered.streamSeq());
             }
-            if (office != null) {
-                office.deliveryCommitted(delivered.streamSeq());
+            if (leader != null) {
+                leader.onDeliveryCommitted(delivered.streamSeq());
             }
         } else if (op instanceof ConsumerOp.Ack ack) {
             applyAck(ack);
         } else if (op instanceof ConsumerOp.Skip skip) {
             started = true;
             state.skipTo(skip.nextSeq(), config.ackPolicy());
-        } else if (op instanceof ConsumerOp.Waiting request) {
+        } else if (op instanceof ConsumerOp.PullRequestChange request) {
             if (!isLeader()) {
-                waiting.note(request);
+                replicatedPulls.apply(request);
             }
         } else if (op instanceof ConsumerOp.Reset reset) {
-            applyReset(reset, office);
+            applyReset(reset, leader);
         } else {
             throw new AssertionError(op);
         }
     }
 
     /** An interest stream lets go of what lies before its new beginning, unless others want it. */
-    private void applyReset(ConsumerOp.Reset reset, @Nullable Delivering office) {
-        state.beginAt(reset.nextSeq());
-        if (office != null) {
-            office.resetCommitted(state);
-            listener.reset(this, reset);
+    private void applyReset(ConsumerOp.Reset reset, @Nullable ConsumerLeader leader) {
+        state.resetTo(reset.nextSeq());
+        if (leader != null) {
+            leader.onResetCommitted(state);
+            listener.onReset(this, reset);
         }
         if (store.config().retention() == Retention.INTEREST) {
             StoredMessage message = store.next(store.firstSeq(), filters);
             while (message != null && message.seq() < reset.nextSeq()) {
-                listener.acknowledged(this, message.seq());
+                listener.onAcknowledged(this, message.seq());
                 message = store.next(message.seq() + 1, filters);
             }
         }
-        if (office != null) {
-            office.run();
+        if (leader != null) {
+            leader.deliverAvailable();
         }
     }
 
     private void applyAck(ConsumerOp.Ack ack) {
         long first = config.ackPolicy().isCumulative() ? state.floorStream() + 1 : ack.streamSeq();
-        state.acknowledged(ack, config.ackPolicy(), env.now());
-        Delivering office = delivering;
-        if (office != null) {
-            office.ackCommitted(ack.streamSeq());
+        state.applyAck(ack, config.ackPolicy(), env.now());
+        ConsumerLeader leader = leaderState;
+        if (leader != null) {
+            leader.onAckCommitted(ack.streamSeq());
         }
         for (long seq = first; seq <= ack.streamSeq(); seq++) {
-            listener.acknowledged(this, seq);
+            listener.onAcknowledged(this, seq);
         }
     }
 
     /** Sends the state to new members: the group has just grown. */
-    public void sendState() {
+    public void sendSnapshot() {
         RaftMember raft = member;
         if (raft != null) {
             raft.sendSnapshot(state.snapshot());
@@ -519,73 +523,73 @@ public final class ConsumerNode implements RaftDriver, OpenMessages.Changes, Pin
     // ---- leadership
 
     @Override
-    public void leadership(long now, boolean leads, long newTerm) {
-        if (leads && isLeader() && term == ALONE && newTerm == ALONE + 1) {
-            goOn(newTerm);
-        } else if (leads) {
-            takeOffice(newTerm);
+    public void onLeadershipChange(long now, boolean isLeader, long newTerm) {
+        if (isLeader && isLeader() && term == UNREPLICATED_TERM && newTerm == UNREPLICATED_TERM + 1) {
+            continueAsGroupLeader(newTerm);
+        } else if (isLeader) {
+            becomeLeader(newTerm);
         } else {
-            leave();
-            listener.leaderChanged(this, false);
+            stopLeading();
+            listener.onLeaderChanged(this, false);
         }
     }
 
-    private void leave() {
-        Delivering office = delivering;
-        delivering = null;
-        early.clear();
-        if (office != null) {
-            office.end();
+    private void stopLeading() {
+        ConsumerLeader leader = leaderState;
+        leaderState = null;
+        deferredOps.clear();
+        if (leader != null) {
+            leader.stop();
         }
     }
 
     /** It has led alone, and now leads a group: clients notice nothing. */
-    private void goOn(long newTerm) {
+    private void continueAsGroupLeader(long newTerm) {
         term = newTerm;
-        listener.leaderChanged(this, true);
-        List<ConsumerOp> late = List.copyOf(early);
-        early.clear();
-        late.forEach(this::submit);
+        listener.onLeaderChanged(this, true);
+        List<ConsumerOp> deferred = List.copyOf(deferredOps);
+        deferredOps.clear();
+        deferred.forEach(this::submit);
     }
 
-    private void takeOffice(long newTerm) {
-        leave();
+    private void becomeLeader(long newTerm) {
+        stopLeading();
         term = newTerm;
-        Delivering office = new Delivering(this, env, store, config, filters);
-        delivering = office;
-        office.begin(state, start());
-        firstInfo = info(null, config);
-        listener.leaderChanged(this, true);
+        ConsumerLeader leader = new ConsumerLeader(this, env, store, config, filters);
+        leaderState = leader;
+        leader.start(state, selectStartSequence());
+        initialInfo = info(null, config);
+        listener.onLeaderChanged(this, true);
         if (isReplicated()) {
-            waiting.tell(office.pulls());
+            replicatedPulls.notifyLeadershipChange(leader.pulls());
         }
-        waiting.clear();
-        office.run();
+        replicatedPulls.clear();
+        leader.deliverAvailable();
     }
 
     /** A new consumer's first leader finds out where it starts and tells the others; null when that is known. */
-    private @Nullable StartSequence start() {
-        if (started || state.hasBegun()) {
+    private @Nullable StartSequence selectStartSequence() {
+        if (started || state.hasStarted()) {
             return null;
         }
         started = true;
-        StartSequence chosen = StartSequence.of(config, store, filters, env.clock());
-        StartSequence start = beginsAtFirst ? chosen.atFirst() : chosen;
+        StartSequence chosen = StartSequence.select(config, store, filters, env.clock());
+        StartSequence start = startsAtFirstSeq ? chosen.withFirstSeq() : chosen;
         if (isReplicated()) {
             submit(new ConsumerOp.Skip(start.nextSeq()));
         } else {
-            state.beginAt(start.nextSeq());
+            state.resetTo(start.nextSeq());
         }
         return start;
     }
 
     @Override
-    public void recovered(long now) {
+    public void onRecovered(long now) {
         snapshots.takeIfNeeded();
     }
 
     @Override
-    public void closed(long now) {
-        listener.closed(this);
+    public void onClosed(long now) {
+        listener.onClosed(this);
     }
 }

@@ -12,11 +12,11 @@ public sealed interface ConsumerOp extends Operation {
      *     for more time
      */
     record Delivered(long consumerSeq, long streamSeq, int count, long timeMicros) implements ConsumerOp {
-        private static final int TIMESTAMP = 9;
+        private static final int TIMESTAMP_BYTES = 9;
 
         @Override
         public int size() {
-            return 1 + varint(consumerSeq) + varint(streamSeq) + varint(count) + TIMESTAMP;
+            return 1 + varintSize(consumerSeq) + varintSize(streamSeq) + varintSize(count) + TIMESTAMP_BYTES;
         }
     }
 
@@ -24,7 +24,7 @@ public sealed interface ConsumerOp extends Operation {
     record Ack(long consumerSeq, long streamSeq) implements ConsumerOp {
         @Override
         public int size() {
-            return 1 + varint(consumerSeq) + varint(streamSeq);
+            return 1 + varintSize(consumerSeq) + varintSize(streamSeq);
         }
     }
 
@@ -45,14 +45,14 @@ public sealed interface ConsumerOp extends Operation {
     }
 
     /** A client waits for messages, or does not any more: it hears of it if another replica leads. */
-    record Waiting(Inbox reply, boolean begins) implements ConsumerOp {
+    record PullRequestChange(Inbox reply, boolean added) implements ConsumerOp {
         @Override
         public int size() {
             return 1 + reply.subject().length();
         }
     }
 
-    private static int varint(long value) {
+    private static int varintSize(long value) {
         return Math.max(1, (70 - Long.numberOfLeadingZeros(value)) / 7);
     }
 }

@@ -32,12 +32,12 @@ public final class ConsumerState {
     /** How often messages have been given out again. Those that will not be any more stay here until they leave the stream. */
     private final SortedMap<Long, Integer> redelivered = new TreeMap<>();
 
-    private final StateWrites file = new StateWrites();
+    private final ConsumerStateFlusher flusher = new ConsumerStateFlusher();
 
     /** As far as that. */
     static ConsumerState of(ConsumerSnapshot snapshot) {
         ConsumerState state = new ConsumerState();
-        state.take(snapshot);
+        state.load(snapshot);
         return state;
     }
 
@@ -58,30 +58,30 @@ public final class ConsumerState {
     }
 
     /** Something counts as acknowledged now, virtual µs. */
-    void acknowledgedAt(long now) {
+    void setLastAckTime(long now) {
         ackedAt = now;
     }
 
     /** It is no longer known when something was last given out or acknowledged. */
-    public void forgetTimes() {
+    public void clearActivityTimes() {
         deliveredAt = -1;
         ackedAt = -1;
     }
 
     /** Does something to the state of a consumer without replicas, whose file follows. {@code now}: virtual µs. */
-    void change(long now, Runnable what) {
-        file.changing(this, now);
-        what.run();
-        file.changed(this, now);
+    void mutate(long now, Runnable mutation) {
+        flusher.beforeChange(this, now);
+        mutation.run();
+        flusher.afterChange(this, now);
     }
 
     /** The process is killed: the state of a consumer without replicas goes back to what is in its file. Returns whether anything is lost. */
-    public boolean processKilled(long now) {
-        ConsumerSnapshot behind = file.behind(now);
-        if (behind != null) {
-            take(behind);
+    public boolean onProcessKilled(long now) {
+        ConsumerSnapshot persisted = flusher.stateAfterKill(now);
+        if (persisted != null) {
+            load(persisted);
         }
-        return behind != null;
+        return persisted != null;
     }
 
     /** Messages that wait for their acknowledgment, by stream sequence. */
@@ -95,7 +95,7 @@ public final class ConsumerState {
     }
 
     /** Whether anything has happened yet. */
-    boolean hasBegun() {
+    boolean hasStarted() {
         return deliveredConsumer != 0 || deliveredStream != 0;
     }
 
@@ -103,14 +103,14 @@ public final class ConsumerState {
      * Whether that message waits for its acknowledgment here, or may have to be given out yet, or was given up and must stay (NATS {@code
      * needAck}).
      */
-    public boolean needs(long streamSeq, AckPolicy policy) {
-        boolean isOpen = streamSeq > floorStream
+    public boolean needsAck(long streamSeq, AckPolicy policy) {
+        boolean isUnacked = streamSeq > floorStream
                 && (policy != AckPolicy.EXPLICIT || streamSeq > deliveredStream || pending.containsKey(streamSeq));
-        return isOpen || redelivered.containsKey(streamSeq);
+        return isUnacked || redelivered.containsKey(streamSeq);
     }
 
     /** Takes a delivery (NATS {@code UpdateDelivered}). {@code now}: virtual µs. */
-    void delivered(ConsumerOp.Delivered op, ConsumerConfig config, long now) {
+    void applyDelivered(ConsumerOp.Delivered op, ConsumerConfig config, long now) {
         deliveredAt = now;
         if (op.consumerSeq() <= floorConsumer) {
             return;
@@ -121,7 +121,7 @@ public final class ConsumerState {
         } else if (op.streamSeq() > deliveredStream) {
             pending.put(op.streamSeq(), new Pending(op.consumerSeq(), op.timeMicros()));
         } else {
-            pending.computeIfPresent(op.streamSeq(), (seq, open) -> new Pending(open.consumerSeq(), op.timeMicros()));
+            pending.computeIfPresent(op.streamSeq(), (seq, entry) -> new Pending(entry.consumerSeq(), op.timeMicros()));
         }
         deliveredConsumer = Math.max(deliveredConsumer, op.consumerSeq());
         deliveredStream = Math.max(deliveredStream, op.streamSeq());
@@ -134,11 +134,11 @@ public final class ConsumerState {
     }
 
     /** Takes an acknowledgment (NATS {@code UpdateAcks}). */
-    void acknowledged(ConsumerOp.Ack op, AckPolicy policy, long now) {
+    void applyAck(ConsumerOp.Ack op, AckPolicy policy, long now) {
         ackedAt = now;
         redelivered.remove(op.streamSeq());
-        Pending open = pending.get(op.streamSeq());
-        if (op.consumerSeq() <= floorConsumer || open == null) {
+        Pending entry = pending.get(op.streamSeq());
+        if (op.consumerSeq() <= floorConsumer || entry == null) {
             return;
         }
         if (policy.isCumulative()) {
@@ -149,7 +149,7 @@ public final class ConsumerState {
             return;
         }
         pending.remove(op.streamSeq());
-        long consumerSeq = Math.min(op.consumerSeq(), open.consumerSeq());
+        long consumerSeq = Math.min(op.consumerSeq(), entry.consumerSeq());
         if (pending.isEmpty()) {
             floorConsumer = deliveredConsumer;
             floorStream = deliveredStream;
@@ -175,15 +175,15 @@ public final class ConsumerState {
     }
 
     /** Begins at {@code nextSeq}, and forgets what was (NATS {@code Reset}, {@code SetStarting}). */
-    void beginAt(long nextSeq) {
-        take(new ConsumerSnapshot(
+    void resetTo(long nextSeq) {
+        load(new ConsumerSnapshot(
                 0, nextSeq - 1, 0, nextSeq - 1, Collections.emptySortedMap(), Collections.emptySortedMap()));
         deliveredAt = -1;
         ackedAt = -1;
     }
 
     /** The stream ends there now, before what has been given out. Sequences of deliveries go on from the highest that is still known. */
-    public void takeBackTo(long lastSeq) {
+    public void truncateTo(long lastSeq) {
         if (floorStream > lastSeq) {
             floorStream = lastSeq;
             floorConsumer = deliveredConsumer;
@@ -194,8 +194,8 @@ public final class ConsumerState {
         redelivered.tailMap(lastSeq + 1).clear();
         deliveredStream = pending.isEmpty() ? floorStream : pending.lastKey();
         deliveredConsumer = floorConsumer;
-        for (Pending open : pending.values()) {
-            deliveredConsumer = Math.max(deliveredConsumer, open.consumerSeq());
+        for (Pending entry : pending.values()) {
+            deliveredConsumer = Math.max(deliveredConsumer, entry.consumerSeq());
         }
     }
 
@@ -212,11 +212,11 @@ public final class ConsumerState {
     /** Takes over a snapshot unless it is older than what is here. */
     public void restore(ConsumerSnapshot snapshot) {
         if (snapshot.deliveredConsumer() >= deliveredConsumer && snapshot.floorStream() >= floorStream) {
-            take(snapshot);
+            load(snapshot);
         }
     }
 
-    private void take(ConsumerSnapshot snapshot) {
+    private void load(ConsumerSnapshot snapshot) {
         deliveredConsumer = snapshot.deliveredConsumer();
         deliveredStream = snapshot.deliveredStream();
         floorConsumer = snapshot.floorConsumer();
@@ -240,7 +240,7 @@ public final class ConsumerState {
     }
 
     @Nullable
-    Pending open(long streamSeq) {
+    Pending pendingEntry(long streamSeq) {
         return pending.get(streamSeq);
     }
 }

@@ -6,55 +6,55 @@ package wavetank.core.consumer;
  */
 final class FlowControl {
     /** NATS {@code JsFlowControlMaxPending}. */
-    private static final int LIMIT = 32 << 20;
+    private static final int MAX_WINDOW = 32 << 20;
 
-    private static final int FIRST_SHARE = 16;
+    private static final int INITIAL_WINDOW_DIVISOR = 16;
 
-    private int window = LIMIT / FIRST_SHARE;
-    private int bytes;
+    private int window = MAX_WINDOW / INITIAL_WINDOW_DIVISOR;
+    private int outstandingBytes;
 
     /** Bytes that the answer to the open request stands for. */
-    private int asked;
+    private int requestedBytes;
 
-    private String open = "";
+    private String pendingReply = "";
 
     /** Whether nothing may be sent until the client has answered. */
     boolean isStalled() {
-        return bytes > window;
+        return outstandingBytes > window;
     }
 
     /** The subject at which the client has been asked to answer, or empty. */
-    String open() {
-        return open;
+    String pendingReply() {
+        return pendingReply;
     }
 
     /** Something has been sent; whether the client must be asked now. {@code isFull}: nothing more may be sent before it has acknowledged something by its answer. */
-    boolean sent(int size, boolean isFull) {
-        bytes += size;
-        if (open.isEmpty()) {
-            return isFull || bytes > window / 2;
+    boolean onSent(int size, boolean isFull) {
+        outstandingBytes += size;
+        if (pendingReply.isEmpty()) {
+            return isFull || outstandingBytes > window / 2;
         }
-        if (bytes - asked >= window) {
-            asked += size;
+        if (outstandingBytes - requestedBytes >= window) {
+            requestedBytes += size;
         }
         return false;
     }
 
     /** The client has been asked to answer there. */
-    void ask(String reply) {
-        open = reply;
-        asked = bytes;
+    void onRequestSent(String reply) {
+        pendingReply = reply;
+        requestedBytes = outstandingBytes;
     }
 
     /** The client has answered; false if that was not the last request. */
-    boolean answered(String reply) {
-        if (!reply.equals(open) || reply.isEmpty()) {
+    boolean onResponse(String reply) {
+        if (!reply.equals(pendingReply) || reply.isEmpty()) {
             return false;
         }
-        window = Math.min(2 * window, LIMIT);
-        bytes = Math.max(0, bytes - asked);
-        open = "";
-        asked = 0;
+        window = Math.min(2 * window, MAX_WINDOW);
+        outstandingBytes = Math.max(0, outstandingBytes - requestedBytes);
+        pendingReply = "";
+        requestedBytes = 0;
         return true;
     }
 }

@@ -25,43 +25,43 @@ final class PullQueue {
     static final String PRIORITIZED = "prioritized";
 
     static final int CONFLICT = 409;
-    static final int NOTHING = 404;
-    static final int OVER = 408;
+    static final int NO_MESSAGES = 404;
+    static final int REQUEST_TIMEOUT = 408;
     private static final int WRONG_PIN = 423;
 
     /** What the queue needs to know, and whom it tells. */
-    interface World {
+    interface Callbacks {
         /** Whether the client still listens. */
-        boolean isHeard(PullRequest request);
+        boolean hasInterest(PullRequest request);
 
         void send(Inbox to, Delivery status);
 
         /**
          * Whether messages for a request are still on their way to a quorum. If so, the request's end is told behind the last of them, as a time-out.
          */
-        boolean endsLater(PullRequest request);
+        boolean deferCompletion(PullRequest request);
 
         /** It waits no more. */
-        void gone(PullRequest request);
+        void onRemoved(PullRequest request);
 
         /** The consumer is given to the client that asks, for itself: the id that it has it with, or empty if that cannot be. */
-        String pin(PullRequest request);
+        String assignPin(PullRequest request);
 
         /** The client that has just got the consumer cannot take the message: nobody has it. */
-        void takePinBack();
+        void clearPin();
     }
 
     /** What is true when a message looks for somebody who wants it. {@code pin}: the id of the only client that may have it, or empty. */
-    record Moment(long now, long pending, int open, String pin) {}
+    record DeliveryContext(long now, long pending, int ackPending, String pin) {}
 
-    private enum Turn {
-        TAKES,
-        WAITS,
-        HAS_WRONG_PIN
+    private enum Eligibility {
+        ELIGIBLE,
+        SKIP,
+        PIN_MISMATCH
     }
 
-    private final Notices notices;
-    private final World world;
+    private final StatusMessages statusMessages;
+    private final Callbacks callbacks;
     private final List<PullRequest> waiting = new ArrayList<>();
     private String policy = "";
     private int limit;
@@ -69,9 +69,9 @@ final class PullQueue {
     /** When all that wait were last looked through. */
     private long sweptAt = -SECOND;
 
-    PullQueue(Notices notices, World world) {
-        this.notices = notices;
-        this.world = world;
+    PullQueue(StatusMessages statusMessages, Callbacks callbacks) {
+        this.statusMessages = statusMessages;
+        this.callbacks = callbacks;
     }
 
     /** Whether its requests belong to priority groups. */
@@ -85,12 +85,12 @@ final class PullQueue {
     }
 
     /** How many wait whose clients are still there: the others have no place in what is told, though nothing has removed them yet. */
-    int heard() {
-        int heard = 0;
+    int numWaiting() {
+        int count = 0;
         for (PullRequest request : waiting) {
-            heard += world.isHeard(request) ? 1 : 0;
+            count += callbacks.hasInterest(request) ? 1 : 0;
         }
-        return heard;
+        return count;
     }
 
     boolean isEmpty() {
@@ -102,116 +102,126 @@ final class PullQueue {
     }
 
     /** Whether it is time to find out if some of them are over or have gone: once a second is enough (NATS {@code lwqic}). */
-    boolean isWorthASweep(long now) {
+    boolean isSweepDue(long now) {
         return now - sweptAt >= SECOND;
     }
 
     /** Messages that are wanted. */
-    long wanted() {
+    long requestedMessages() {
         long sum = 0;
         for (PullRequest request : waiting) {
-            sum += request.left;
+            sum += request.remaining;
         }
         return sum;
     }
 
     void add(PullRequest request) {
-        int at = waiting.size();
+        int index = waiting.size();
         if (policy.equals(PRIORITIZED)) {
             int priority = priority(request);
-            while (at > 0 && priority(waiting.get(at - 1)) > priority) {
-                at--;
+            while (index > 0 && priority(waiting.get(index - 1)) > priority) {
+                index--;
             }
         }
-        waiting.add(at, request);
-        request.waits = true;
+        waiting.add(index, request);
+        request.isQueued = true;
     }
 
     private static int priority(PullRequest request) {
-        return request.asked.priority().isTold() ? request.asked.priority().priority() : Integer.MAX_VALUE;
+        return request.options.priority().isSpecified()
+                ? request.options.priority().priority()
+                : Integer.MAX_VALUE;
     }
 
     /** The request that gets a message of so many bytes, taken account of; null when nobody wants it now. */
     @Nullable
-    PullRequest next(int bytes, Moment moment) {
-        boolean isFree = policy.equals(PINNED) && moment.pin().isEmpty();
-        int passed = 0;
+    PullRequest next(int bytes, DeliveryContext context) {
+        boolean isUnpinned = policy.equals(PINNED) && context.pin().isEmpty();
+        int skipped = 0;
         while (!waiting.isEmpty()) {
             PullRequest first = waiting.get(0);
-            if (first.isOver(moment.now())) {
-                endInTime(first, true);
+            if (first.isExpired(context.now())) {
+                completeOrExpire(first, true);
                 continue;
             }
-            Turn turn = turn(first, moment);
-            if (turn == Turn.WAITS) {
+            Eligibility eligibility = eligibility(first, context);
+            if (eligibility == Eligibility.SKIP) {
                 waiting.remove(0);
                 waiting.add(first);
-                if (++passed >= waiting.size()) {
+                if (++skipped >= waiting.size()) {
                     return null;
                 }
-            } else if (turn == Turn.HAS_WRONG_PIN) {
-                end(first, notices.unmet(WRONG_PIN, "Nats-Wrong-Pin-Id", first.left, first.leftBytes));
-            } else if (takes(first, bytes, isFree)) {
-                return give(first, bytes);
+            } else if (eligibility == Eligibility.PIN_MISMATCH) {
+                terminate(
+                        first,
+                        statusMessages.statusWithPending(
+                                WRONG_PIN, "Nats-Wrong-Pin-Id", first.remaining, first.remainingBytes));
+            } else if (tryAccept(first, bytes, isUnpinned)) {
+                return assign(first, bytes);
             }
         }
         return null;
     }
 
-    /** Whether the message can go there; if not, the request is over. A consumer that {@code isFree} belongs to who asks, even if nobody listens there any more. */
-    private boolean takes(PullRequest request, int bytes, boolean isFree) {
-        if (isFree) {
-            request.pin = world.pin(request);
+    /** Whether the message can go there; if not, the request is over. A consumer that {@code isUnpinned} belongs to who asks, even if nobody listens there any more. */
+    private boolean tryAccept(PullRequest request, int bytes, boolean isUnpinned) {
+        if (isUnpinned) {
+            request.pin = callbacks.assignPin(request);
         }
-        if (request.leftBytes > 0 && bytes > request.leftBytes) {
-            if (isFree) {
-                world.takePinBack();
+        if (request.remainingBytes > 0 && bytes > request.remainingBytes) {
+            if (isUnpinned) {
+                callbacks.clearPin();
             }
-            end(request, notices.unmet(CONFLICT, "Message Size Exceeds MaxBytes", request.left, request.leftBytes));
+            terminate(
+                    request,
+                    statusMessages.statusWithPending(
+                            CONFLICT, "Message Size Exceeds MaxBytes", request.remaining, request.remainingBytes));
             return false;
         }
-        if (!world.isHeard(request)) {
+        if (!callbacks.hasInterest(request)) {
             remove(request);
             return false;
         }
         return true;
     }
 
-    private Turn turn(PullRequest request, Moment moment) {
-        if (policy.equals(PINNED) && !request.pin.equals(moment.pin())) {
+    private Eligibility eligibility(PullRequest request, DeliveryContext context) {
+        if (policy.equals(PINNED) && !request.pin.equals(context.pin())) {
             if (!request.pin.isEmpty()) {
-                return Turn.HAS_WRONG_PIN;
+                return Eligibility.PIN_MISMATCH;
             }
-            return moment.pin().isEmpty() ? Turn.TAKES : Turn.WAITS;
+            return context.pin().isEmpty() ? Eligibility.ELIGIBLE : Eligibility.SKIP;
         }
-        return policy.equals(OVERFLOW) && !isNeeded(request, moment) ? Turn.WAITS : Turn.TAKES;
+        return policy.equals(OVERFLOW) && !meetsOverflowThreshold(request, context)
+                ? Eligibility.SKIP
+                : Eligibility.ELIGIBLE;
     }
 
     /** One threshold that is reached is enough. */
-    private static boolean isNeeded(PullRequest request, Moment moment) {
-        long pending = request.asked.priority().minPending();
-        long open = request.asked.priority().minAckPending();
-        return pending <= 0 && open <= 0
-                || pending > 0 && moment.pending() >= pending
-                || open > 0 && moment.open() >= open;
+    private static boolean meetsOverflowThreshold(PullRequest request, DeliveryContext context) {
+        long minPending = request.options.priority().minPending();
+        long minAckPending = request.options.priority().minAckPending();
+        return minPending <= 0 && minAckPending <= 0
+                || minPending > 0 && context.pending() >= minPending
+                || minAckPending > 0 && context.ackPending() >= minAckPending;
     }
 
     /** Who has got a message and wants more stands behind the others of its priority. */
-    private PullRequest give(PullRequest first, int bytes) {
-        if (first.leftBytes > 0) {
-            first.leftBytes -= bytes;
-            if (first.leftBytes == 0) {
-                first.left = 1;
+    private PullRequest assign(PullRequest first, int bytes) {
+        if (first.remainingBytes > 0) {
+            first.remainingBytes -= bytes;
+            if (first.remainingBytes == 0) {
+                first.remaining = 1;
             }
         }
-        first.given++;
-        first.left--;
+        first.delivered++;
+        first.remaining--;
         waiting.remove(0);
-        if (first.left > 0) {
+        if (first.remaining > 0) {
             add(first);
         } else {
-            first.waits = false;
-            world.gone(first);
+            first.isQueued = false;
+            callbacks.onRemoved(first);
         }
         return first;
     }
@@ -219,61 +229,65 @@ final class PullQueue {
     /**
      * Looks through all that wait: some are over, some have no listener any more, some are told that nothing has come.
      *
-     * @param isAtEnd whether there is nothing to be had now: requests that do not want to wait are over
+     * @param isAtEndOfStream whether there is nothing to be had now: requests that do not want to wait are over
      */
-    void sweep(long now, boolean isAtEnd) {
+    void sweep(long now, boolean isAtEndOfStream) {
         sweptAt = waiting.isEmpty() ? sweptAt : now;
         for (PullRequest request : List.copyOf(waiting)) {
-            boolean isOver = request.isOver(now);
-            if (isOver || isAtEnd && request.asked.noWait()) {
-                endInTime(request, isOver);
+            boolean isExpired = request.isExpired(now);
+            if (isExpired || isAtEndOfStream && request.options.noWait()) {
+                completeOrExpire(request, isExpired);
             }
-            if (!request.waits) {
+            if (!request.isQueued) {
                 continue;
             }
-            if (!world.isHeard(request)) {
+            if (!callbacks.hasInterest(request)) {
                 remove(request);
             } else if (request.heartbeatAt <= now) {
-                world.send(request.reply, notices.heartbeat());
-                request.hadNews(now);
+                callbacks.send(request.reply, statusMessages.heartbeat());
+                request.resetHeartbeat(now);
             }
         }
     }
 
     /** A request that does not want to wait, but may, and has got nothing waits on. */
-    private void endInTime(PullRequest request, boolean isOver) {
-        if (world.endsLater(request)) {
+    private void completeOrExpire(PullRequest request, boolean isExpired) {
+        if (callbacks.deferCompletion(request)) {
             remove(request);
-        } else if (isOver) {
-            end(request, notices.unmet(OVER, "Request Timeout", request.left, request.leftBytes));
-        } else if (request.expiresAt == NEVER || request.given > 0) {
-            end(request, notices.status(NOTHING, "No Messages"));
+        } else if (isExpired) {
+            terminate(
+                    request,
+                    statusMessages.statusWithPending(
+                            REQUEST_TIMEOUT, "Request Timeout", request.remaining, request.remainingBytes));
+        } else if (request.expiresAt == NEVER || request.delivered > 0) {
+            terminate(request, statusMessages.status(NO_MESSAGES, "No Messages"));
         }
     }
 
-    private void end(PullRequest request, Delivery status) {
-        world.send(request.reply, status);
+    private void terminate(PullRequest request, Delivery status) {
+        callbacks.send(request.reply, status);
         remove(request);
     }
 
     private void remove(PullRequest request) {
         waiting.remove(request);
-        request.waits = false;
-        world.gone(request);
+        request.isQueued = false;
+        callbacks.onRemoved(request);
     }
 
     /** Tells all why they wait in vain; a {@code text} that is empty tells them nothing. */
-    void endAll(String text, boolean withRest) {
+    void terminateAll(String text, boolean includePending) {
         for (PullRequest request : List.copyOf(waiting)) {
             if (!text.isEmpty()) {
-                world.send(
+                callbacks.send(
                         request.reply,
-                        withRest
-                                ? notices.unmet(CONFLICT, text, request.left, request.leftBytes)
-                                : notices.status(CONFLICT, text));
+                        includePending
+                                ? statusMessages.statusWithPending(
+                                        CONFLICT, text, request.remaining, request.remainingBytes)
+                                : statusMessages.status(CONFLICT, text));
             }
         }
-        waiting.forEach(request -> request.waits = false);
+        waiting.forEach(request -> request.isQueued = false);
         waiting.clear();
     }
 

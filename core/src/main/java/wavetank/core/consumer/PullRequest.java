@@ -1,6 +1,6 @@
 package wavetank.core.consumer;
 
-import static wavetank.core.kernel.Micros.NANOS;
+import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
 import static wavetank.core.kernel.Micros.NEVER;
 
 import wavetank.core.api.ApiRequest;
@@ -9,9 +9,9 @@ import wavetank.core.api.Inbox;
 /** A client's request for messages while it waits (NATS {@code waitingRequest}). Times are virtual µs. */
 final class PullRequest {
     final Inbox reply;
-    final ApiRequest.Next asked;
+    final ApiRequest.Next options;
 
-    final long since;
+    final long receivedAt;
 
     /** The id that its client has the consumer for itself with, or empty: said by the client, or given to this request. */
     String pin;
@@ -20,42 +20,42 @@ final class PullRequest {
     final long expiresAt;
 
     /** Whether it is in the queue. */
-    boolean waits;
+    boolean isQueued;
 
     /** Messages that it still wants. */
-    int left;
+    int remaining;
 
     /** Bytes that it still takes; 0 = any number. */
-    int leftBytes;
+    int remainingBytes;
 
     /** Messages that it has got. */
-    int given;
+    int delivered;
 
     /** When it is told that nothing has come, or never. */
     long heartbeatAt;
 
-    PullRequest(Inbox reply, ApiRequest.Next asked, long now) {
+    PullRequest(Inbox reply, ApiRequest.Next options, long now) {
         this.reply = reply;
-        this.asked = asked;
-        this.since = now;
-        this.pin = asked.priority().id();
-        this.expiresAt = asked.expiresNanos() == 0 ? NEVER : now + asked.expiresNanos() / NANOS;
-        this.left = asked.batch();
-        this.leftBytes = asked.maxBytes();
-        hadNews(now);
+        this.options = options;
+        this.receivedAt = now;
+        this.pin = options.priority().id();
+        this.expiresAt = options.expiresNanos() == 0 ? NEVER : now + options.expiresNanos() / NANOS_PER_MICRO;
+        this.remaining = options.batch();
+        this.remainingBytes = options.maxBytes();
+        resetHeartbeat(now);
     }
 
     /** Something has been sent to it: the next heartbeat is so much later. */
-    void hadNews(long now) {
-        heartbeatAt = asked.idleHeartbeatNanos() > 0 ? now + asked.idleHeartbeatNanos() / NANOS : NEVER;
+    void resetHeartbeat(long now) {
+        heartbeatAt = options.idleHeartbeatNanos() > 0 ? now + options.idleHeartbeatNanos() / NANOS_PER_MICRO : NEVER;
     }
 
-    boolean isOver(long now) {
+    boolean isExpired(long now) {
         return expiresAt <= now;
     }
 
     @Override
     public String toString() {
-        return reply.subject() + " wants " + left;
+        return reply.subject() + " wants " + remaining;
     }
 }

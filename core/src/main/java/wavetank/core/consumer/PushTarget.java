@@ -1,66 +1,72 @@
 package wavetank.core.consumer;
 
-import static wavetank.core.kernel.Micros.NANOS;
+import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
 import static wavetank.core.kernel.Micros.NEVER;
 
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ConsumerConfig;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.Outbox;
-import wavetank.core.api.Surroundings;
+import wavetank.core.api.ServerContext;
 import wavetank.core.kernel.NameHash;
-import wavetank.core.kernel.Purpose;
+import wavetank.core.kernel.RandomStream;
 
 /**
  * Where a push consumer's messages go while somebody listens there: on exactly that subject, in its queue group if it has one (NATS {@code
  * updateDeliveryInterest}).
  */
 final class PushTarget {
-    private static final int FLOW_ID = 4;
+    private static final int FLOW_ID_LENGTH = 4;
 
-    private final Surroundings env;
+    private final ServerContext env;
     private final Outbox outbox;
-    private final Notices notices;
-    private final Outbox.Listening where;
-    private final long heartbeat;
+    private final StatusMessages statusMessages;
+    private final Outbox.Interest interest;
+    private final long heartbeatInterval;
     private final String flowSubject;
-    private final Runnable changed;
+    private final Runnable interestListener;
     private final @Nullable FlowControl flow;
-    private boolean isHeard;
+    private boolean hasInterest;
     private long heartbeatAt;
 
-    /** {@code changed}: what to do when somebody begins to listen or ceases to. */
-    PushTarget(Surroundings env, ConsumerNode node, ConsumerConfig config, Notices notices, Runnable changed) {
+    /** {@code interestListener}: what to do when somebody begins to listen or ceases to. */
+    PushTarget(
+            ServerContext env,
+            ConsumerNode node,
+            ConsumerConfig config,
+            StatusMessages statusMessages,
+            Runnable interestListener) {
         this.env = env;
         this.outbox = env.outbox();
-        this.notices = notices;
+        this.statusMessages = statusMessages;
         this.flowSubject = "$JS.FC." + node.stream() + "." + node.name() + ".";
-        this.where = new Outbox.Listening(node.account(), config.deliverSubject(), config.deliverGroup());
-        this.heartbeat = config.idleHeartbeatNanos() / NANOS;
+        this.interest = new Outbox.Interest(node.account(), config.deliverSubject(), config.deliverGroup());
+        this.heartbeatInterval = config.idleHeartbeatNanos() / NANOS_PER_MICRO;
         this.flow = config.flowControl() ? new FlowControl() : null;
-        this.changed = changed;
-        hadNews(env.now());
-        outbox.watch(where, changed);
-        look();
+        this.interestListener = interestListener;
+        resetHeartbeat(env.now());
+        outbox.addInterestListener(interest, interestListener);
+        refreshInterest();
     }
 
-    boolean isAt(ConsumerConfig config) {
-        return where.subject().equals(config.deliverSubject()) && where.queue().equals(config.deliverGroup());
+    boolean matches(ConsumerConfig config) {
+        return interest.subject().equals(config.deliverSubject())
+                && interest.queue().equals(config.deliverGroup());
     }
 
     Inbox inbox() {
-        return outbox.inbox(where.account(), where.subject());
+        return outbox.inbox(interest.account(), interest.subject());
     }
 
     /** Finds out whether somebody listens; returns whether that is new. */
-    boolean look() {
-        boolean before = isHeard;
-        isHeard = outbox.isAwaited(where);
-        return before != isHeard;
+    boolean refreshInterest() {
+        boolean hadInterest = hasInterest;
+        hasInterest = outbox.hasExactInterest(interest);
+        return hadInterest != hasInterest;
     }
 
-    boolean isHeard() {
-        return isHeard;
+    boolean hasInterest() {
+        return hasInterest;
     }
 
     @Nullable
@@ -68,46 +74,46 @@ final class PushTarget {
         return flow;
     }
 
-    boolean takesMore() {
-        return isHeard && (flow == null || !flow.isStalled());
+    boolean canAcceptMore() {
+        return hasInterest && (flow == null || !flow.isStalled());
     }
 
     /** A message did not reach anybody. */
-    void lost() {
-        isHeard = false;
+    void onDeliveryFailed() {
+        hasInterest = false;
     }
 
     /** A message of that size has been sent; the client is asked now and then whether it keeps up, and at once when {@code isFull}: no other may follow before its answer. */
-    void sent(int size, boolean isFull, long now) {
-        hadNews(now);
-        if (flow != null && flow.sent(size, isFull)) {
-            ask(flow, now);
+    void onSent(int size, boolean isFull, long now) {
+        resetHeartbeat(now);
+        if (flow != null && flow.onSent(size, isFull)) {
+            sendFlowControlRequest(flow, now);
         }
     }
 
-    private void ask(FlowControl control, long now) {
-        long bits = env.random().bits(Purpose.IDS, env.server(), now, flowSubject.hashCode());
-        String reply = flowSubject + NameHash.random(bits, FLOW_ID);
-        control.ask(reply);
-        outbox.deliver(inbox(), notices.flowControl(reply));
+    private void sendFlowControlRequest(FlowControl control, long now) {
+        long bits = env.random().bits(RandomStream.IDS, env.server(), now, flowSubject.hashCode());
+        String reply = flowSubject + NameHash.random(bits, FLOW_ID_LENGTH);
+        control.onRequestSent(reply);
+        outbox.deliver(inbox(), statusMessages.flowControl(reply));
     }
 
-    /** Tells the client that there is nothing to tell, when it is time to. {@code wantsAnswer}: its next answer acknowledges something. */
-    void beat(long now, boolean wantsAnswer) {
+    /** Tells the client that there is nothing to tell, when it is time to. {@code needsResponse}: its next answer acknowledges something. */
+    void sendHeartbeatIfDue(long now, boolean needsResponse) {
         if (heartbeatAt <= now) {
-            if (isHeard) {
-                outbox.deliver(inbox(), notices.heartbeat(flow == null ? "" : flow.open()));
-                if (wantsAnswer && flow != null && flow.open().isEmpty()) {
-                    ask(flow, now);
+            if (hasInterest) {
+                outbox.deliver(inbox(), statusMessages.heartbeat(flow == null ? "" : flow.pendingReply()));
+                if (needsResponse && flow != null && flow.pendingReply().isEmpty()) {
+                    sendFlowControlRequest(flow, now);
                 }
             }
-            hadNews(now);
+            resetHeartbeat(now);
         }
     }
 
     /** The next heartbeat is so much later. */
-    private void hadNews(long now) {
-        heartbeatAt = heartbeat > 0 ? now + heartbeat : NEVER;
+    private void resetHeartbeat(long now) {
+        heartbeatAt = heartbeatInterval > 0 ? now + heartbeatInterval : NEVER;
     }
 
     /** When a heartbeat is due, or never. */
@@ -115,7 +121,7 @@ final class PushTarget {
         return heartbeatAt;
     }
 
-    void leave() {
-        outbox.unwatch(where, changed);
+    void close() {
+        outbox.removeInterestListener(interest, interestListener);
     }
 }

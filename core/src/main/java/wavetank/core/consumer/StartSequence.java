@@ -14,16 +14,16 @@ import wavetank.core.stream.StreamStore;
  * Where a new consumer begins, by its deliver policy (NATS {@code selectStartingSeqNo}).
  *
  * @param nextSeq the first sequence that it looks at
- * @param lastOfSubjects the last message of each subject, where it begins with them; from {@code resumeAt} on it goes on as others do
+ * @param lastPerSubject the last message of each subject, where it begins with them; from {@code resumeAt} on it goes on as others do
  */
-record StartSequence(long nextSeq, List<Long> lastOfSubjects, long resumeAt) {
+record StartSequence(long nextSeq, List<Long> lastPerSubject, long resumeAt) {
     /** {@code filters}: subjects that are for it, empty = all. */
-    static StartSequence of(ConsumerConfig config, StreamStore store, List<String> filters, WallClock clock) {
+    static StartSequence select(ConsumerConfig config, StreamStore store, List<String> filters, WallClock clock) {
         MessageSearch search = new MessageSearch(store, clock);
         long first = Math.max(1, store.firstSeq());
         if (config.deliverPolicy() == DeliverPolicy.LAST_PER_SUBJECT
                 && store.config().maxMsgsPerSubject() != 1) {
-            List<Long> last = MessageSearch.lastOfSubjects(store, filters, store.lastSeq());
+            List<Long> last = MessageSearch.lastSeqPerSubject(store, filters, store.lastSeq());
             long next = last.isEmpty() ? Math.max(first, store.lastSeq()) : last.get(0);
             return new StartSequence(next, next < store.lastSeq() ? last : List.of(), store.lastSeq() + 1);
         }
@@ -31,21 +31,21 @@ record StartSequence(long nextSeq, List<Long> lastOfSubjects, long resumeAt) {
                 switch (config.deliverPolicy()) {
                     case ALL, LAST_PER_SUBJECT -> first;
                     case NEW -> store.lastSeq() + 1;
-                    case LAST -> filters.isEmpty() ? store.lastSeq() : search.last(filters);
+                    case LAST -> filters.isEmpty() ? store.lastSeq() : search.lastSeq(filters);
                     case BY_START_SEQUENCE -> config.optStartSeq();
-                    case BY_START_TIME -> search.firstSince(startTime(config));
+                    case BY_START_TIME -> search.firstSeqSince(startTime(config));
                 };
-        boolean isOfFuture = next > store.lastSeq() + 1 && (config.direct() || config.optStartSeq() == 0);
-        return new StartSequence(isOfFuture ? store.lastSeq() + 1 : Math.max(first, next), new ArrayList<>(), 0);
+        boolean isPastEnd = next > store.lastSeq() + 1 && (config.direct() || config.optStartSeq() == 0);
+        return new StartSequence(isPastEnd ? store.lastSeq() + 1 : Math.max(first, next), new ArrayList<>(), 0);
     }
 
     /** The same, but that it looks at all messages. */
-    StartSequence atFirst() {
-        return new StartSequence(1, lastOfSubjects, resumeAt);
+    StartSequence withFirstSeq() {
+        return new StartSequence(1, lastPerSubject, resumeAt);
     }
 
     /** Why a consumer may not begin again at {@code seq}, or empty (NATS {@code resetStartingSeqLocked}). */
-    static String resetError(ConsumerConfig config, StreamStore store, WallClock clock, long seq) {
+    static String validateReset(ConsumerConfig config, StreamStore store, WallClock clock, long seq) {
         if (seq == 0) {
             return "";
         }
@@ -53,7 +53,7 @@ record StartSequence(long nextSeq, List<Long> lastOfSubjects, long resumeAt) {
             case ALL -> "";
             case BY_START_SEQUENCE -> seq < config.optStartSeq() ? "below start seq" : "";
             case BY_START_TIME ->
-                seq < new MessageSearch(store, clock).firstSince(startTime(config)) ? "below start time" : "";
+                seq < new MessageSearch(store, clock).firstSeqSince(startTime(config)) ? "below start time" : "";
             default -> "not allowed";
         };
     }

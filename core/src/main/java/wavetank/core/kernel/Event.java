@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Something that will happen: a cell of the simulator's queue, linked into it by its own {@link #next}. Events run in the order of
- * ({@link #time}, {@link #made}, {@link #group}, order of scheduling). So the place of an event among those of other groups follows from what
+ * ({@link #time}, {@link #schedulingOrder}, {@link #group}, order of scheduling). So the place of an event among those of other groups follows from what
  * it is, and one that is put in late gets the place that it would have had.
  */
 public abstract class Event {
@@ -12,13 +12,13 @@ public abstract class Event {
     public static final int NO_GROUP = Integer.MAX_VALUE;
 
     /** More microseconds than any run lasts. */
-    public static final long HEAD_START = 1L << 61;
+    public static final long PRIORITY_BOOST = 1L << 61;
 
     /** When it happens, virtual microseconds. */
     public long time;
 
-    /** When it was scheduled, virtual microseconds, less some {@link #HEAD_START}s if it has had to wait; the queue's business. */
-    public long made;
+    /** When it was scheduled, virtual microseconds, less some {@link #PRIORITY_BOOST}s if it has had to wait; the queue's business. */
+    public long schedulingOrder;
 
     /** The group that it belongs to; {@link #NO_GROUP} = none. */
     public int group;
@@ -28,6 +28,6 @@ public abstract class Event {
 
     /** When it was last scheduled, virtual microseconds. */
     public final long scheduledAt() {
-        return Math.floorMod(made, HEAD_START);
+        return Math.floorMod(schedulingOrder, PRIORITY_BOOST);
     }
 }

@@ -11,7 +11,7 @@ public final class Micros {
     public static final long NEVER = Long.MAX_VALUE;
 
     /** What the API calls a nanosecond count. */
-    public static final long NANOS = 1_000;
+    public static final long NANOS_PER_MICRO = 1_000;
 
     private Micros() {}
 }

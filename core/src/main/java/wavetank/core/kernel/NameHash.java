@@ -10,7 +10,7 @@ public final class NameHash {
     private static final int LENGTH = 8;
 
     /** Only copied, never fed: to find an algorithm takes longer than to use it on a name. */
-    private static final MessageDigest SHA_256 = find();
+    private static final MessageDigest SHA_256 = loadSha256();
 
     private NameHash() {}
 
@@ -37,10 +37,10 @@ public final class NameHash {
     public static String random(long bits, int length) {
         assert length <= 10 : length;
         StringBuilder id = new StringBuilder(length);
-        long rest = bits >>> 1;
+        long remaining = bits >>> 1;
         for (int i = 0; i < length; i++) {
-            id.append(ALPHABET.charAt((int) (rest % ALPHABET.length())));
-            rest /= ALPHABET.length();
+            id.append(ALPHABET.charAt((int) (remaining % ALPHABET.length())));
+            remaining /= ALPHABET.length();
         }
         return id.toString();
     }
@@ -53,7 +53,7 @@ public final class NameHash {
         }
     }
 
-    private static MessageDigest find() {
+    private static MessageDigest loadSha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

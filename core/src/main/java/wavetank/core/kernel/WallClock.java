@@ -6,7 +6,7 @@ import java.time.temporal.ChronoUnit;
 /** The wall clock of one server: the run's epoch, virtual time and the server's skew. */
 public final class WallClock {
     /** A century, s. */
-    private static final long FAR = 100L * 365 * 24 * 3_600;
+    private static final long MAX_SECONDS = 100L * 365 * 24 * 3_600;
 
     private final Instant epoch;
     private long skewMicros;
@@ -16,7 +16,7 @@ public final class WallClock {
     }
 
     /** Puts the clock wrong by so many µs. */
-    public void skew(long micros) {
+    public void setSkew(long micros) {
         skewMicros = micros;
     }
 
@@ -38,14 +38,14 @@ public final class WallClock {
     /** The inverse of {@link #instant}; far off when that is beyond all runs. */
     public long micros(Instant instant) {
         long seconds = instant.getEpochSecond() - epoch.getEpochSecond();
-        if (Math.abs(seconds) > FAR) {
+        if (Math.abs(seconds) > MAX_SECONDS) {
             return seconds < 0 ? -Micros.NEVER : Micros.NEVER;
         }
         return ChronoUnit.MICROS.between(epoch, instant);
     }
 
     /** The virtual time at which this clock shows {@code instant}, µs; far off when that is beyond all runs. */
-    public long when(Instant instant) {
+    public long virtualTimeOf(Instant instant) {
         long micros = micros(instant);
         return Math.abs(micros) == Micros.NEVER ? micros : micros - skewMicros;
     }

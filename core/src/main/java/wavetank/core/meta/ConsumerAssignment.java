@@ -14,7 +14,7 @@ import wavetank.core.raft.StateSnapshot;
  * A consumer as the meta group knows it.
  *
  * @param name the durable's or one made up for an ephemeral
- * @param isBesideSame another consumer of its work queue wants some of the same messages, which the meta leader does not look at as closely as its
+ * @param hasFilterOverlap another consumer of its work queue wants some of the same messages, which the meta leader does not look at as closely as its
  *     servers
  * @param state how far it is already, if it comes from a backup; else null, as in any later assignment
  */
@@ -26,7 +26,7 @@ public record ConsumerAssignment(
         ConsumerConfig config,
         GroupAssignment group,
         Inbox reply,
-        boolean isBesideSame,
+        boolean hasFilterOverlap,
         @Nullable StateSnapshot state) {
     public ConsumerAssignment(
             ClientInfo client,
@@ -36,49 +36,49 @@ public record ConsumerAssignment(
             ConsumerConfig config,
             GroupAssignment group,
             Inbox reply,
-            boolean isBesideSame) {
-        this(client, created, name, stream, config, group, reply, isBesideSame, null);
+            boolean hasFilterOverlap) {
+        this(client, created, name, stream, config, group, reply, hasFilterOverlap, null);
     }
 
     /** The disk has no room for such a name. */
-    public static final ApiError NO_STORE = ApiErrors.consumerCreate("error creating store for consumer");
+    public static final ApiError STORE_CREATION_FAILED = ApiErrors.consumerCreate("error creating store for consumer");
 
     public String account() {
         return client.account();
     }
 
-    public Origin origin() {
-        return new Origin(created, group.name());
+    public AssetIdentity identity() {
+        return new AssetIdentity(created, group.name());
     }
 
     /**
      * Why no server can make it, or null. Its servers find that out themselves, which in a cluster is after the meta group has put it on its list (NATS
      * {@code addConsumerWithAssignment}).
      */
-    public @Nullable ApiError flaw() {
-        if (config.durableName().length() > StreamConfigCheck.MAX_NAME) {
-            return ApiErrors.consumerNameTooLong(StreamConfigCheck.MAX_NAME);
+    public @Nullable ApiError creationError() {
+        if (config.durableName().length() > StreamConfigValidator.MAX_NAME) {
+            return ApiErrors.consumerNameTooLong(StreamConfigValidator.MAX_NAME);
         }
-        if (isBesideSame) {
+        if (hasFilterOverlap) {
             return ApiErrors.CONSUMER_WQ_NOT_UNIQUE;
         }
         boolean isFile = group.storage() == Storage.FILE;
-        return isFile && name.length() > StreamConfigCheck.MAX_NAME ? NO_STORE : null;
+        return isFile && name.length() > StreamConfigValidator.MAX_NAME ? STORE_CREATION_FAILED : null;
     }
 
     public ConsumerAssignment withGroup(GroupAssignment newGroup) {
-        return new ConsumerAssignment(client, created, name, stream, config, newGroup, reply, isBesideSame);
+        return new ConsumerAssignment(client, created, name, stream, config, newGroup, reply, hasFilterOverlap);
     }
 
     public ConsumerAssignment withConfig(ConsumerConfig newConfig) {
-        return new ConsumerAssignment(client, created, name, stream, newConfig, group, reply, isBesideSame);
+        return new ConsumerAssignment(client, created, name, stream, newConfig, group, reply, hasFilterOverlap);
     }
 
     public ConsumerAssignment withRequest(ClientInfo newClient, Inbox newReply) {
-        return new ConsumerAssignment(newClient, created, name, stream, config, group, newReply, isBesideSame);
+        return new ConsumerAssignment(newClient, created, name, stream, config, group, newReply, hasFilterOverlap);
     }
 
-    public ConsumerAssignment besideSame(boolean newBesideSame) {
-        return new ConsumerAssignment(client, created, name, stream, config, group, reply, newBesideSame);
+    public ConsumerAssignment withFilterOverlap(boolean overlap) {
+        return new ConsumerAssignment(client, created, name, stream, config, group, reply, overlap);
     }
 }

@@ -11,10 +11,10 @@ import wavetank.core.kernel.Micros;
 
 /** Fills in what a consumer's configuration leaves open (NATS {@code setConsumerConfigDefaults}). */
 final class ConsumerDefaults {
-    private static final long SECOND = Micros.SECOND * Micros.NANOS;
+    private static final long SECOND = Micros.SECOND * Micros.NANOS_PER_MICRO;
     private static final long ACK_WAIT = 30 * SECOND;
-    private static final long INACTIVE = 5 * SECOND;
-    private static final long PIN = 120 * SECOND;
+    private static final long INACTIVE_THRESHOLD = 5 * SECOND;
+    private static final long PINNED_TTL = 120 * SECOND;
     private static final int MAX_ACK_PENDING = 1_000;
     private static final int MAX_WAITING = 512;
 
@@ -22,70 +22,70 @@ final class ConsumerDefaults {
 
     /**
      * {@code isDurable}: whether it stays without clients, as it is before the change that is asked for. {@code pedantic}: what flow control needs is not added; see {@link
-     * Pedantry}.
+     * PedanticValidator}.
      */
-    static ConsumerConfig complete(
+    static ConsumerConfig apply(
             ConsumerConfig config, boolean isDurable, boolean pedantic, StreamConfig stream, AccountLimits limits) {
-        ConsumerConfig.Builder b = config.toBuilder();
-        if (b.name.isEmpty()) {
-            b.name = b.durableName;
+        ConsumerConfig.Builder builder = config.toBuilder();
+        if (builder.name.isEmpty()) {
+            builder.name = builder.durableName;
         }
-        if (b.maxDeliver == 0 || b.maxDeliver < -1) {
-            b.maxDeliver = -1;
+        if (builder.maxDeliver == 0 || builder.maxDeliver < -1) {
+            builder.maxDeliver = -1;
         }
-        b.maxWaiting = Math.max(0, b.maxWaiting);
-        b.maxRequestBatch = Math.max(0, b.maxRequestBatch);
-        b.maxRequestExpiresNanos = Math.max(0, b.maxRequestExpiresNanos);
-        b.maxRequestMaxBytes = Math.max(0, b.maxRequestMaxBytes);
-        b.idleHeartbeatNanos = Math.max(0, b.idleHeartbeatNanos);
-        b.inactiveThresholdNanos = Math.max(0, b.inactiveThresholdNanos);
-        b.priorityTimeoutNanos = Math.max(0, b.priorityTimeoutNanos);
-        if (b.deliverSubject.isEmpty() && b.maxWaiting == 0) {
-            b.maxWaiting = MAX_WAITING;
+        builder.maxWaiting = Math.max(0, builder.maxWaiting);
+        builder.maxRequestBatch = Math.max(0, builder.maxRequestBatch);
+        builder.maxRequestExpiresNanos = Math.max(0, builder.maxRequestExpiresNanos);
+        builder.maxRequestMaxBytes = Math.max(0, builder.maxRequestMaxBytes);
+        builder.idleHeartbeatNanos = Math.max(0, builder.idleHeartbeatNanos);
+        builder.inactiveThresholdNanos = Math.max(0, builder.inactiveThresholdNanos);
+        builder.priorityTimeoutNanos = Math.max(0, builder.priorityTimeoutNanos);
+        if (builder.deliverSubject.isEmpty() && builder.maxWaiting == 0) {
+            builder.maxWaiting = MAX_WAITING;
         }
-        completeAcks(b, stream, limits);
-        if (b.ackPolicy == AckPolicy.FLOW_CONTROL && !pedantic) {
-            b.flowControl = true;
-            b.idleHeartbeatNanos = SECOND;
+        applyAckDefaults(builder, stream, limits);
+        if (builder.ackPolicy == AckPolicy.FLOW_CONTROL && !pedantic) {
+            builder.flowControl = true;
+            builder.idleHeartbeatNanos = SECOND;
         }
-        if (b.inactiveThresholdNanos == 0) {
-            b.inactiveThresholdNanos = stream.consumerLimits().inactiveThresholdNanos();
+        if (builder.inactiveThresholdNanos == 0) {
+            builder.inactiveThresholdNanos = stream.consumerLimits().inactiveThresholdNanos();
         }
-        if (b.inactiveThresholdNanos == 0 && !isDurable) {
-            b.inactiveThresholdNanos = INACTIVE;
+        if (builder.inactiveThresholdNanos == 0 && !isDurable) {
+            builder.inactiveThresholdNanos = INACTIVE_THRESHOLD;
         }
-        if (b.priorityPolicy.equals("pinned_client") && b.priorityTimeoutNanos == 0) {
-            b.priorityTimeoutNanos = PIN;
+        if (builder.priorityPolicy.equals("pinned_client") && builder.priorityTimeoutNanos == 0) {
+            builder.priorityTimeoutNanos = PINNED_TTL;
         }
-        return withLevel(b.build());
+        return withRequiredLevel(builder.build());
     }
 
     /** With the version of the API that it needs, in its metadata (NATS {@code setStaticConsumerMetadata}). */
-    static ConsumerConfig withLevel(ConsumerConfig config) {
+    static ConsumerConfig withRequiredLevel(ConsumerConfig config) {
         SortedMap<String, String> metadata = new TreeMap<>(config.metadata());
         metadata.remove("_nats.ver");
         metadata.remove("_nats.level");
-        metadata.put(StreamAdmin.REQUIRED_LEVEL, Integer.toString(requiredLevel(config)));
-        ConsumerConfig.Builder b = config.toBuilder();
-        b.metadata = metadata;
-        return b.build();
+        metadata.put(StreamPlanner.REQUIRED_LEVEL, Integer.toString(requiredLevel(config)));
+        ConsumerConfig.Builder builder = config.toBuilder();
+        builder.metadata = metadata;
+        return builder.build();
     }
 
-    private static void completeAcks(ConsumerConfig.Builder b, StreamConfig stream, AccountLimits limits) {
-        boolean waits = b.ackPolicy == AckPolicy.EXPLICIT || b.ackPolicy == AckPolicy.ALL;
-        if (b.ackWaitNanos == 0 && waits) {
-            b.ackWaitNanos = ACK_WAIT;
+    private static void applyAckDefaults(ConsumerConfig.Builder builder, StreamConfig stream, AccountLimits limits) {
+        boolean needsAck = builder.ackPolicy == AckPolicy.EXPLICIT || builder.ackPolicy == AckPolicy.ALL;
+        if (builder.ackWaitNanos == 0 && needsAck) {
+            builder.ackWaitNanos = ACK_WAIT;
         }
-        if (!b.backoffNanos.isEmpty()) {
-            b.ackWaitNanos = b.backoffNanos.get(0);
+        if (!builder.backoffNanos.isEmpty()) {
+            builder.ackWaitNanos = builder.backoffNanos.get(0);
         }
-        b.maxAckPending = Math.max(-1, b.maxAckPending);
-        if (b.maxAckPending == 0) {
-            b.maxAckPending = stream.consumerLimits().maxAckPending();
+        builder.maxAckPending = Math.max(-1, builder.maxAckPending);
+        if (builder.maxAckPending == 0) {
+            builder.maxAckPending = stream.consumerLimits().maxAckPending();
         }
-        if (b.maxAckPending == 0 && b.ackPolicy != AckPolicy.NONE) {
+        if (builder.maxAckPending == 0 && builder.ackPolicy != AckPolicy.NONE) {
             boolean isLower = limits.maxAckPending() > 0 && limits.maxAckPending() < MAX_ACK_PENDING;
-            b.maxAckPending = isLower ? limits.maxAckPending() : MAX_ACK_PENDING;
+            builder.maxAckPending = isLower ? limits.maxAckPending() : MAX_ACK_PENDING;
         }
     }
 

@@ -19,47 +19,47 @@ import wavetank.core.raft.RaftView;
 
 /** Makes the groups of streams and consumers: peers, name, who shall lead first. */
 public final class GroupFactory {
-    private final ClusterKnowledge knowledge;
+    private final ClusterView clusterView;
 
-    public GroupFactory(ClusterKnowledge knowledge) {
-        this.knowledge = knowledge;
+    public GroupFactory(ClusterView clusterView) {
+        this.clusterView = clusterView;
     }
 
     /** The name of a new group, for example {@code S-R3F-Mk2NmMLw} (NATS {@code groupName}). */
-    public String name(String prefix, int peers, Storage storage) {
-        return prefix + "-R" + peers + StreamConfigCheck.letter(storage) + "-" + knowledge.randomId();
+    public String newName(String prefix, int peers, Storage storage) {
+        return prefix + "-R" + peers + StreamConfigValidator.storageLetter(storage) + "-" + clusterView.randomId();
     }
 
     /** A group for a new stream: in the cluster asked for, or the first of the client's that has room (NATS {@code createGroupForStream}). */
-    public Checked<GroupAssignment> forStream(StreamConfig config, ClientInfo client) {
+    public ApiResult<GroupAssignment> forStream(StreamConfig config, ClientInfo client) {
         PlacementError error = new PlacementError();
         for (String cluster : clusters(config, client)) {
             PlacementResult result = select(config, cluster, config.numReplicas(), List.of(), 0, List.of());
             if (result instanceof PlacementResult.Placed placed) {
-                List<Integer> peers = withWanted(config, cluster, placed.peers());
-                String name = name("S", peers.size(), config.storage());
+                List<Integer> peers = includePreferredLeader(config, cluster, placed.peers());
+                String name = newName("S", peers.size(), config.storage());
                 GroupAssignment group = new GroupAssignment(name, peers, config.storage(), cluster);
-                return new Checked.Fine<>(withPreferred(group));
+                return new ApiResult.Ok<>(withPreferred(group));
             }
-            error.add(((PlacementResult.Refused) result).error());
+            error.add(((PlacementResult.Rejected) result).error());
         }
-        return Checked.refused(ApiErrors.noPeers(error.text()));
+        return ApiResult.failed(ApiErrors.noPeers(error.description()));
     }
 
     /** Who is to lead gets a replica, if it may have one. */
-    private List<Integer> withWanted(StreamConfig config, String cluster, List<Integer> peers) {
-        int wanted = knowledge.wantedLeader();
-        if (wanted == RaftView.NOBODY || peers.contains(wanted)) {
+    private List<Integer> includePreferredLeader(StreamConfig config, String cluster, List<Integer> peers) {
+        int preferred = clusterView.preferredLeader();
+        if (preferred == RaftView.NO_PEER || peers.contains(preferred)) {
             return peers;
         }
-        List<ServerView> alone = knowledge.servers(config.storage()).stream()
-                .filter(server -> server.peer() == wanted)
+        List<ServerView> preferredOnly = clusterView.servers(config.storage()).stream()
+                .filter(server -> server.peer() == preferred)
                 .toList();
-        PlacementRequest itself = request(config, cluster, 1, List.of(), 0, List.of());
-        if (PeerSelector.select(itself, alone) instanceof PlacementResult.Refused) {
+        PlacementRequest singlePeer = request(config, cluster, 1, List.of(), 0, List.of());
+        if (PeerSelector.select(singlePeer, preferredOnly) instanceof PlacementResult.Rejected) {
             return peers;
         }
-        PlacementResult all = select(config, cluster, peers.size(), List.of(wanted), 0, List.of());
+        PlacementResult all = select(config, cluster, peers.size(), List.of(preferred), 0, List.of());
         return all instanceof PlacementResult.Placed placed ? placed.peers() : peers;
     }
 
@@ -84,7 +84,7 @@ public final class GroupFactory {
             List<Integer> ignore) {
         return PeerSelector.select(
                 request(config, cluster, replicas, existing, replaceFirst, ignore),
-                knowledge.servers(config.storage()));
+                clusterView.servers(config.storage()));
     }
 
     private PlacementRequest request(
@@ -104,8 +104,8 @@ public final class GroupFactory {
                 existing,
                 replaceFirst,
                 ignore,
-                knowledge.uniqueTag(),
-                knowledge.maxHaAssets());
+                clusterView.uniqueTag(),
+                clusterView.maxHaAssets());
     }
 
     /** NATS {@code setPreferred}: the only peer, else a random one that is online, else a random one. */
@@ -113,50 +113,50 @@ public final class GroupFactory {
         if (group.peers().size() == 1) {
             return group.withPreferred(group.peers().get(0));
         }
-        int wanted = knowledge.wantedLeader();
-        if (group.isMember(wanted)) {
-            return group.withPreferred(wanted);
+        int preferred = clusterView.preferredLeader();
+        if (group.isMember(preferred)) {
+            return group.withPreferred(preferred);
         }
         List<Integer> online = online(group.peers());
-        List<Integer> choice = online.isEmpty() ? group.peers() : online;
-        return group.withPreferred(choice.get(knowledge.random(choice.size())));
+        List<Integer> candidates = online.isEmpty() ? group.peers() : online;
+        return group.withPreferred(candidates.get(clusterView.random(candidates.size())));
     }
 
     /**
      * A group for a consumer: always peers of its stream (NATS {@code createGroupForConsumer}). Refused when too few of them are
      * online.
      */
-    Checked<GroupAssignment> forConsumer(GroupAssignment stream, int replicas, Storage storage) {
+    ApiResult<GroupAssignment> forConsumer(GroupAssignment stream, int replicas, Storage storage) {
         List<Integer> peers = stream.peers();
         List<Integer> online = new ArrayList<>(online(peers));
         if (peers.isEmpty() || replicas > peers.size() || online.size() < replicas / 2 + 1) {
-            return Checked.refused(ApiErrors.INSUFFICIENT_RESOURCES);
+            return ApiResult.failed(ApiErrors.INSUFFICIENT_RESOURCES);
         }
         List<Integer> chosen = peers;
         if (replicas < peers.size()) {
             if (online.size() < replicas) {
-                return Checked.refused(ApiErrors.INSUFFICIENT_RESOURCES);
+                return ApiResult.failed(ApiErrors.INSUFFICIENT_RESOURCES);
             }
             shuffle(online);
-            int wanted = online.indexOf(knowledge.wantedLeader());
-            Collections.swap(online, 0, Math.max(0, wanted));
+            int preferred = online.indexOf(clusterView.preferredLeader());
+            Collections.swap(online, 0, Math.max(0, preferred));
             chosen = online.subList(0, replicas);
         }
-        if (chosen.size() > 1 && isAnyFull(chosen, storage)) {
-            return Checked.refused(ApiErrors.INSUFFICIENT_RESOURCES);
+        if (chosen.size() > 1 && anyExceedsHaLimit(chosen, storage)) {
+            return ApiResult.failed(ApiErrors.INSUFFICIENT_RESOURCES);
         }
         GroupAssignment group =
-                new GroupAssignment(name("C", chosen.size(), storage), chosen, storage, stream.cluster());
-        return new Checked.Fine<>(withPreferred(group));
+                new GroupAssignment(newName("C", chosen.size(), storage), chosen, storage, stream.cluster());
+        return new ApiResult.Ok<>(withPreferred(group));
     }
 
     /** Whether one of these servers has said that it runs more nodes than the leader's option allows. */
-    private boolean isAnyFull(List<Integer> peers, Storage storage) {
-        int limit = knowledge.maxHaAssets();
+    private boolean anyExceedsHaLimit(List<Integer> peers, Storage storage) {
+        int limit = clusterView.maxHaAssets();
         if (limit <= 0) {
             return false;
         }
-        for (ServerView server : knowledge.servers(storage)) {
+        for (ServerView server : clusterView.servers(storage)) {
             if (peers.contains(server.peer()) && server.haAssets() > limit) {
                 return true;
             }
@@ -164,15 +164,15 @@ public final class GroupFactory {
         return false;
     }
 
-    /** A group with fewer peers: those of {@link #kept}, led as before. */
-    GroupAssignment shrunk(GroupAssignment group, int leader, int replicas) {
-        return group.withPeers(kept(group, leader, replicas))
+    /** A group with fewer peers: those of {@link #peersToKeep}, led as before. */
+    GroupAssignment shrink(GroupAssignment group, int leader, int replicas) {
+        return group.withPeers(peersToKeep(group, leader, replicas))
                 .withScaleUp(false)
-                .withPreferred(group.isMember(leader) ? leader : RaftView.NOBODY);
+                .withPreferred(group.isMember(leader) ? leader : RaftView.NO_PEER);
     }
 
     /** The peers that stay when a group shrinks: its leader, then those online, then others, in their order (section 9.2 of the spec). */
-    private List<Integer> kept(GroupAssignment group, int leader, int replicas) {
+    private List<Integer> peersToKeep(GroupAssignment group, int leader, int replicas) {
         Set<Integer> kept = new LinkedHashSet<>();
         if (group.isMember(leader)) {
             kept.add(leader);
@@ -185,7 +185,7 @@ public final class GroupFactory {
     List<Integer> online(List<Integer> peers) {
         List<Integer> online = new ArrayList<>();
         for (int peer : peers) {
-            if (knowledge.isOnline(peer)) {
+            if (clusterView.isOnline(peer)) {
                 online.add(peer);
             }
         }
@@ -194,7 +194,7 @@ public final class GroupFactory {
 
     void shuffle(List<Integer> list) {
         for (int i = list.size() - 1; i > 0; i--) {
-            int j = knowledge.random(i + 1);
+            int j = clusterView.random(i + 1);
             int swapped = list.get(i);
             list.set(i, list.get(j));
             list.set(j, swapped);

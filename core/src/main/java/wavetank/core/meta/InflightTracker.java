@@ -15,42 +15,42 @@ import wavetank.core.api.Subjects;
  */
 public final class InflightTracker {
     /** Proposals for one asset: how many, and what the newest one makes of it; null = it is deleted. */
-    private static final class Inflight<A> {
+    private static final class PendingOps<A> {
         int ops;
 
         @Nullable
         A newest;
     }
 
-    private final SortedMap<String, Inflight<StreamAssignment>> streams = new TreeMap<>();
-    private final SortedMap<String, Inflight<ConsumerAssignment>> consumers = new TreeMap<>();
+    private final SortedMap<String, PendingOps<StreamAssignment>> streams = new TreeMap<>();
+    private final SortedMap<String, PendingOps<ConsumerAssignment>> consumers = new TreeMap<>();
     private final MetaState applied;
 
     public InflightTracker(MetaState applied) {
         this.applied = applied;
     }
 
-    public void proposed(MetaEntry entry) {
+    public void onProposed(MetaEntry entry) {
         if (entry instanceof MetaEntry.AssignStream op) {
-            note(streams, key(entry), op.assignment());
+            track(streams, key(entry), op.assignment());
         } else if (entry instanceof MetaEntry.UpdateStream op) {
-            note(streams, key(entry), op.assignment());
+            track(streams, key(entry), op.assignment());
         } else if (entry instanceof MetaEntry.RemoveStream) {
-            note(streams, key(entry), null);
+            track(streams, key(entry), null);
         } else if (entry instanceof MetaEntry.AssignConsumer op) {
-            note(consumers, key(entry) + "\n" + op.assignment().name(), op.assignment());
+            track(consumers, key(entry) + "\n" + op.assignment().name(), op.assignment());
         } else if (entry instanceof MetaEntry.RemoveConsumer op) {
-            note(consumers, key(entry) + "\n" + op.consumer(), null);
+            track(consumers, key(entry) + "\n" + op.consumer(), null);
         }
     }
 
-    public void applied(MetaEntry entry) {
+    public void onApplied(MetaEntry entry) {
         if (entry instanceof MetaEntry.AssignConsumer op) {
-            settle(consumers, key(entry) + "\n" + op.assignment().name());
+            untrack(consumers, key(entry) + "\n" + op.assignment().name());
         } else if (entry instanceof MetaEntry.RemoveConsumer op) {
-            settle(consumers, key(entry) + "\n" + op.consumer());
-        } else if (!(entry instanceof MetaEntry.LetGo)) {
-            settle(streams, key(entry));
+            untrack(consumers, key(entry) + "\n" + op.consumer());
+        } else if (!(entry instanceof MetaEntry.CompleteHandoff)) {
+            untrack(streams, key(entry));
         }
     }
 
@@ -61,12 +61,12 @@ public final class InflightTracker {
     }
 
     public @Nullable StreamAssignment stream(String account, String stream) {
-        Inflight<StreamAssignment> inflight = streams.get(account + "\n" + stream);
+        PendingOps<StreamAssignment> inflight = streams.get(account + "\n" + stream);
         return inflight == null ? applied.stream(account, stream) : inflight.newest;
     }
 
     public @Nullable ConsumerAssignment consumer(String account, String stream, String consumer) {
-        Inflight<ConsumerAssignment> inflight = consumers.get(account + "\n" + stream + "\n" + consumer);
+        PendingOps<ConsumerAssignment> inflight = consumers.get(account + "\n" + stream + "\n" + consumer);
         return inflight == null ? applied.consumer(account, stream, consumer) : inflight.newest;
     }
 
@@ -81,7 +81,7 @@ public final class InflightTracker {
     }
 
     /** Streams of all accounts that have a replica on that peer, by account and name. */
-    public List<StreamAssignment> streamsOf(int peer) {
+    public List<StreamAssignment> streamsOn(int peer) {
         List<StreamAssignment> found = new ArrayList<>();
         for (String account : applied.accounts()) {
             for (StreamAssignment stream : streams(account).values()) {
@@ -96,7 +96,7 @@ public final class InflightTracker {
     /** Whether another stream of the account, applied or under way, captures a subject that this one captures, too. */
     boolean overlaps(String account, StreamConfig config) {
         String prefix = account + "\n";
-        for (Map.Entry<String, Inflight<StreamAssignment>> entry :
+        for (Map.Entry<String, PendingOps<StreamAssignment>> entry :
                 streams.tailMap(prefix).entrySet()) {
             if (!entry.getKey().startsWith(prefix)) {
                 break;
@@ -124,8 +124,9 @@ public final class InflightTracker {
         return all;
     }
 
-    private static <A> void overlay(SortedMap<String, A> all, SortedMap<String, Inflight<A>> inflight, String prefix) {
-        for (Map.Entry<String, Inflight<A>> entry : inflight.tailMap(prefix).entrySet()) {
+    private static <A> void overlay(
+            SortedMap<String, A> all, SortedMap<String, PendingOps<A>> inflight, String prefix) {
+        for (Map.Entry<String, PendingOps<A>> entry : inflight.tailMap(prefix).entrySet()) {
             if (!entry.getKey().startsWith(prefix)) {
                 return;
             }
@@ -139,14 +140,14 @@ public final class InflightTracker {
         }
     }
 
-    private static <A> void note(Map<String, Inflight<A>> map, String key, @Nullable A newest) {
-        Inflight<A> inflight = map.computeIfAbsent(key, k -> new Inflight<>());
+    private static <A> void track(Map<String, PendingOps<A>> map, String key, @Nullable A newest) {
+        PendingOps<A> inflight = map.computeIfAbsent(key, k -> new PendingOps<>());
         inflight.ops++;
         inflight.newest = newest;
     }
 
-    private static <A> void settle(Map<String, Inflight<A>> map, String key) {
-        Inflight<A> inflight = map.get(key);
+    private static <A> void untrack(Map<String, PendingOps<A>> map, String key) {
+        PendingOps<A> inflight = map.get(key);
         if (inflight != null && --inflight.ops == 0) {
             map.remove(key);
         }

@@ -101,9 +101,9 @@ public sealed interface MetaEntry extends Operation {
 
     /**
      * The leader of a group wants it to be {@code next}: the same, when its log has let those go who leave it; or only where it moves, when it has arrived there.
-     * {@code consumer}: empty for the stream's own group; {@code group}: what its leader was told of it. See {@link Succession}.
+     * {@code consumer}: empty for the stream's own group; {@code group}: what its leader was told of it. See {@link ReplicaHandoff}.
      */
-    record LetGo(String account, String stream, String consumer, GroupAssignment group, GroupAssignment next)
+    record CompleteHandoff(String account, String stream, String consumer, GroupAssignment group, GroupAssignment next)
             implements MetaEntry {
         @Override
         public int size() {

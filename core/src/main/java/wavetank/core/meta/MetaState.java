@@ -8,14 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.Named;
+import wavetank.core.api.NameIndex;
 import wavetank.core.api.StreamSource;
 import wavetank.core.api.SubjectTree;
 
 /** Account → stream → assignment, with the stream's consumers: what one server has applied of the meta log. */
 public final class MetaState {
     /** A stream and its consumers by name. */
-    private static final class StreamEntry implements Named.Item {
+    private static final class StreamEntry implements NameIndex.Item {
         private final String name;
         StreamAssignment assignment;
 
@@ -39,50 +39,51 @@ public final class MetaState {
     }
 
     /** The streams of an account. */
-    private static final class Streams {
-        final Named<StreamEntry> byName = new Named<>();
+    private static final class AccountStreams {
+        final NameIndex<StreamEntry> byName = new NameIndex<>();
 
         /** By the subjects that they capture; made when first asked for: only a leader asks. */
         @Nullable
         SubjectTree<StreamEntry> bySubject;
 
         /** Mirrors by the name of their origin. */
-        final SortedMap<String, Named<StreamEntry>> mirrors = new TreeMap<>();
+        final SortedMap<String, NameIndex<StreamEntry>> mirrors = new TreeMap<>();
 
         SubjectTree<StreamEntry> bySubject() {
             SubjectTree<StreamEntry> tree = bySubject;
             if (tree == null) {
                 tree = new SubjectTree<>();
                 bySubject = tree;
-                for (StreamEntry entry : byName.inOrder()) {
-                    listSubjects(entry, tree);
+                for (StreamEntry entry : byName.sorted()) {
+                    indexSubjects(entry, tree);
                 }
             }
             return tree;
         }
 
-        private static void listSubjects(StreamEntry entry, SubjectTree<StreamEntry> tree) {
+        private static void indexSubjects(StreamEntry entry, SubjectTree<StreamEntry> tree) {
             entry.assignment.config().subjects().forEach(subject -> tree.add(subject, entry));
         }
 
-        void list(StreamEntry entry) {
+        void index(StreamEntry entry) {
             SubjectTree<StreamEntry> tree = bySubject;
             if (tree != null) {
-                listSubjects(entry, tree);
+                indexSubjects(entry, tree);
             }
-            StreamSource origin = entry.assignment.config().mirror();
-            if (origin != null) {
-                mirrors.computeIfAbsent(origin.name(), name -> new Named<>()).put(entry);
+            StreamSource upstream = entry.assignment.config().mirror();
+            if (upstream != null) {
+                mirrors.computeIfAbsent(upstream.name(), name -> new NameIndex<>())
+                        .put(entry);
             }
         }
 
-        void unlist(StreamEntry entry) {
+        void unindex(StreamEntry entry) {
             SubjectTree<StreamEntry> tree = bySubject;
             if (tree != null) {
                 entry.assignment.config().subjects().forEach(subject -> tree.remove(subject, entry));
             }
-            StreamSource origin = entry.assignment.config().mirror();
-            Named<StreamEntry> siblings = origin == null ? null : mirrors.get(origin.name());
+            StreamSource upstream = entry.assignment.config().mirror();
+            NameIndex<StreamEntry> siblings = upstream == null ? null : mirrors.get(upstream.name());
             if (siblings != null) {
                 siblings.remove(entry.name);
             }
@@ -90,19 +91,19 @@ public final class MetaState {
 
         /** Gives a stream another assignment. */
         void reassign(StreamEntry entry, StreamAssignment next) {
-            if (next.config().isFoundAs(entry.assignment.config())) {
+            if (next.config().hasSameSubjectsAndMirror(entry.assignment.config())) {
                 entry.assignment = next;
             } else {
-                unlist(entry);
+                unindex(entry);
                 entry.assignment = next;
-                list(entry);
+                index(entry);
             }
         }
     }
 
     private static final int MAX_PEERS = 64;
 
-    private final SortedMap<String, Streams> accounts = new TreeMap<>();
+    private final SortedMap<String, AccountStreams> accounts = new TreeMap<>();
 
     private final int[] streamsOn = new int[MAX_PEERS];
     private final int[] replicatedOn = new int[MAX_PEERS];
@@ -115,14 +116,14 @@ public final class MetaState {
 
     /** Adds or replaces a stream; its consumers stay. */
     public void put(StreamAssignment assignment) {
-        Streams streams = accounts.computeIfAbsent(assignment.account(), a -> new Streams());
+        AccountStreams streams = accounts.computeIfAbsent(assignment.account(), a -> new AccountStreams());
         StreamEntry entry = streams.byName.get(assignment.name());
         if (entry == null) {
             entry = new StreamEntry(assignment);
             streams.byName.put(entry);
             streamCount++;
             snapshotBytes += size(assignment);
-            streams.list(entry);
+            streams.index(entry);
         } else {
             streams.reassign(entry, assignment);
         }
@@ -148,26 +149,26 @@ public final class MetaState {
         }
     }
 
-    private void count(StreamEntry entry, int by) {
-        for (long rest = entry.peers; rest != 0; rest &= rest - 1) {
-            int peer = Long.numberOfTrailingZeros(rest);
-            streamsOn[peer] += by;
-            replicatedOn[peer] += entry.replicated ? by : 0;
+    private void count(StreamEntry entry, int delta) {
+        for (long remaining = entry.peers; remaining != 0; remaining &= remaining - 1) {
+            int peer = Long.numberOfTrailingZeros(remaining);
+            streamsOn[peer] += delta;
+            replicatedOn[peer] += entry.replicated ? delta : 0;
         }
     }
 
     /** Removes a stream and its consumers; returns what it was, or null. */
     public @Nullable StreamAssignment removeStream(String account, String stream) {
-        Streams streams = accounts.get(account);
+        AccountStreams streams = accounts.get(account);
         StreamEntry entry = streams == null ? null : streams.byName.remove(stream);
         if (streams == null || entry == null) {
             return null;
         }
         streamCount--;
         snapshotBytes -= size(entry.assignment);
-        entry.consumers.values().forEach(this::forget);
+        entry.consumers.values().forEach(this::uncount);
         count(entry, 0, false);
-        streams.unlist(entry);
+        streams.unindex(entry);
         return entry.assignment;
     }
 
@@ -187,9 +188,9 @@ public final class MetaState {
         return true;
     }
 
-    private void forget(ConsumerAssignment gone) {
+    private void uncount(ConsumerAssignment removed) {
         consumerCount--;
-        snapshotBytes -= size(gone);
+        snapshotBytes -= size(removed);
     }
 
     private static int size(StreamAssignment stream) {
@@ -203,11 +204,12 @@ public final class MetaState {
     /** Removes a consumer; returns what it was, or null. */
     public @Nullable ConsumerAssignment removeConsumer(String account, String stream, String consumer) {
         StreamEntry entry = entry(account, stream);
-        ConsumerAssignment gone = entry == null || entry.consumers.isEmpty() ? null : entry.consumers.remove(consumer);
-        if (gone != null) {
-            forget(gone);
+        ConsumerAssignment removed =
+                entry == null || entry.consumers.isEmpty() ? null : entry.consumers.remove(consumer);
+        if (removed != null) {
+            uncount(removed);
         }
-        return gone;
+        return removed;
     }
 
     public @Nullable StreamAssignment stream(String account, String stream) {
@@ -231,18 +233,18 @@ public final class MetaState {
 
     /** The mirrors that an account has of a stream of that name, in its own account or another, by name. */
     public List<StreamAssignment> mirrorsOf(String account, String stream) {
-        Streams streams = accounts.get(account);
-        Named<StreamEntry> mirrors = streams == null ? null : streams.mirrors.get(stream);
+        AccountStreams streams = accounts.get(account);
+        NameIndex<StreamEntry> mirrors = streams == null ? null : streams.mirrors.get(stream);
         List<StreamAssignment> list = new ArrayList<>();
         if (mirrors != null) {
-            mirrors.inOrder().forEach(mirror -> list.add(mirror.assignment));
+            mirrors.sorted().forEach(mirror -> list.add(mirror.assignment));
         }
         return list;
     }
 
     /** Whether {@code test} holds for any stream of an account that captures a subject which one of these patterns captures, too. */
     boolean anyOverlap(String account, List<String> patterns, Predicate<StreamAssignment> test) {
-        Streams streams = accounts.get(account);
+        AccountStreams streams = accounts.get(account);
         if (streams == null) {
             return false;
         }
@@ -256,8 +258,8 @@ public final class MetaState {
     /** All streams, by account and name. */
     public List<StreamAssignment> streams() {
         List<StreamAssignment> list = new ArrayList<>(streamCount);
-        for (Streams streams : accounts.values()) {
-            for (StreamEntry entry : streams.byName.inOrder()) {
+        for (AccountStreams streams : accounts.values()) {
+            for (StreamEntry entry : streams.byName.sorted()) {
                 list.add(entry.assignment);
             }
         }
@@ -283,8 +285,8 @@ public final class MetaState {
     public MetaSnapshot snapshot() {
         List<StreamAssignment> streams = new ArrayList<>(streamCount);
         List<ConsumerAssignment> consumers = new ArrayList<>(consumerCount);
-        for (Streams account : accounts.values()) {
-            for (StreamEntry entry : account.byName.inOrder()) {
+        for (AccountStreams account : accounts.values()) {
+            for (StreamEntry entry : account.byName.sorted()) {
                 streams.add(entry.assignment);
                 if (!entry.consumers.isEmpty()) {
                     consumers.addAll(entry.consumers.values());
@@ -296,12 +298,12 @@ public final class MetaState {
     }
 
     private Collection<StreamEntry> entries(String account) {
-        Streams streams = accounts.get(account);
-        return streams == null ? List.of() : streams.byName.inOrder();
+        AccountStreams streams = accounts.get(account);
+        return streams == null ? List.of() : streams.byName.sorted();
     }
 
     private @Nullable StreamEntry entry(String account, String stream) {
-        Streams streams = accounts.get(account);
+        AccountStreams streams = accounts.get(account);
         return streams == null ? null : streams.byName.get(stream);
     }
 }

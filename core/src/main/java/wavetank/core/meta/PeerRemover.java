@@ -12,18 +12,18 @@ public final class PeerRemover {
     /** What is to be proposed; {@code replaced}: another server takes the place. */
     public record Remap(List<MetaEntry> entries, boolean replaced) {}
 
-    private final ClusterKnowledge knowledge;
+    private final ClusterView clusterView;
     private final GroupFactory groups;
 
-    public PeerRemover(ClusterKnowledge knowledge) {
-        this.knowledge = knowledge;
-        this.groups = new GroupFactory(knowledge);
+    public PeerRemover(ClusterView clusterView) {
+        this.clusterView = clusterView;
+        this.groups = new GroupFactory(clusterView);
     }
 
     /** The stream without that peer. An assignment is proposed in every case, even if nothing can be changed. */
     public Remap remove(StreamAssignment stream, int peer) {
-        if (knowledge.isCareful()) {
-            return carefully(stream, peer);
+        if (clusterView.usesLogReconfiguration()) {
+            return removeWithHandoff(stream, peer);
         }
         GroupAssignment group = stream.group();
         List<Integer> retained = new ArrayList<>(group.peers());
@@ -33,9 +33,9 @@ public final class PeerRemover {
         boolean replaced = result instanceof PlacementResult.Placed;
         GroupAssignment remapped = group;
         if (result instanceof PlacementResult.Placed placed) {
-            remapped = group.withPeers(placed.peers()).withPreferred(RaftView.NOBODY);
-        } else if (group.isReplicated() && knowledge.runsNode(stream.account(), stream.name())) {
-            remapped = group.withPeers(shortened(group.peers(), peer));
+            remapped = group.withPeers(placed.peers()).withPreferred(RaftView.NO_PEER);
+        } else if (group.isReplicated() && clusterView.hostsRaftNode(stream.account(), stream.name())) {
+            remapped = group.withPeers(swapRemove(group.peers(), peer));
         }
         return new Remap(entries(stream, remapped.withScaleUp(false), peer), replaced);
     }
@@ -44,63 +44,66 @@ public final class PeerRemover {
      * As it should be: while a stream moves, who stays behind needs no successor, and who takes its place where it goes must fit there; a group may always shrink,
      * unless nobody or somebody who stays behind would be left in it.
      */
-    private Remap carefully(StreamAssignment stream, int peer) {
+    private Remap removeWithHandoff(StreamAssignment stream, int peer) {
         GroupAssignment group = stream.group();
         int replicas = stream.config().numReplicas();
-        int first = Math.max(0, group.peers().size() - replicas);
-        List<Integer> behind = new ArrayList<>(group.peers().subList(0, first));
-        List<Integer> goal =
-                new ArrayList<>(group.peers().subList(first, group.peers().size()));
-        String home = home(stream, goal.get(goal.size() - 1));
-        boolean replaced = behind.remove((Integer) peer);
+        int targetStart = Math.max(0, group.peers().size() - replicas);
+        List<Integer> outgoing = new ArrayList<>(group.peers().subList(0, targetStart));
+        List<Integer> target =
+                new ArrayList<>(group.peers().subList(targetStart, group.peers().size()));
+        String cluster = targetCluster(stream, target.get(target.size() - 1));
+        boolean replaced = outgoing.remove((Integer) peer);
         if (!replaced) {
-            goal.remove((Integer) peer);
-            List<Integer> ignored = new ArrayList<>(behind);
+            target.remove((Integer) peer);
+            List<Integer> ignored = new ArrayList<>(outgoing);
             ignored.add(peer);
-            PlacementResult result = groups.select(stream.config(), home, goal.size() + 1, goal, 0, ignored);
+            PlacementResult result = groups.select(stream.config(), cluster, target.size() + 1, target, 0, ignored);
             if (result instanceof PlacementResult.Placed placed) {
-                goal = new ArrayList<>(placed.peers());
+                target = new ArrayList<>(placed.peers());
                 replaced = true;
-            } else if (first > 0 || goal.isEmpty()) {
+            } else if (targetStart > 0 || target.isEmpty()) {
                 return new Remap(entries(stream, group, peer), false);
             }
         }
-        List<Integer> peers = new ArrayList<>(behind);
-        peers.addAll(goal);
+        List<Integer> peers = new ArrayList<>(outgoing);
+        peers.addAll(target);
         GroupAssignment remapped = group.withPeers(peers)
-                .withPreferred(RaftView.NOBODY)
-                .withCluster(behind.isEmpty() ? home : group.cluster());
+                .withPreferred(RaftView.NO_PEER)
+                .withCluster(outgoing.isEmpty() ? cluster : group.cluster());
         return new Remap(entries(stream, remapped, peer), replaced);
     }
 
     /** The cluster that a stream asks for, or else that of the last server that it goes to. */
-    private String home(StreamAssignment stream, int last) {
+    private String targetCluster(StreamAssignment stream, int last) {
         Placement placement = stream.config().placement();
         String cluster =
-                placement == null || placement.cluster().isEmpty() ? knowledge.clusterOf(last) : placement.cluster();
+                placement == null || placement.cluster().isEmpty() ? clusterView.clusterOf(last) : placement.cluster();
         return cluster.isEmpty() ? stream.group().cluster() : cluster;
     }
 
     /** The removed peer's place is taken by the last one. */
-    private static List<Integer> shortened(List<Integer> peers, int peer) {
-        List<Integer> shorter = new ArrayList<>(peers);
-        int last = shorter.remove(shorter.size() - 1);
-        int at = shorter.indexOf(peer);
+    private static List<Integer> swapRemove(List<Integer> peers, int peer) {
+        List<Integer> result = new ArrayList<>(peers);
+        int last = result.remove(result.size() - 1);
+        int at = result.indexOf(peer);
         if (at >= 0) {
-            shorter.set(at, last);
+            result.set(at, last);
         }
-        return shorter;
+        return result;
     }
 
     private List<MetaEntry> entries(StreamAssignment stream, GroupAssignment group, int peer) {
         List<MetaEntry> entries = new ArrayList<>();
         entries.add(new MetaEntry.AssignStream(stream.withGroup(group).withRequest(stream.client(), Inbox.NONE)));
-        for (ConsumerAssignment consumer :
-                knowledge.inflight().consumers(stream.account(), stream.name()).values()) {
+        for (ConsumerAssignment consumer : clusterView
+                .inflight()
+                .consumers(stream.account(), stream.name())
+                .values()) {
             if (consumer.config().isDurable()) {
-                GroupAssignment own = consumer.group().withPeers(group.peers()).withPreferred(RaftView.NOBODY);
+                GroupAssignment consumerGroup =
+                        consumer.group().withPeers(group.peers()).withPreferred(RaftView.NO_PEER);
                 entries.add(new MetaEntry.AssignConsumer(
-                        consumer.withGroup(own).withRequest(consumer.client(), Inbox.NONE)));
+                        consumer.withGroup(consumerGroup).withRequest(consumer.client(), Inbox.NONE)));
             } else if (consumer.group().isMember(peer)) {
                 entries.add(new MetaEntry.RemoveConsumer(
                         consumer.client(),

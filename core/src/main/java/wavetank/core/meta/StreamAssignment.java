@@ -9,7 +9,7 @@ import wavetank.core.api.StreamConfig;
  * A stream as the meta group knows it.
  *
  * @param client who asked for it
- * @param sync subject of its catch-ups, {@code $JSC.SYNC.…}
+ * @param syncSubject subject of its catch-ups, {@code $JSC.SYNC.…}
  * @param reply who waits for the answer
  * @param isRestored whether it comes from a backup, which its first leader is still to get; any later assignment is of a stream like others
  */
@@ -18,12 +18,17 @@ public record StreamAssignment(
         Instant created,
         StreamConfig config,
         GroupAssignment group,
-        String sync,
+        String syncSubject,
         Inbox reply,
         boolean isRestored) {
     public StreamAssignment(
-            ClientInfo client, Instant created, StreamConfig config, GroupAssignment group, String sync, Inbox reply) {
-        this(client, created, config, group, sync, reply, false);
+            ClientInfo client,
+            Instant created,
+            StreamConfig config,
+            GroupAssignment group,
+            String syncSubject,
+            Inbox reply) {
+        this(client, created, config, group, syncSubject, reply, false);
     }
 
     public String account() {
@@ -34,19 +39,19 @@ public record StreamAssignment(
         return config.name();
     }
 
-    public Origin origin() {
-        return new Origin(created, group.name());
+    public AssetIdentity identity() {
+        return new AssetIdentity(created, group.name());
     }
 
     public StreamAssignment withGroup(GroupAssignment newGroup) {
-        return new StreamAssignment(client, created, config, newGroup, sync, reply);
+        return new StreamAssignment(client, created, config, newGroup, syncSubject, reply);
     }
 
     public StreamAssignment withConfig(StreamConfig newConfig) {
-        return new StreamAssignment(client, created, newConfig, group, sync, reply);
+        return new StreamAssignment(client, created, newConfig, group, syncSubject, reply);
     }
 
     public StreamAssignment withRequest(ClientInfo newClient, Inbox newReply) {
-        return new StreamAssignment(newClient, created, config, group, sync, newReply);
+        return new StreamAssignment(newClient, created, config, group, syncSubject, newReply);
     }
 }

@@ -27,10 +27,10 @@ public final class PeerSelector {
 
     private PlacementResult select(List<ServerView> servers) {
         List<Integer> existing = request.existing();
-        boolean isAlone = servers.size() == 1 && servers.get(0).cluster().isEmpty();
-        if (request.cluster().isEmpty() && !isAlone) {
+        boolean isStandalone = servers.size() == 1 && servers.get(0).cluster().isEmpty();
+        if (request.cluster().isEmpty() && !isStandalone) {
             error.misc = true;
-            return new PlacementResult.Refused(error);
+            return new PlacementResult.Rejected(error);
         }
         if (!existing.isEmpty() && existing.size() >= request.replicas()) {
             return new PlacementResult.Placed(existing.subList(0, request.replicas()));
@@ -43,26 +43,26 @@ public final class PeerSelector {
                 candidates.add(server);
             }
         }
-        return isEnough(candidates, servers) ? placed(candidates) : new PlacementResult.Refused(error);
+        return hasEnoughCandidates(candidates, servers) ? placed(candidates) : new PlacementResult.Rejected(error);
     }
 
     // Written out: composed comparators cost a start of the program several ms.
 
-    private static int byRoom(ServerView a, ServerView b) {
-        int order = Boolean.compare(a.offline(), b.offline());
-        order = order == 0 ? Long.compare(b.available(), a.available()) : order;
-        return order == 0 ? Integer.compare(a.streams(), b.streams()) : order;
+    private static int compareByFreeSpace(ServerView a, ServerView builder) {
+        int order = Boolean.compare(a.offline(), builder.offline());
+        order = order == 0 ? Long.compare(builder.available(), a.available()) : order;
+        return order == 0 ? Integer.compare(a.streams(), builder.streams()) : order;
     }
 
-    private static int byGroups(ServerView a, ServerView b) {
-        int order = Boolean.compare(a.offline(), b.offline());
-        return order == 0 ? Integer.compare(a.haStreams(), b.haStreams()) : order;
+    private static int compareByHaStreams(ServerView a, ServerView builder) {
+        int order = Boolean.compare(a.offline(), builder.offline());
+        return order == 0 ? Integer.compare(a.haStreams(), builder.haStreams()) : order;
     }
 
     /** A placement tag that begins like the unique tag switches the uniqueness off. */
     private String uniqueTag() {
         for (String tag : request.tags()) {
-            if (!request.uniqueTag().isEmpty() && bare(tag).startsWith(request.uniqueTag())) {
+            if (!request.uniqueTag().isEmpty() && stripNegation(tag).startsWith(request.uniqueTag())) {
                 return "";
             }
         }
@@ -76,7 +76,7 @@ public final class PeerSelector {
         for (int i = request.replaceFirst(); i < request.existing().size(); i++) {
             for (ServerView server : servers) {
                 if (server.peer() == request.existing().get(i)) {
-                    String tag = firstTagLike(server, uniqueTag);
+                    String tag = firstTagWithPrefix(server, uniqueTag);
                     if (!tag.isEmpty()) {
                         takenTags.add(tag);
                     }
@@ -97,7 +97,7 @@ public final class PeerSelector {
         if (request.ignore().contains(server.peer()) || request.existing().contains(server.peer())) {
             return false;
         }
-        return acceptsAssets(server) && hasWantedTags(server) && hasRoom(server) && hasUniqueTag(server, uniqueTag);
+        return acceptsAssets(server) && matchesTags(server) && hasCapacity(server) && hasUniqueTag(server, uniqueTag);
     }
 
     private boolean acceptsAssets(ServerView server) {
@@ -109,12 +109,12 @@ public final class PeerSelector {
         return true;
     }
 
-    private boolean hasWantedTags(ServerView server) {
+    private boolean matchesTags(ServerView server) {
         for (String tag : request.tags()) {
             if (tag.startsWith("!")) {
-                if (server.hasTag(bare(tag))) {
-                    error.excludedTags.add(bare(tag));
-                    error.reject(server, "it has the excluded tag " + bare(tag));
+                if (server.hasTag(stripNegation(tag))) {
+                    error.excludedTags.add(stripNegation(tag));
+                    error.reject(server, "it has the excluded tag " + stripNegation(tag));
                     return false;
                 }
             } else if (!server.hasTag(tag)) {
@@ -126,7 +126,7 @@ public final class PeerSelector {
         return true;
     }
 
-    private boolean hasRoom(ServerView server) {
+    private boolean hasCapacity(ServerView server) {
         if (request.maxBytes() > 0 && request.maxBytes() > server.available()) {
             error.noStorage = true;
             error.reject(server, "it has room for " + server.available() + " bytes only");
@@ -144,7 +144,7 @@ public final class PeerSelector {
         if (uniqueTag.isEmpty()) {
             return true;
         }
-        String tag = firstTagLike(server, uniqueTag);
+        String tag = firstTagWithPrefix(server, uniqueTag);
         if (tag.isEmpty() || !takenTags.add(tag)) {
             error.uniqueTag = true;
             error.reject(server, tag.isEmpty() ? "it has no tag " + uniqueTag + "…" : "its tag " + tag + " is taken");
@@ -153,7 +153,7 @@ public final class PeerSelector {
         return true;
     }
 
-    private boolean isEnough(List<ServerView> candidates, List<ServerView> servers) {
+    private boolean hasEnoughCandidates(List<ServerView> candidates, List<ServerView> servers) {
         int need = request.replicas() - request.existing().size();
         int quorum = request.replicas() / 2 + 1;
         long online = candidates.stream().filter(s -> !s.offline()).count()
@@ -170,9 +170,9 @@ public final class PeerSelector {
     }
 
     private PlacementResult placed(List<ServerView> candidates) {
-        candidates.sort(PeerSelector::byRoom);
+        candidates.sort(PeerSelector::compareByFreeSpace);
         if (request.configReplicas() > 1) {
-            candidates.sort(PeerSelector::byGroups);
+            candidates.sort(PeerSelector::compareByHaStreams);
         }
         List<Integer> peers = new ArrayList<>(request.existing());
         for (ServerView server : candidates.subList(0, request.replicas() - peers.size())) {
@@ -181,7 +181,7 @@ public final class PeerSelector {
         return new PlacementResult.Placed(List.copyOf(peers));
     }
 
-    private static String firstTagLike(ServerView server, String prefix) {
+    private static String firstTagWithPrefix(ServerView server, String prefix) {
         for (String tag : server.tags()) {
             if (tag.startsWith(prefix)) {
                 return tag;
@@ -190,7 +190,7 @@ public final class PeerSelector {
         return "";
     }
 
-    private static String bare(String tag) {
+    private static String stripNegation(String tag) {
         return tag.startsWith("!") ? tag.substring(1) : tag;
     }
 }

@@ -44,7 +44,7 @@ public final class PlacementError {
     }
 
     /** The text of error 10005. Tags come sorted; the real server's order is random. */
-    public String text() {
+    public String description() {
         StringBuilder text = new StringBuilder("no suitable peers for placement");
         append(text, offline, ", peer offline");
         append(text, excludeTag, ", exclude tag set");
@@ -57,8 +57,8 @@ public final class PlacementError {
         return text.toString();
     }
 
-    private static void append(StringBuilder text, boolean when, String reason) {
-        if (when) {
+    private static void append(StringBuilder text, boolean condition, String reason) {
+        if (condition) {
             text.append(reason);
         }
     }

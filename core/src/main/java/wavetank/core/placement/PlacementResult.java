@@ -7,5 +7,5 @@ public sealed interface PlacementResult {
     /** The chosen peers, the kept ones first. */
     record Placed(List<Integer> peers) implements PlacementResult {}
 
-    record Refused(PlacementError error) implements PlacementResult {}
+    record Rejected(PlacementError error) implements PlacementResult {}
 }

@@ -9,7 +9,7 @@ final class ByteSize {
 
     private ByteSize() {}
 
-    static String friendly(long bytes) {
+    static String format(long bytes) {
         if (bytes < STEP) {
             return bytes + " B";
         }

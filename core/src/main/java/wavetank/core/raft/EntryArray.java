@@ -27,7 +27,7 @@ final class EntryArray implements EntryBatch {
         this.entries = entries;
         assert entries.length <= MAX_ENTRIES : entries.length;
         this.count = (char) entries.length;
-        int size = framing(count);
+        int size = framingSize(count);
         boolean operations = true;
         for (Entry entry : entries) {
             size += entry.size();
@@ -38,7 +38,7 @@ final class EntryArray implements EntryBatch {
     }
 
     /** Bytes of an append entry of so many entries, their data apart. */
-    static int framing(int entries) {
+    static int framingSize(int entries) {
         return OVERHEAD + ENTRY_OVERHEAD * entries;
     }
 
@@ -58,10 +58,10 @@ final class EntryArray implements EntryBatch {
     }
 
     @Override
-    public void forEachOperation(Consumer<Operation> taker) {
+    public void forEachOperation(Consumer<Operation> action) {
         for (Entry entry : entries) {
             if (entry instanceof Operation operation) {
-                taker.accept(operation);
+                action.accept(operation);
             }
         }
     }
@@ -76,7 +76,7 @@ final class EntryArray implements EntryBatch {
     }
 
     @Override
-    public long change(long peers) {
+    public long applyMembershipChanges(long peers) {
         long changed = peers;
         for (int i = 0; i < entries.length && !operationsOnly; i++) {
             if (entries[i] instanceof Entry.AddPeer add) {
@@ -89,7 +89,7 @@ final class EntryArray implements EntryBatch {
     }
 
     @Override
-    public int membershipChanges() {
+    public int membershipChangeCount() {
         int changes = 0;
         for (int i = 0; i < entries.length && !operationsOnly; i++) {
             changes += entries[i] instanceof Entry.AddPeer || entries[i] instanceof Entry.RemovePeer ? 1 : 0;

@@ -33,14 +33,14 @@ public sealed interface EntryBatch permits Operation, EntryArray {
     boolean operationsOnly();
 
     /** Gives the operations of the layer above, in order. */
-    void forEachOperation(Consumer<Operation> taker);
+    void forEachOperation(Consumer<Operation> action);
 
     /** Whether one of them adds a peer. */
     boolean addsPeers();
 
     /** A peer set after those that add or remove a peer. */
-    long change(long peers);
+    long applyMembershipChanges(long peers);
 
     /** How many of them add or remove a peer. */
-    int membershipChanges();
+    int membershipChangeCount();
 }

@@ -5,14 +5,14 @@ import static java.util.Objects.requireNonNull;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member as its host keeps it: a {@link RaftNode} while it is awake, a sixth of that while its group is at {@link Rest}. It looks the same either way, and
- * looking does not wake it; so this is the view that others may keep. The host says what the {@link Pulse} is.
+ * A member as its host keeps it: a {@link RaftNode} while it is awake, a sixth of that while its group is at {@link Quiescence}. It looks the same either way, and
+ * looking does not wake it; so this is the view that others may keep. The host says what the {@link SkippedHeartbeats} is.
  */
-public abstract class HostedNode implements RaftView, Pulse {
+public abstract class HostedNode implements RaftView, SkippedHeartbeats {
     /** One of the two is null. */
     private @Nullable RaftNode node;
 
-    private @Nullable RestingNode resting;
+    private @Nullable QuiescedNode quiesced;
 
     protected HostedNode(RaftNode node) {
         this.node = node;
@@ -24,70 +24,70 @@ public abstract class HostedNode implements RaftView, Pulse {
         return node;
     }
 
-    /** It rests from now on, as do all of {@code running}, a set of peers; {@link Rest} has said that they may. */
-    public final void beginRest(RestingGroup group, long running) {
-        resting = new RestingNode(node(), group, running);
+    /** It rests from now on, as do all of {@code running}, a set of peers; {@link Quiescence} has said that they may. */
+    public final void quiesce(QuiescedGroup group, long running) {
+        quiesced = new QuiescedNode(node(), group, running);
         node = null;
     }
 
     /** It is awake again; all members of its group must be before one of them acts. */
-    public final void endRest() {
-        node = rest().wake(this);
-        resting = null;
+    public final void wake() {
+        node = quiescedNode().wake(this);
+        quiesced = null;
     }
 
-    private RestingNode rest() {
-        return requireNonNull(resting, "the member is awake");
+    private QuiescedNode quiescedNode() {
+        return requireNonNull(quiesced, "the member is awake");
     }
 
-    private RestingGroup common() {
-        return rest().group;
+    private QuiescedGroup quiescedGroup() {
+        return quiescedNode().group;
     }
 
     private RaftLog log() {
-        return node != null ? node.log : rest().log;
+        return node != null ? node.log : quiescedNode().log;
     }
 
     // ---- as seen from outside
 
     /** See {@link RaftNode#needsSnapshot}. */
     public final boolean needsSnapshot() {
-        return Snapshots.isNeeded(node != null ? node.disk.snapshot : rest().snapshot, applied());
+        return SnapshotHandler.isNeeded(node != null ? node.storage.snapshot : quiescedNode().snapshot, applied());
     }
 
     @Override
     public final int self() {
-        return node != null ? node.self : rest().self;
+        return node != null ? node.self : quiescedNode().self;
     }
 
     @Override
     public final RaftProfile profile() {
-        return node != null ? node.profile : rest().profile;
+        return node != null ? node.profile : quiescedNode().profile;
     }
 
     @Override
     public final RaftTimings timings() {
-        return node != null ? node.timings : common().timings;
+        return node != null ? node.timings : quiescedGroup().timings;
     }
 
     @Override
     public final Role role() {
-        return node != null ? node.role : rest().role();
+        return node != null ? node.role : quiescedNode().role();
     }
 
     @Override
     public final boolean isLeader() {
-        return node != null ? node.announced : rest().leads();
+        return node != null ? node.announced : quiescedNode().isLeader();
     }
 
     @Override
     public final long leaderSince() {
-        return node != null ? node.leaderSince() : common().leaderSince;
+        return node != null ? node.leaderSince() : quiescedGroup().leaderSince;
     }
 
     @Override
     public final int leader() {
-        return node != null ? node.leader : common().leader;
+        return node != null ? node.leader : quiescedGroup().leader;
     }
 
     @Override
@@ -96,90 +96,92 @@ public abstract class HostedNode implements RaftView, Pulse {
     }
 
     @Override
-    public final long created() {
-        return node != null ? node.created : rest().created;
+    public final long startedAt() {
+        return node != null ? node.created : quiescedNode().created;
     }
 
     @Override
     public final long deadline() {
-        return node != null ? node.deadline() : rest().deadline(this);
+        return node != null ? node.deadline() : quiescedNode().deadline(this);
     }
 
     @Override
     public final long term() {
-        return node != null ? node.term : common().term;
+        return node != null ? node.term : quiescedGroup().term;
     }
 
     @Override
     public final int votedFor() {
-        return node != null ? node.vote : rest().vote;
+        return node != null ? node.vote : quiescedNode().vote;
     }
 
     @Override
     public final long voters() {
-        return node != null ? node.voters() : rest().voters();
+        return node != null ? node.voters() : quiescedNode().voters();
     }
 
     @Override
     public final long commit() {
-        return node != null ? node.commit : common().index;
+        return node != null ? node.commit : quiescedGroup().index;
     }
 
     @Override
-    public final long heardCommit() {
-        return node != null ? node.heardCommit() : common().index;
+    public final long highestKnownCommit() {
+        return node != null ? node.highestKnownCommit() : quiescedGroup().index;
     }
 
     @Override
     public final long processed() {
-        return node != null ? node.processed : common().index;
+        return node != null ? node.processed : quiescedGroup().index;
     }
 
     @Override
     public final long applied() {
-        return node != null ? node.applied : common().index;
+        return node != null ? node.applied : quiescedGroup().index;
     }
 
     @Override
     public final long appliedAt() {
-        return node != null ? node.appliedAt : rest().appliedAt;
+        return node != null ? node.appliedAt : quiescedNode().appliedAt;
     }
 
     @Override
     public final long lastIndex() {
-        return node != null ? node.lastIndex : common().index;
+        return node != null ? node.lastIndex : quiescedGroup().index;
     }
 
     @Override
     public final long lastTerm() {
-        return node != null ? node.lastTerm : common().term;
+        return node != null ? node.lastTerm : quiescedGroup().term;
     }
 
     @Override
     public final long snapshotIndex() {
-        return node != null ? node.snapshotIndex : rest().snapshotIndex();
+        return node != null ? node.snapshotIndex : quiescedNode().snapshotIndex();
     }
 
     @Override
     public final long peers() {
-        return node != null ? node.peers() : common().peers;
+        return node != null ? node.peers() : quiescedGroup().peers;
     }
 
     @Override
-    public final long decreedPeers() {
+    public final long desiredPeers() {
         return node != null
-                ? node.decreedPeers()
-                : profile().changes.decreed(peers(), rest().peculiar.rare());
+                ? node.desiredPeers()
+                : profile()
+                        .membershipProtocol
+                        .desiredPeers(peers(), quiescedNode().extra.rare());
     }
 
     @Override
     public final int clusterSize() {
-        return node != null ? node.clusterSize() : common().clusterSize;
+        return node != null ? node.clusterSize() : quiescedGroup().clusterSize;
     }
 
     @Override
     public final boolean isObserver() {
-        return node != null ? node.observer : rest().peculiar.observer();
+        return node != null ? node.observer : quiescedNode().extra.observer();
     }
 
     @Override
@@ -198,23 +200,23 @@ public abstract class HostedNode implements RaftView, Pulse {
     }
 
     @Override
-    public final long lastHeard(int peer) {
-        return node != null ? node.lastHeard(peer) : rest().lastHeard(peer, this);
+    public final long lastContact(int peer) {
+        return node != null ? node.lastContact(peer) : quiescedNode().lastContact(peer, this);
     }
 
     @Override
     public final long replicated(int peer) {
-        return node != null ? node.replicated(peer) : rest().replicated(peer, this);
+        return node != null ? node.replicated(peer) : quiescedNode().replicated(peer, this);
     }
 
     @Override
-    public final boolean isChanging(int peer) {
-        return node != null && node.isChanging(peer);
+    public final boolean hasPendingChange(int peer) {
+        return node != null && node.hasPendingChange(peer);
     }
 
     @Override
-    public final boolean isChanging() {
-        return node != null && node.isChanging();
+    public final boolean hasPendingChange() {
+        return node != null && node.hasPendingChange();
     }
 
     @Override

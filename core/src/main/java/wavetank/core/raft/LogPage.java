@@ -10,59 +10,60 @@ final class LogPage {
     /** Null where the log that wrote it had nothing. */
     private final @Nullable EntryBatch[] entries = new EntryBatch[SIZE];
 
-    private @Nullable CarriedCommits commits;
+    private @Nullable CommitOffsets commitOffsets;
 
     /** How many logs hold it. One that is thrown away does not say so: the page is not used again then, that is all. */
-    private int holders;
+    private int referenceCount;
 
     static long numberOf(long index) {
         return index / SIZE;
     }
 
-    static int lineOf(long index) {
+    static int positionOf(long index) {
         return (int) index & (SIZE - 1);
     }
 
     @Nullable
     EntryBatch entriesAt(long index) {
-        return entries[lineOf(index)];
+        return entries[positionOf(index)];
     }
 
-    /** See {@link CarriedCommits}. */
-    long distanceAt(long index) {
-        return CarriedCommits.distance(commits, lineOf(index));
+    /** See {@link CommitOffsets}. */
+    long commitOffsetAt(long index) {
+        return CommitOffsets.offset(commitOffsets, positionOf(index));
     }
 
-    /** From {@code line} to its end it says what those do from {@code slot} on. */
-    void write(int line, @Nullable EntryBatch[] slots, @Nullable CarriedCommits carried, int slot) {
-        assert holders == 0 : holders;
-        System.arraycopy(slots, slot, entries, line, SIZE - line);
-        for (int i = 0; i < SIZE - line && (commits != null || carried != null); i++) {
-            commits = CarriedCommits.with(commits, SIZE, line + i, CarriedCommits.distance(carried, slot + i));
+    /** From {@code position} to its end it says what those do from {@code slot} on. */
+    void write(int position, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
+        assert referenceCount == 0 : referenceCount;
+        System.arraycopy(slots, slot, entries, position, SIZE - position);
+        for (int i = 0; i < SIZE - position && (commitOffsets != null || offsets != null); i++) {
+            commitOffsets =
+                    CommitOffsets.with(commitOffsets, SIZE, position + i, CommitOffsets.offset(offsets, slot + i));
         }
     }
 
     /** Whether {@link #write} would change nothing. */
     @SuppressWarnings("ReferenceEquality") // logs that agree have got their entries from each other
-    boolean says(int line, @Nullable EntryBatch[] slots, @Nullable CarriedCommits carried, int slot) {
-        for (int i = 0; i < SIZE - line; i++) {
-            if (entries[line + i] != slots[slot + i]
-                    || CarriedCommits.distance(commits, line + i) != CarriedCommits.distance(carried, slot + i)) {
+    boolean matches(int position, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
+        for (int i = 0; i < SIZE - position; i++) {
+            if (entries[position + i] != slots[slot + i]
+                    || CommitOffsets.offset(commitOffsets, position + i) != CommitOffsets.offset(offsets, slot + i)) {
                 return false;
             }
         }
         return true;
     }
 
-    void hold() {
-        holders++;
+    void retain() {
+        referenceCount++;
     }
 
     /** One log less holds it; whether that was the last, so that it is blank now. */
     boolean release() {
-        if (--holders == 0) {
+        if (--referenceCount == 0) {
             Arrays.fill(entries, null);
         }
-        return holders == 0;
+        return referenceCount == 0;
     }
 }

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * undo it (NATS {@code membChange}).
  */
 final class Membership {
-    static final long NEVER_HEARD = -1;
-    private static final int PAIR = 2;
-    private static final long[] NONE = {};
+    static final long NO_CONTACT = -1;
+    private static final int STRIDE = 2;
+    private static final long[] EMPTY = {};
 
     /** The peer set. */
     long peers;
@@ -22,18 +22,18 @@ final class Membership {
      * For each peer in ascending order: last heard, last index acknowledged. A node that has never done but follow knows of one peer alone, its leader;
      * it has no such table.
      */
-    private long[] progress = NONE;
+    private long[] progress = EMPTY;
 
     /** Of whom something is known while there is no table, and when it was last heard. */
-    private byte onlyKnown = RaftView.NOBODY;
+    private byte solePeer = RaftView.NO_PEER;
 
-    private long onlyHeard;
+    private long solePeerContact;
 
     /** The add or remove that is appended and not committed, if there is one. */
-    private @Nullable Change change;
+    private @Nullable PendingChange pendingChange;
 
-    /** An add or remove at that index; {@code heard}, {@code replicated}: what was known of the peer before it. */
-    private record Change(long index, int peer, boolean removes, long heard, long replicated) {}
+    /** An add or remove at that index; {@code lastContact}, {@code replicated}: what was known of the peer before it. */
+    private record PendingChange(long index, int peer, boolean removal, long lastContact, long replicated) {}
 
     static long bit(int peer) {
         return 1L << peer;
@@ -55,27 +55,27 @@ final class Membership {
         }
         long oldPeers = peers;
         peers = newPeers;
-        if (progress != NONE) {
+        if (progress != EMPTY) {
             moveProgress(oldPeers);
-        } else if (!contains(onlyKnown)) {
-            onlyKnown = RaftView.NOBODY;
+        } else if (!contains(solePeer)) {
+            solePeer = RaftView.NO_PEER;
         }
     }
 
     private void moveProgress(long oldPeers) {
         long[] old = progress;
-        progress = new long[size() * PAIR];
-        for (long rest = peers; rest != 0; rest &= rest - 1) {
-            int peer = Long.numberOfTrailingZeros(rest);
+        progress = new long[size() * STRIDE];
+        for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
+            int peer = Long.numberOfTrailingZeros(remaining);
             boolean known = (oldPeers >>> peer & 1) != 0;
-            int from = rank(oldPeers, peer) * PAIR;
-            progress[slot(peer)] = known ? old[from] : NEVER_HEARD;
+            int from = rank(oldPeers, peer) * STRIDE;
+            progress[slot(peer)] = known ? old[from] : NO_CONTACT;
             progress[slot(peer) + 1] = known ? old[from + 1] : 0;
         }
     }
 
     /** Whether that entry says what they are. */
-    boolean are(Entry.PeerState entry) {
+    boolean matches(Entry.PeerState entry) {
         return entry.peers() == peers && entry.clusterSize() == clusterSize;
     }
 
@@ -112,23 +112,23 @@ final class Membership {
     }
 
     private int slot(int peer) {
-        return rank(peers, peer) * PAIR;
+        return rank(peers, peer) * STRIDE;
     }
 
-    long heard(int peer) {
-        if (progress == NONE) {
-            return peer == onlyKnown && peer != RaftView.NOBODY ? onlyHeard : NEVER_HEARD;
+    long lastContact(int peer) {
+        if (progress == EMPTY) {
+            return peer == solePeer && peer != RaftView.NO_PEER ? solePeerContact : NO_CONTACT;
         }
-        return contains(peer) ? progress[slot(peer)] : NEVER_HEARD;
+        return contains(peer) ? progress[slot(peer)] : NO_CONTACT;
     }
 
-    void hear(int peer, long now) {
+    void recordContact(int peer, long now) {
         if (!contains(peer)) {
             return;
         }
-        if (progress == NONE && (peer == onlyKnown || onlyKnown == RaftView.NOBODY)) {
-            onlyKnown = (byte) peer;
-            onlyHeard = now;
+        if (progress == EMPTY && (peer == solePeer || solePeer == RaftView.NO_PEER)) {
+            solePeer = (byte) peer;
+            solePeerContact = now;
         } else {
             progress()[slot(peer)] = now;
         }
@@ -136,32 +136,32 @@ final class Membership {
 
     /** The table, which comes into being with the second peer that is heard, or the first that acknowledges something. */
     private long[] progress() {
-        return progress == NONE ? begin() : progress;
+        return progress == EMPTY ? createProgressTable() : progress;
     }
 
-    private long[] begin() {
-        long[] begun = new long[size() * PAIR];
-        for (int i = 0; i < begun.length; i += PAIR) {
-            begun[i] = NEVER_HEARD;
+    private long[] createProgressTable() {
+        long[] table = new long[size() * STRIDE];
+        for (int i = 0; i < table.length; i += STRIDE) {
+            table[i] = NO_CONTACT;
         }
-        if (onlyKnown != RaftView.NOBODY) {
-            begun[slot(onlyKnown)] = onlyHeard;
+        if (solePeer != RaftView.NO_PEER) {
+            table[slot(solePeer)] = solePeerContact;
         }
-        progress = begun;
-        return begun;
+        progress = table;
+        return table;
     }
 
-    boolean heardWithin(int peer, long now, long period) {
-        return isWithin(heard(peer), now, period);
+    boolean contactedWithin(int peer, long now, long period) {
+        return isWithin(lastContact(peer), now, period);
     }
 
     /** Whether what was heard then, if ever, is less than {@code period} old. */
-    static boolean isWithin(long heard, long now, long period) {
-        return heard != NEVER_HEARD && now - heard < period;
+    static boolean isWithin(long lastContact, long now, long period) {
+        return lastContact != NO_CONTACT && now - lastContact < period;
     }
 
     long replicated(int peer) {
-        return progress != NONE && contains(peer) ? progress[slot(peer) + 1] : 0;
+        return progress != EMPTY && contains(peer) ? progress[slot(peer) + 1] : 0;
     }
 
     void acknowledge(int peer, long index) {
@@ -171,26 +171,26 @@ final class Membership {
     }
 
     /** NATS {@code updateLeader}: a node that follows knows only its leader, and not since when others hold what. */
-    void forgetAllBut(int leader) {
-        if (progress == NONE) {
-            onlyKnown = onlyKnown == leader ? onlyKnown : RaftView.NOBODY;
+    void resetProgressExcept(int leader) {
+        if (progress == EMPTY) {
+            solePeer = solePeer == leader ? solePeer : RaftView.NO_PEER;
             return;
         }
-        for (long rest = peers; rest != 0; rest &= rest - 1) {
-            int peer = Long.numberOfTrailingZeros(rest);
+        for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
+            int peer = Long.numberOfTrailingZeros(remaining);
             progress[slot(peer) + 1] = 0;
             if (peer != leader) {
-                progress[slot(peer)] = NEVER_HEARD;
+                progress[slot(peer)] = NO_CONTACT;
             }
         }
     }
 
-    /** Whether no other peers than those have been heard or have acknowledged something; {@code leads}: else those have not acknowledged anything either. */
-    boolean knowsOnly(long known, boolean leads) {
-        for (long rest = peers; rest != 0; rest &= rest - 1) {
-            int peer = Long.numberOfTrailingZeros(rest);
+    /** Whether no other peers than those have been heard or have acknowledged something; {@code isLeader}: else those have not acknowledged anything either. */
+    boolean hasProgressOnlyFor(long known, boolean isLeader) {
+        for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
+            int peer = Long.numberOfTrailingZeros(remaining);
             boolean isKnown = (known & bit(peer)) != 0;
-            if ((!isKnown && heard(peer) != NEVER_HEARD) || (!(isKnown && leads) && replicated(peer) != 0)) {
+            if ((!isKnown && lastContact(peer) != NO_CONTACT) || (!(isKnown && isLeader) && replicated(peer) != 0)) {
                 return false;
             }
         }
@@ -198,9 +198,9 @@ final class Membership {
     }
 
     /** Of a peer of which nothing is known, that was known before. */
-    void recall(int peer, long heard, long replicated) {
-        if (heard != NEVER_HEARD) {
-            hear(peer, heard);
+    void restoreProgress(int peer, long lastContact, long replicated) {
+        if (lastContact != NO_CONTACT) {
+            recordContact(peer, lastContact);
         }
         if (replicated != 0) {
             acknowledge(peer, replicated);
@@ -208,11 +208,11 @@ final class Membership {
     }
 
     /** Those among {@code candidates} that have been heard within {@code period}. */
-    long heardWithin(long candidates, long now, long period) {
+    long contactedWithin(long candidates, long now, long period) {
         long set = 0;
-        for (long rest = peers & candidates; rest != 0; rest &= rest - 1) {
-            int peer = Long.numberOfTrailingZeros(rest);
-            if (heardWithin(peer, now, period)) {
+        for (long remaining = peers & candidates; remaining != 0; remaining &= remaining - 1) {
+            int peer = Long.numberOfTrailingZeros(remaining);
+            if (contactedWithin(peer, now, period)) {
                 set |= bit(peer);
             }
         }
@@ -221,12 +221,12 @@ final class Membership {
 
     /** NATS {@code selectNextLeader}: the other peer that has acknowledged most, or nobody. */
     int mostAdvanced(int self) {
-        int best = RaftView.NOBODY;
-        long most = 0;
-        for (long rest = peers & ~bit(self); rest != 0; rest &= rest - 1) {
-            int peer = Long.numberOfTrailingZeros(rest);
-            if (replicated(peer) > most) {
-                most = replicated(peer);
+        int best = RaftView.NO_PEER;
+        long highest = 0;
+        for (long remaining = peers & ~bit(self); remaining != 0; remaining &= remaining - 1) {
+            int peer = Long.numberOfTrailingZeros(remaining);
+            if (replicated(peer) > highest) {
+                highest = replicated(peer);
                 best = peer;
             }
         }
@@ -236,55 +236,55 @@ final class Membership {
     // ---- the change in flight
 
     boolean isChanging() {
-        return change != null;
+        return pendingChange != null;
     }
 
     boolean isChanging(int peer) {
-        Change running = change;
-        return running != null && running.peer == peer;
+        PendingChange pending = pendingChange;
+        return pending != null && pending.peer == peer;
     }
 
     /** Index of the change in flight, 0 = none. */
     long changeIndex() {
-        Change running = change;
-        return running == null ? 0 : running.index;
+        PendingChange pending = pendingChange;
+        return pending == null ? 0 : pending.index;
     }
 
     /** An add or remove of {@code peer} is appended at {@code index}; call before the set changes. */
-    void beginChange(long index, int peer, boolean removes) {
-        change = new Change(index, peer, removes, heard(peer), replicated(peer));
+    void beginChange(long index, int peer, boolean removal) {
+        pendingChange = new PendingChange(index, peer, removal, lastContact(peer), replicated(peer));
     }
 
     void endChange() {
-        change = null;
+        pendingChange = null;
     }
 
     /**
      * The entry of the change has been cut off: the set is as it was.
      *
-     * @return the peer that belongs again, or {@link RaftView#NOBODY}
+     * @return the peer that belongs again, or {@link RaftView#NO_PEER}
      */
     int undoChange() {
-        Change undone = change;
+        PendingChange undone = pendingChange;
         assert undone != null;
-        if (undone.removes) {
+        if (undone.removal) {
             add(undone.peer);
-            progress()[slot(undone.peer)] = undone.heard;
+            progress()[slot(undone.peer)] = undone.lastContact;
             progress()[slot(undone.peer) + 1] = undone.replicated;
         } else {
             remove(undone.peer);
         }
         endChange();
-        return undone.removes ? undone.peer : RaftView.NOBODY;
+        return undone.removal ? undone.peer : RaftView.NO_PEER;
     }
 
     /** NATS {@code committedPeerState}: the set without a change that {@code index} does not cover. */
     long committedPeers(long index) {
-        Change running = change;
-        if (running == null || running.index <= index) {
+        PendingChange pending = pendingChange;
+        if (pending == null || pending.index <= index) {
             return peers;
         }
-        return running.removes ? peers | bit(running.peer) : peers & ~bit(running.peer);
+        return pending.removal ? peers | bit(pending.peer) : peers & ~bit(pending.peer);
     }
 
     /** The cluster size that goes with {@link #committedPeers}. */

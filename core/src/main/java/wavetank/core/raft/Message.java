@@ -102,7 +102,7 @@ public class Message extends Event {
             case APPEND_RESPONSE -> APPEND_RESPONSE_SIZE;
             case VOTE_REQUEST -> VOTE_REQUEST_SIZE;
             case VOTE_RESPONSE -> VOTE_RESPONSE_SIZE;
-            case PROPOSAL -> batch().encodedSize() - EntryArray.framing(batch().entryCount());
+            case PROPOSAL -> batch().encodedSize() - EntryArray.framingSize(batch().entryCount());
             case REMOVE_PEER -> Long.BYTES;
             default -> throw new AssertionError(kind);
         };

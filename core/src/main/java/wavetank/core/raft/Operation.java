@@ -20,7 +20,7 @@ public non-sealed interface Operation extends Entry, EntryBatch {
 
     @Override
     default int encodedSize() {
-        return EntryArray.framing(1) + size();
+        return EntryArray.framingSize(1) + size();
     }
 
     @Override
@@ -29,8 +29,8 @@ public non-sealed interface Operation extends Entry, EntryBatch {
     }
 
     @Override
-    default void forEachOperation(Consumer<Operation> taker) {
-        taker.accept(this);
+    default void forEachOperation(Consumer<Operation> action) {
+        action.accept(this);
     }
 
     @Override
@@ -39,12 +39,12 @@ public non-sealed interface Operation extends Entry, EntryBatch {
     }
 
     @Override
-    default long change(long peers) {
+    default long applyMembershipChanges(long peers) {
         return peers;
     }
 
     @Override
-    default int membershipChanges() {
+    default int membershipChangeCount() {
         return 0;
     }
 }

@@ -12,33 +12,34 @@ record PeerFile(long peers, int clusterSize) {
     /** It ends before the last peer that it should have: the server takes it for one that is not there. */
     static final PeerFile UNREADABLE = new PeerFile(0, RaftStorage.MISSING);
 
-    private static final int HEAD = 2 * Integer.BYTES;
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
     /** How it reads after that (NATS {@code decodePeerState}). Who has another name then is no peer; the highest bit of the cluster size stays. */
-    PeerFile after(Harm harm, DoubleSupplier chance) {
+    PeerFile corrupt(FileCorruption corruption, DoubleSupplier random) {
         int count = Long.bitCount(peers);
-        ByteBuffer file = ByteBuffer.allocate(HEAD + count * Long.BYTES + Short.BYTES)
+        ByteBuffer file = ByteBuffer.allocate(HEADER_BYTES + count * Long.BYTES + Short.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(clusterSize)
                 .putInt(count);
-        for (long rest = peers; rest != 0; rest &= rest - 1) {
-            file.putLong(Long.numberOfTrailingZeros(rest));
+        for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
+            file.putLong(Long.numberOfTrailingZeros(remaining));
         }
-        ByteBuffer found = ByteBuffer.wrap(harm.strike(file.array(), chance)).order(ByteOrder.LITTLE_ENDIAN);
-        if (found.remaining() < HEAD) {
+        ByteBuffer corrupted =
+                ByteBuffer.wrap(corruption.apply(file.array(), random)).order(ByteOrder.LITTLE_ENDIAN);
+        if (corrupted.remaining() < HEADER_BYTES) {
             return UNREADABLE;
         }
-        int sizeFound = found.getInt() & Integer.MAX_VALUE;
-        int countFound = found.getInt();
-        if (countFound < 0 || countFound > found.remaining() / Long.BYTES) {
+        int decodedSize = corrupted.getInt() & Integer.MAX_VALUE;
+        int decodedCount = corrupted.getInt();
+        if (decodedCount < 0 || decodedCount > corrupted.remaining() / Long.BYTES) {
             return UNREADABLE;
         }
-        long peersFound = 0;
-        long rest = peers;
-        for (int i = 0; i < countFound; i++, rest &= rest - 1) {
-            int peer = Long.numberOfTrailingZeros(rest);
-            peersFound |= found.getLong() == peer ? 1L << peer : 0;
+        long decodedPeers = 0;
+        long remaining = peers;
+        for (int i = 0; i < decodedCount; i++, remaining &= remaining - 1) {
+            int peer = Long.numberOfTrailingZeros(remaining);
+            decodedPeers |= corrupted.getLong() == peer ? 1L << peer : 0;
         }
-        return new PeerFile(peersFound, sizeFound);
+        return new PeerFile(decodedPeers, decodedSize);
     }
 }

@@ -34,7 +34,7 @@ public interface RaftEffects {
     void forwardRemovePeer(int peer);
 
     /** That is about to be written. A process may die here: then nothing of the write, and of what follows, has happened. */
-    default void writing(Write what) {}
+    default void beforeWrite(WriteKind kind) {}
 
     /** Term and vote have changed and are durable before anything sent after this leaves the server. */
     void persistedVote();
@@ -58,10 +58,10 @@ public interface RaftEffects {
     void snapshotReceived(long index);
 
     /** The layer above must know: this node now leads and has processed all that came before it ({@code leader}), or does not. */
-    void leadership(boolean leader, long term);
+    void leadershipChanged(boolean leader, long term);
 
     /** A catch-up has begun to move this node (true), or has ended (false). */
-    void catchingUp(boolean active);
+    void catchupChanged(boolean active);
 
     /** The node has stopped for good: it led a group that removed it, or its log cannot be written. */
     void closed();

@@ -10,7 +10,7 @@ public interface RaftHost {
      * @param bootstrapSize the cluster size if there is nothing on disk
      * @param file whether the log is a file or memory
      */
-    record Start(
+    record MemberConfig(
             String group,
             long bootstrapPeers,
             int bootstrapSize,
@@ -20,10 +20,10 @@ public interface RaftHost {
             boolean observer) {}
 
     /** Starts this server's node of the group, over what its disk holds of it; there must be none running. */
-    RaftMember startMember(Start start, RaftDriver driver);
+    RaftMember startMember(MemberConfig config, StateMachine stateMachine);
 
     /** How many nodes this server runs. */
-    int members();
+    int memberCount();
 
     /** Whether this server's disk holds something of that group. */
     boolean hasStorage(String group);

@@ -11,40 +11,40 @@ import org.jspecify.annotations.Nullable;
  * The append entries of one member, by index: references to entries that all members share, their terms as runs, and for each
  * the commit that came with it. The log covers indices {@code first} to {@code last}; an empty one remembers the index it goes on from.
  *
- * <p>The latest entries lie in slots of its own, older ones on pages, which the logs of a group keep once ({@link #page}).
+ * <p>The latest entries lie in slots of its own, older ones on pages, which the logs of a group keep once ({@link #moveToPages}).
  *
  * <p>Entries, terms and commits are what the real log holds; bytes are what its store would account for them.
  */
-final class RaftLog implements Harm.Records {
+final class RaftLog implements FileCorruption.RecordFile {
     /** {@code filestore.go fileStoreMsgSizeRaw}: header 22 and hash 8. */
-    static final int FILE_RECORD = 30;
+    static final int FILE_RECORD_OVERHEAD = 30;
 
     /** {@code memstore.go memStoreMsgSizeRaw}. */
-    static final int MEMORY_RECORD = 16;
+    static final int MEMORY_RECORD_OVERHEAD = 16;
 
     /** Room is given back where there is so many times as much as was needed. */
-    static final int ROOMY = 8;
+    static final int SHRINK_FACTOR = 8;
 
-    private static final int FEWEST_SLOTS = 2;
-    private static final int SHORT = 64;
-    private static final int WORTH_SHRINKING = 1024;
+    private static final int MIN_SLOTS = 2;
+    private static final int SMALL_LOG_SLOTS = 64;
+    private static final int MIN_SLOTS_TO_SHRINK = 1024;
 
     private long first = 1;
     private long last;
     private long bytes;
-    private byte recordOverhead = FILE_RECORD;
+    private byte recordOverhead = FILE_RECORD_OVERHEAD;
 
     /** How many entries from {@link #first} on lie on pages. */
-    private int paged;
+    private int pagedCount;
 
     /** Null: none ever did. */
-    private @Nullable LogPages pages;
+    private @Nullable LogPageTable pages;
 
     /** The entries after those. Pages and snapshots leave few, which then move up. */
-    private @Nullable EntryBatch[] slots = new EntryBatch[FEWEST_SLOTS];
+    private @Nullable EntryBatch[] slots = new EntryBatch[MIN_SLOTS];
 
     /** The commits that came with the entries; null: each came with that of the index before it, since they came one by one. */
-    private @Nullable CarriedCommits commits;
+    private @Nullable CommitOffsets commitOffsets;
 
     /**
      * Where the newest run of equal terms begins, and its term: almost every question is about that. The first run goes back to the entry before {@link #first},
@@ -61,15 +61,15 @@ final class RaftLog implements Harm.Records {
     private long durableLast;
 
     /** What was cut off here and is still on the disk. */
-    private @Nullable CutTail cutTail;
+    private @Nullable TruncatedTail truncatedTail;
 
     /** Entries that a truncation took, from index {@code from} on. */
-    private record CutTail(long from, List<Cut> entries) {}
+    private record TruncatedTail(long from, List<TruncatedEntry> entries) {}
 
-    private record Cut(long term, long commit, long prevTerm, EntryBatch entries) {}
+    private record TruncatedEntry(long term, long commit, long prevTerm, EntryBatch entries) {}
 
-    void setRecordOverhead(int bytesEach) {
-        recordOverhead = (byte) bytesEach;
+    void setRecordOverhead(int bytesPerRecord) {
+        recordOverhead = (byte) bytesPerRecord;
     }
 
     @Override
@@ -101,18 +101,18 @@ final class RaftLog implements Harm.Records {
         return bytes;
     }
 
-    boolean holds(long index) {
+    boolean contains(long index) {
         return index >= first && index <= last;
     }
 
     /** The term at {@code index}, 0 where the log does not hold it. */
     long termAt(long index) {
-        return holds(index) ? term(index) : 0;
+        return contains(index) ? term(index) : 0;
     }
 
     /** The term that the entry at {@code index} names as that of its predecessor. */
     long prevTermAt(long index) {
-        assert holds(index) : missing(index);
+        assert contains(index) : missingMessage(index);
         return index == 1 ? 0 : term(index - 1);
     }
 
@@ -125,28 +125,30 @@ final class RaftLog implements Harm.Records {
         if (olderRuns == null) {
             throw new AssertionError("no term kept for index " + index);
         }
-        return olderRuns.at(index);
+        return olderRuns.termAt(index);
     }
 
     EntryBatch entriesAt(long index) {
-        assert holds(index) : missing(index);
+        assert contains(index) : missingMessage(index);
         EntryBatch entries = slot(index) < 0 ? pageOf(index).entriesAt(index) : slots[slot(index)];
         if (entries == null) {
-            throw new AssertionError(missing(index));
+            throw new AssertionError(missingMessage(index));
         }
         return entries;
     }
 
-    private String missing(long index) {
+    private String missingMessage(long index) {
         return index + " not in " + this;
     }
 
     /** The commit that the append entry at {@code index} carried. */
     long commitAt(long index) {
-        assert holds(index) : missing(index);
+        assert contains(index) : missingMessage(index);
         return index
                 - 1
-                - (slot(index) < 0 ? pageOf(index).distanceAt(index) : CarriedCommits.distance(commits, slot(index)));
+                - (slot(index) < 0
+                        ? pageOf(index).commitOffsetAt(index)
+                        : CommitOffsets.offset(commitOffsets, slot(index)));
     }
 
     /**
@@ -160,7 +162,7 @@ final class RaftLog implements Harm.Records {
             runStart = prevIndex;
             runTerm = prevTerm;
         }
-        assert prevIndex == last : gap(prevIndex);
+        assert prevIndex == last : gapMessage(prevIndex);
         if (slot(last + 1) == slots.length) {
             resize(slots.length + slots.length / 2);
         }
@@ -174,14 +176,14 @@ final class RaftLog implements Harm.Records {
         return size;
     }
 
-    private String gap(long prevIndex) {
+    private String gapMessage(long prevIndex) {
         return prevIndex + " does not continue " + this;
     }
 
-    private void put(int slot, @Nullable EntryBatch entries, long distance) {
+    private void put(int slot, @Nullable EntryBatch entries, long commitOffset) {
         slots[slot] = entries;
-        if (commits != null || distance != 0) {
-            commits = CarriedCommits.with(commits, slots.length, slot, distance);
+        if (commitOffsets != null || commitOffset != 0) {
+            commitOffsets = CommitOffsets.with(commitOffsets, slots.length, slot, commitOffset);
         }
     }
 
@@ -197,7 +199,7 @@ final class RaftLog implements Harm.Records {
     }
 
     /** The runs that begin above {@code index} are gone. */
-    private void cutRunsAfter(long index) {
+    private void dropRunsAfter(long index) {
         while (runStart > index && olderRuns != null && !olderRuns.isEmpty()) {
             runStart = olderRuns.lastStart();
             runTerm = olderRuns.lastTerm();
@@ -213,7 +215,7 @@ final class RaftLog implements Harm.Records {
         while (last > index && !isEmpty()) {
             dropLast();
         }
-        cutRunsAfter(last);
+        dropRunsAfter(last);
         if (isEmpty()) {
             restartAfter(index);
         }
@@ -223,14 +225,14 @@ final class RaftLog implements Harm.Records {
     private void rememberTail(long index) {
         long from = Math.max(index + 1, first);
         if (from <= durableLast) {
-            List<Cut> tail = new ArrayList<>();
+            List<TruncatedEntry> tail = new ArrayList<>();
             for (long i = from; i <= durableLast; i++) {
-                tail.add(new Cut(term(i), commitAt(i), prevTermAt(i), entriesAt(i)));
+                tail.add(new TruncatedEntry(term(i), commitAt(i), prevTermAt(i), entriesAt(i)));
             }
-            if (cutTail != null) {
-                tail.addAll(cutTail.entries);
+            if (truncatedTail != null) {
+                tail.addAll(truncatedTail.entries);
             }
-            cutTail = new CutTail(from, tail);
+            truncatedTail = new TruncatedTail(from, tail);
         }
         durableLast = Math.max(index, first - 1);
     }
@@ -238,98 +240,98 @@ final class RaftLog implements Harm.Records {
     // ---- what is on the disk
 
     /** How many entries at the end are not on the disk; what was cut off and is there counts as one. */
-    long unsynced() {
-        return last - durableLast + (cutTail == null ? 0 : 1);
+    long unsyncedCount() {
+        return last - durableLast + (truncatedTail == null ? 0 : 1);
     }
 
     /** Whether the last of the first {@code kept} unsynced writes is an entry, and not the cut before all entries. */
-    boolean lastsWithEntry(long kept) {
-        return kept > (cutTail == null ? 0 : 1);
+    boolean keepsUnsyncedEntry(long kept) {
+        return kept > (truncatedTail == null ? 0 : 1);
     }
 
-    void synced() {
+    void markSynced() {
         durableLast = last;
-        cutTail = null;
+        truncatedTail = null;
     }
 
     /**
-     * Only the first {@code kept} of the {@link #unsynced} writes had reached the disk.
+     * Only the first {@code kept} of the {@link #unsyncedCount} writes had reached the disk.
      *
      * @return how many entries are lost
      */
     long loseUnsynced(long kept) {
-        CutTail tail = cutTail;
-        cutTail = null;
+        TruncatedTail tail = truncatedTail;
+        truncatedTail = null;
         long lost;
         if (tail != null && kept == 0) {
             lost = Math.max(0, last - Math.max(first, tail.from) + 1);
             restore(tail);
         } else {
-            long survives = durableLast + kept - (tail == null ? 0 : 1);
-            lost = Math.max(0, last - survives);
+            long lastSurviving = durableLast + kept - (tail == null ? 0 : 1);
+            lost = Math.max(0, last - lastSurviving);
             truncateAfter(last - lost);
         }
-        synced();
+        markSynced();
         return lost;
     }
 
     /** Entries come back that had been cut off. */
-    private void restore(CutTail tail) {
+    private void restore(TruncatedTail tail) {
         long before = tail.from - 1;
         truncateAfter(before);
         if (last != before) {
             clear();
             restartAfter(before);
         }
-        for (Cut cut : tail.entries) {
-            append(cut.term, cut.commit, cut.prevTerm, last, cut.entries);
+        for (TruncatedEntry entry : tail.entries) {
+            append(entry.term, entry.commit, entry.prevTerm, last, entry.entries);
         }
     }
 
     /** Drops all up to {@code index}; beyond its last entry, the log is empty and goes on from {@code index}. */
     void compactTo(long index) {
-        int held = slot(last + 1);
-        boolean isBehindDisk = index > durableLast;
+        int usedSlots = slot(last + 1);
+        boolean beyondDurable = index > durableLast;
         if (index >= first) {
             dropUpTo(Math.min(index, last));
         }
         if (isEmpty()) {
             restartAfter(Math.max(index, last));
-            cutTail = isBehindDisk && wasCutBehind(index) ? null : cutTail;
+            truncatedTail = beyondDurable && truncatedTailExtendsPast(index) ? null : truncatedTail;
         } else if (olderRuns != null) {
-            olderRuns.forgetBefore(index, runStart);
+            olderRuns.dropBefore(index, runStart);
         }
         if (index > durableLast) {
             durableLast = Math.min(index, last);
-            cutTail = null;
+            truncatedTail = null;
         }
-        shrink(held);
+        shrink(usedSlots);
     }
 
     /** Whether what was cut off would go on from {@code index} if it came back, as if it belonged there. */
-    private boolean wasCutBehind(long index) {
-        return cutTail != null && cutTail.from + cutTail.entries.size() - 1 > index;
+    private boolean truncatedTailExtendsPast(long index) {
+        return truncatedTail != null && truncatedTail.from + truncatedTail.entries.size() - 1 > index;
     }
 
     /** Bytes are counted over what is dropped or over what stays, whichever is less. */
     private void dropUpTo(long index) {
         int dropped = (int) (index + 1 - first);
         bytes = dropped > last - index ? bytesOf(index + 1, last) : bytes - bytesOf(first, index);
-        if (dropped > paged) {
-            moveUp(dropped - paged);
+        if (dropped > pagedCount) {
+            shiftSlots(dropped - pagedCount);
         }
         if (pages != null) {
             pages.dropBefore(index + 1);
         }
-        paged = Math.max(0, paged - dropped);
+        pagedCount = Math.max(0, pagedCount - dropped);
         first = index + 1;
     }
 
     /** So many slots at the front are no longer needed. */
-    private void moveUp(int freed) {
+    private void shiftSlots(int freed) {
         int kept = slot(last + 1) - freed;
-        if (commits != null) {
-            commits.dropFirst(freed, kept);
+        if (commitOffsets != null) {
+            commitOffsets.dropFirst(freed, kept);
         }
         System.arraycopy(slots, freed, slots, 0, kept);
         Arrays.fill(slots, kept, kept + freed, null);
@@ -345,7 +347,7 @@ final class RaftLog implements Harm.Records {
 
     private void dropLast() {
         if (slot(last) < 0) {
-            takeBackPage();
+            unpageLast();
         }
         bytes -= size(last);
         slots[slot(last--)] = null;
@@ -365,47 +367,47 @@ final class RaftLog implements Harm.Records {
     void clear() {
         truncateAfter(0);
         restartAfter(0);
-        cutTail = null;
+        truncatedTail = null;
     }
 
     /** Gives room back that was not needed since the last compaction either: a log that fills up again and again keeps its slots. */
-    private void shrink(int held) {
-        if (slots.length >= WORTH_SHRINKING && held * ROOMY < slots.length) {
-            resize(Math.max(FEWEST_SLOTS, held));
+    private void shrink(int usedSlots) {
+        if (slots.length >= MIN_SLOTS_TO_SHRINK && usedSlots * SHRINK_FACTOR < slots.length) {
+            resize(Math.max(MIN_SLOTS, usedSlots));
         }
     }
 
     private void resize(int capacity) {
         slots = Arrays.copyOf(slots, capacity);
-        commits = commits == null ? null : commits.resized(capacity);
+        commitOffsets = commitOffsets == null ? null : commitOffsets.resized(capacity);
     }
 
     /** Below 0: it lies on a page. */
     private int slot(long index) {
-        return (int) (index - first) - paged;
+        return (int) (index - first) - pagedCount;
     }
 
     // ---- pages
 
     /** Puts what lies before the page of {@code index} on pages, unless more would have to move up than that. {@code group}: those whose pages may say the same. */
-    void page(long index, @Nullable RaftStorage[] group) {
-        long end = index - LogPage.lineOf(index);
+    void moveToPages(long index, @Nullable RaftStorage[] group) {
+        long end = index - LogPage.positionOf(index);
         int freed = slot(end);
-        int held = slot(last + 1);
-        if (!holds(index) || freed < held - freed) {
+        int usedSlots = slot(last + 1);
+        if (!contains(index) || freed < usedSlots - freed) {
             return;
         }
-        pages = pages == null ? new LogPages() : pages;
-        for (long from = first + paged; from < end; from += LogPage.SIZE - LogPage.lineOf(from)) {
-            pages.add(from, slots, commits, slot(from), group);
+        pages = pages == null ? new LogPageTable() : pages;
+        for (long from = first + pagedCount; from < end; from += LogPage.SIZE - LogPage.positionOf(from)) {
+            pages.add(from, slots, commitOffsets, slot(from), group);
         }
-        moveUp(freed);
-        paged += freed;
-        shrink(held);
+        shiftSlots(freed);
+        pagedCount += freed;
+        shrink(usedSlots);
     }
 
     @Nullable
-    LogPages pages() {
+    LogPageTable pages() {
         return pages;
     }
 
@@ -414,14 +416,14 @@ final class RaftLog implements Harm.Records {
     }
 
     /** The slots, which are empty, take what lies on the last page. */
-    private void takeBackPage() {
+    private void unpageLast() {
         LogPage page = pageOf(last);
-        paged = Math.max(0, paged - LogPage.SIZE);
+        pagedCount = Math.max(0, pagedCount - LogPage.SIZE);
         if (slots.length < LogPage.SIZE) {
             resize(LogPage.SIZE);
         }
-        for (long index = first + paged; index <= last; index++) {
-            put(slot(index), page.entriesAt(index), page.distanceAt(index));
+        for (long index = first + pagedCount; index <= last; index++) {
+            put(slot(index), page.entriesAt(index), page.commitOffsetAt(index));
         }
         requireNonNull(pages).dropLast();
     }
@@ -429,20 +431,20 @@ final class RaftLog implements Harm.Records {
     // ---- copies
 
     /** Whether both hold the same, synced or not, and so little that it costs next to nothing to find that out, and to copy one. */
-    boolean isShortAndSameAs(RaftLog that) {
-        boolean same = that.slots.length <= SHORT
+    boolean isSmallAndEqualTo(RaftLog other) {
+        boolean same = other.slots.length <= SMALL_LOG_SLOTS
                 && pages == null
-                && that.pages == null
-                && first == that.first
-                && last == that.last
-                && recordOverhead == that.recordOverhead
-                && cutTail == null
-                && that.cutTail == null
-                && (isEmpty() || prevTermAt(first) == that.prevTermAt(first));
+                && other.pages == null
+                && first == other.first
+                && last == other.last
+                && recordOverhead == other.recordOverhead
+                && truncatedTail == null
+                && other.truncatedTail == null
+                && (isEmpty() || prevTermAt(first) == other.prevTermAt(first));
         for (long index = first; same && index <= last; index++) {
-            same = entriesAt(index).equals(that.entriesAt(index))
-                    && term(index) == that.term(index)
-                    && commitAt(index) == that.commitAt(index);
+            same = entriesAt(index).equals(other.entriesAt(index))
+                    && term(index) == other.term(index)
+                    && commitAt(index) == other.commitAt(index);
         }
         return same;
     }
@@ -455,20 +457,20 @@ final class RaftLog implements Harm.Records {
         return copy;
     }
 
-    void copyFrom(RaftLog that) {
-        first = that.first;
-        last = that.last;
-        bytes = that.bytes;
-        recordOverhead = that.recordOverhead;
-        slots = Arrays.copyOf(that.slots, that.slots.length);
-        commits = that.commits == null ? null : that.commits.resized(slots.length);
-        paged = that.paged;
-        pages = that.pages == null ? null : that.pages.copy();
-        runStart = that.runStart;
-        runTerm = that.runTerm;
-        olderRuns = that.olderRuns == null ? null : that.olderRuns.copy();
-        durableLast = that.durableLast;
-        cutTail = that.cutTail;
+    void copyFrom(RaftLog other) {
+        first = other.first;
+        last = other.last;
+        bytes = other.bytes;
+        recordOverhead = other.recordOverhead;
+        slots = Arrays.copyOf(other.slots, other.slots.length);
+        commitOffsets = other.commitOffsets == null ? null : other.commitOffsets.resized(slots.length);
+        pagedCount = other.pagedCount;
+        pages = other.pages == null ? null : other.pages.copy();
+        runStart = other.runStart;
+        runTerm = other.runTerm;
+        olderRuns = other.olderRuns == null ? null : other.olderRuns.copy();
+        durableLast = other.durableLast;
+        truncatedTail = other.truncatedTail;
     }
 
     @Override

@@ -2,13 +2,13 @@ package wavetank.core.raft;
 
 import static wavetank.core.kernel.Micros.NEVER;
 
-import wavetank.core.kernel.Purpose;
 import wavetank.core.kernel.RandomSource;
+import wavetank.core.kernel.RandomStream;
 
 /**
- * One member of a group. Its state lies in {@link RaftState}; its rules lie, one chapter each, in {@link Recovery}, {@link Elections},
- * {@link Leadership}, {@link Following}, {@link Commits}, {@link Reconfiguration}, {@link CatchupServer}, {@link Snapshots} and
- * {@link LogRepair}.
+ * One member of a group. Its state lies in {@link RaftState}; its rules lie, one chapter each, in {@link NodeRecovery}, {@link ElectionHandler},
+ * {@link LeaderHandler}, {@link AppendEntryHandler}, {@link CommitHandler}, {@link MembershipHandler}, {@link CatchupHandler}, {@link SnapshotHandler} and
+ * {@link LogTruncator}.
  *
  * <p>Follower → candidate: election timer. Candidate → leader: quorum of votes. Candidate → follower: higher term, or a leader of its own.
  * Leader → follower: higher term, lost quorum, step-down, overrun, a follower ahead of it. Any → closed: stopped, removed while leading,
@@ -28,7 +28,7 @@ public final class RaftNode extends RaftState {
     /** Replays the log of the storage and arms the election timer. Call once, first. */
     public void start(long now, RaftEffects out) {
         created = now;
-        Recovery.start(this, now, out);
+        NodeRecovery.start(this, now, out);
     }
 
     /** Stops for good; storage stays. Nothing is sent. */
@@ -37,12 +37,12 @@ public final class RaftNode extends RaftState {
         electionAt = NEVER;
         announced = false;
         catchup = null;
-        office.leave();
+        leaderState.reset();
     }
 
     /** What it has on disk. */
     public RaftStorage storage() {
-        return disk;
+        return storage;
     }
 
     // ---- input
@@ -53,12 +53,13 @@ public final class RaftNode extends RaftState {
             return;
         }
         switch (message.kind) {
-            case Message.APPEND_ENTRY, Message.CATCHUP_ENTRY -> Following.onAppendEntry(this, now, message, out);
-            case Message.APPEND_RESPONSE -> Leadership.onAppendResponse(this, now, message, out);
-            case Message.VOTE_REQUEST -> Elections.onVoteRequest(this, now, message, out);
-            case Message.VOTE_RESPONSE -> Elections.onVoteResponse(this, now, message, out);
-            case Message.PROPOSAL -> Leadership.onProposal(this, now, message, out);
-            case Message.REMOVE_PEER -> Reconfiguration.onRemovePeer(this, now, message, out);
+            case Message.APPEND_ENTRY, Message.CATCHUP_ENTRY ->
+                AppendEntryHandler.onAppendEntry(this, now, message, out);
+            case Message.APPEND_RESPONSE -> LeaderHandler.onAppendResponse(this, now, message, out);
+            case Message.VOTE_REQUEST -> ElectionHandler.onVoteRequest(this, now, message, out);
+            case Message.VOTE_RESPONSE -> ElectionHandler.onVoteResponse(this, now, message, out);
+            case Message.PROPOSAL -> LeaderHandler.onProposal(this, now, message, out);
+            case Message.REMOVE_PEER -> MembershipHandler.onRemovePeer(this, now, message, out);
             default -> throw new AssertionError(message);
         }
     }
@@ -66,21 +67,21 @@ public final class RaftNode extends RaftState {
     /** When this node wants {@link #tick} next, virtual µs. A moved deadline is no effect. */
     @Override
     public long deadline() {
-        return role == Role.LEADER ? office.deadline() : electionAt();
+        return role == Role.LEADER ? leaderState.deadline() : electionAt();
     }
 
     /** Whether {@link #deadline} lies before {@code time}. Mostly, no timeout need be drawn to know that. */
     public boolean isDueBefore(long time) {
-        boolean mayBe = role == Role.LEADER || electionAt >= 0 || ~electionAt + timings.electionMin() < time;
-        return mayBe && deadline() < time;
+        boolean possiblyDue = role == Role.LEADER || electionAt >= 0 || ~electionAt + timings.electionMin() < time;
+        return possiblyDue && deadline() < time;
     }
 
     /** Does what is due at {@code now}. */
     public void tick(long now, RaftEffects out) {
         if (role == Role.LEADER) {
-            Leadership.onTick(this, now, out);
+            LeaderHandler.onTick(this, now, out);
         } else if (role != Role.CLOSED && electionAt() <= now) {
-            Elections.onTimeout(this, now, out);
+            ElectionHandler.onTimeout(this, now, out);
         }
     }
 
@@ -92,12 +93,12 @@ public final class RaftNode extends RaftState {
      * @return false if this node does not lead in {@code term}, or had to step down because it has fallen behind
      */
     public boolean propose(long now, long term, Operation operation, RaftEffects out) {
-        return Leadership.propose(this, now, term, operation, out);
+        return LeaderHandler.propose(this, now, term, operation, out);
     }
 
     /** As {@link #propose}, but appends and sends this batch at once, after what is queued. */
     public boolean proposeBatch(long now, long term, EntryBatch entries, RaftEffects out) {
-        return Leadership.proposeBatch(this, now, term, entries, out);
+        return LeaderHandler.proposeBatch(this, now, term, entries, out);
     }
 
     /** Proposes here if this node leads, else hands it to the leader without any promise (NATS {@code ForwardProposal}). */
@@ -111,20 +112,20 @@ public final class RaftNode extends RaftState {
 
     /** Whether {@link #flush} has something to do. */
     public boolean hasProposals() {
-        return !office.proposals.isEmpty();
+        return !leaderState.proposals.isEmpty();
     }
 
     /** Appends and sends what is queued, batched as NATS does (512 entries or 256 KiB an append entry). */
     public void flush(long now, RaftEffects out) {
         if (hasProposals()) {
-            Leadership.flush(this, now, out);
+            LeaderHandler.flush(this, now, out);
         }
     }
 
     /** Sends a snapshot of the layer above as an entry (NATS {@code SendSnapshot}: scale-up). */
     public void sendSnapshot(long now, StateSnapshot state, RaftEffects out) {
         if (role != Role.CLOSED) {
-            Leadership.append(this, now, EntryBatch.of(new Entry.Snapshot(state)), out);
+            LeaderHandler.append(this, now, EntryBatch.of(new Entry.Snapshot(state)), out);
         }
     }
 
@@ -141,43 +142,43 @@ public final class RaftNode extends RaftState {
 
     /** The layer above has applied everything up to {@code index} (NATS {@code Applied}). */
     public void applied(long now, long index, RaftEffects out) {
-        Commits.processed(this, now, index, index, out);
+        CommitHandler.onProcessed(this, now, index, index, out);
     }
 
     /** It has seen everything up to {@code index} but could restart only from {@code appliedIndex} (NATS {@code Processed}). */
     public void processed(long now, long index, long appliedIndex, RaftEffects out) {
-        Commits.processed(this, now, index, appliedIndex, out);
+        CommitHandler.onProcessed(this, now, index, appliedIndex, out);
     }
 
     /** NATS {@code PauseApply}: a leader steps down first; commits are only noted until {@link #resumeApply}. */
     public void pauseApply(long now, RaftEffects out) {
-        Commits.pause(this, now, out);
+        CommitHandler.pause(this, now, out);
     }
 
     public void resumeApply(long now, RaftEffects out) {
-        Commits.resume(this, now, out);
+        CommitHandler.resume(this, now, out);
     }
 
     /** NATS {@code DrainAndReplaySnapshot}; false when there is no snapshot. The caller resumes later. */
     public boolean drainAndReplaySnapshot(long now, RaftEffects out) {
-        return Snapshots.replay(this, now, out);
+        return SnapshotHandler.replay(this, now, out);
     }
 
     // ---- snapshots
 
     /** Takes a snapshot at the applied index and compacts the log. */
     public SnapshotResult snapshot(long now, StateSnapshot state, boolean forced, RaftEffects out) {
-        return Snapshots.take(this, state, forced, out);
+        return SnapshotHandler.take(this, state, forced, out);
     }
 
     /** NATS {@code NeedSnapshot}: none on disk and more than one entry applied. */
     public boolean needsSnapshot() {
-        return Snapshots.isNeeded(disk.snapshot, applied);
+        return SnapshotHandler.isNeeded(storage.snapshot, applied);
     }
 
     /** The last snapshot on disk; there must be one. */
     public RaftSnapshot snapshot() {
-        return Snapshots.last(this);
+        return SnapshotHandler.last(this);
     }
 
     // ---- leadership
@@ -185,13 +186,13 @@ public final class RaftNode extends RaftState {
     /**
      * NATS {@code StepDown}: hands over to {@code preferred} if that peer is a healthy member, else to any healthy one.
      *
-     * @param preferred a peer or {@link #NOBODY}
+     * @param preferred a peer or {@link #NO_PEER}
      * @param online peers that this server's node table does not call offline
      * @return false if this node does not lead
      */
     public boolean stepDown(long now, int preferred, long online, RaftEffects out) {
         setOnline(online);
-        return Leadership.stepDown(this, now, preferred, out);
+        return LeaderHandler.stepDown(this, now, preferred, out);
     }
 
     /** Tells which peers the server's node table does not call offline; a leader that is removed hands over to one of them. */
@@ -203,21 +204,21 @@ public final class RaftNode extends RaftState {
 
     /** NATS {@code Campaign}: in 100 to 800 ms. */
     public void campaign(long now) {
-        Elections.campaign(this, now, Elections.campaignDelay(this, now));
+        ElectionHandler.campaign(this, now, ElectionHandler.campaignDelay(this, now));
     }
 
     /** NATS {@code CampaignImmediately}: in 50 ms. */
     public void campaignImmediately(long now) {
-        preferredFirst = true;
-        leaveInitializing(now);
-        Elections.campaign(this, now, Elections.IMMEDIATE_CAMPAIGN_MICROS);
+        preferredLeader = true;
+        resetInitializing(now);
+        ElectionHandler.campaign(this, now, ElectionHandler.IMMEDIATE_CAMPAIGN_MICROS);
     }
 
     public void setObserver(long now, boolean observer) {
         boolean leaving = this.observer && !observer;
         this.observer = observer;
         if (leaving) {
-            armElection(now);
+            resetElectionTimer(now);
         }
     }
 
@@ -235,54 +236,54 @@ public final class RaftNode extends RaftState {
      * has shown that it has everything.
      */
     public MembershipResult proposeAddPeer(long now, int peer, RaftEffects out) {
-        return Reconfiguration.requestAdd(this, now, peer, out);
+        return MembershipHandler.requestAdd(this, now, peer, out);
     }
 
     /** As {@link #proposeAddPeer}; a node that does not lead hands it to whoever does. */
     public MembershipResult proposeRemovePeer(long now, int peer, RaftEffects out) {
-        return Reconfiguration.proposeRemove(this, now, peer, out);
+        return MembershipHandler.proposeRemove(this, now, peer, out);
     }
 
     /** NATS {@code UpdateKnownPeers}: overwrites the local peer set, out of band, unless the profile forbids it. */
     public void updateKnownPeers(long now, long peers, RaftEffects out) {
-        profile.changes.decree(this, now, peers, out);
+        profile.membershipProtocol.updateKnownPeers(this, now, peers, out);
     }
 
     /** NATS {@code ProposeKnownPeers}: a leader overwrites its peer set and sends it as an entry; others do nothing. */
     public void proposeKnownPeers(long now, long peers, RaftEffects out) {
         if (role == Role.LEADER) {
             updateKnownPeers(now, peers, out);
-            Leadership.append(this, now, office.peerState(members), out);
+            LeaderHandler.append(this, now, leaderState.peerState(members), out);
         }
     }
 
     /** NATS {@code AdjustBootClusterSize}: before any leader was known; at least 2. */
     public void adjustBootClusterSize(int clusterSize) {
-        if (leader == NOBODY && !hadLeader) {
-            members.setClusterSize(Math.max(Reconfiguration.SMALLEST_BOOT_SIZE, clusterSize));
+        if (leader == NO_PEER && !hadLeader) {
+            members.setClusterSize(Math.max(MembershipHandler.MIN_CLUSTER_SIZE, clusterSize));
         }
     }
 
     /** NATS {@code AdjustClusterSize}: a leader sets it and sends it; at least 2. */
     public void adjustClusterSize(long now, int clusterSize, RaftEffects out) {
         if (role == Role.LEADER) {
-            members.setClusterSize(Math.max(Reconfiguration.SMALLEST_BOOT_SIZE, clusterSize));
-            Leadership.append(this, now, office.peerState(members), out);
+            members.setClusterSize(Math.max(MembershipHandler.MIN_CLUSTER_SIZE, clusterSize));
+            LeaderHandler.append(this, now, leaderState.peerState(members), out);
         }
     }
 
     // ---- transitions that several chapters share
 
-    long draw(long bound, Purpose purpose, long now) {
-        return random.below(bound, purpose, group, self, now);
+    long draw(long bound, RandomStream randomStream, long now) {
+        return random.below(bound, randomStream, group, self, now);
     }
 
     /** The office of a node that stands for election, or has done so. */
-    Office ownOffice() {
-        if (office == Office.VACANT) {
-            office = new Office();
+    LeaderState ownLeaderState() {
+        if (leaderState == LeaderState.VACANT) {
+            leaderState = new LeaderState();
         }
-        return office;
+        return leaderState;
     }
 
     /** The rare state of a node that has some. */
@@ -294,24 +295,24 @@ public final class RaftNode extends RaftState {
     }
 
     /** Each append entry does this, and few of these timers ever run out: the timeout is drawn when somebody asks. */
-    void armElection(long now) {
+    void resetElectionTimer(long now) {
         electionAt = ~now;
     }
 
     /** When the election timer runs out. */
     long electionAt() {
         if (electionAt < 0) {
-            electionAt = Elections.runsOutAt(~electionAt, timings, random, group, self);
+            electionAt = ElectionHandler.electionDeadline(~electionAt, timings, random, group, self);
         }
         return electionAt;
     }
 
     boolean isVotePersisted() {
-        return disk.term == term && disk.vote == vote;
+        return storage.term == term && storage.vote == vote;
     }
 
     boolean arePeersPersisted() {
-        return disk.peers == members.peers && disk.clusterSize == members.clusterSize;
+        return storage.peers == members.peers && storage.clusterSize == members.clusterSize;
     }
 
     /** NATS {@code writeTermVote}; false when it cannot be written, and then this node is closed. */
@@ -319,11 +320,11 @@ public final class RaftNode extends RaftState {
         if (isVotePersisted()) {
             return true;
         }
-        if (!writable(Write.VOTE, out)) {
+        if (!writable(WriteKind.VOTE, out)) {
             return false;
         }
-        out.writing(Write.VOTE);
-        disk.writeVote(term, vote);
+        out.beforeWrite(WriteKind.VOTE);
+        storage.writeVote(term, vote);
         out.persistedVote();
         return true;
     }
@@ -331,23 +332,23 @@ public final class RaftNode extends RaftState {
     /** NATS {@code writePeerState}. */
     void persistPeers(RaftEffects out) {
         if (!arePeersPersisted() && writable(out)) {
-            disk.writePeers(members.peers, members.clusterSize);
+            storage.writePeers(members.peers, members.clusterSize);
             out.persistedPeers();
         }
     }
 
-    boolean writable(Write what, RaftEffects out) {
-        return disk.isSound() || isWritten(what, out);
+    boolean writable(WriteKind kind, RaftEffects out) {
+        return storage.hasNoWriteFaults() || isWritten(kind, out);
     }
 
-    private boolean isWritten(Write what, RaftEffects out) {
-        disk.attempt(what);
+    private boolean isWritten(WriteKind kind, RaftEffects out) {
+        storage.attemptWrite(kind);
         return writable(out);
     }
 
     /** NATS {@code setWriteErr}: a write that fails closes the node for good. */
     boolean writable(RaftEffects out) {
-        String error = disk.writeError();
+        String error = storage.writeError();
         if (error == null) {
             return true;
         }
@@ -363,16 +364,16 @@ public final class RaftNode extends RaftState {
     void adoptTerm(long newTerm) {
         assert newTerm > term : newTerm + " <= " + term;
         term = newTerm;
-        vote = NOBODY;
+        vote = NO_PEER;
     }
 
     /** NATS {@code storeToWAL}: the entry after the last one; false when it cannot be written, and then this node is closed. */
     boolean store(long now, long entryTerm, long entryCommit, EntryBatch entries, RaftEffects out) {
-        if (!writable(Write.LOG, out)) {
+        if (!writable(WriteKind.LOG, out)) {
             return false;
         }
-        out.writing(Write.LOG);
-        disk.settle(now);
+        out.beforeWrite(WriteKind.LOG);
+        storage.syncIfDue(now);
         int bytes = log.append(entryTerm, entryCommit, lastTerm, lastIndex, entries);
         lastTerm = entryTerm;
         lastIndex++;
@@ -385,20 +386,20 @@ public final class RaftNode extends RaftState {
     void updateLeader(int newLeader, RaftEffects out) {
         boolean wasLeader = leader == self;
         leader = (byte) newLeader;
-        if (newLeader != NOBODY && !hadLeader) {
+        if (newLeader != NO_PEER && !hadLeader) {
             hadLeader = true;
-            noteFirstLeader(newLeader, out);
+            onFirstLeader(newLeader, out);
         }
         if (newLeader != self && !wasLeader) {
-            members.forgetAllBut(newLeader);
+            members.resetProgressExcept(newLeader);
         }
     }
 
-    private void noteFirstLeader(int first, RaftEffects out) {
-        if (preferredFirst) {
-            preferredFirst = false;
+    private void onFirstLeader(int first, RaftEffects out) {
+        if (preferredLeader) {
+            preferredLeader = false;
             if (first != self) {
-                out.leadership(false, term);
+                out.leadershipChanged(false, term);
             }
         }
     }
@@ -407,19 +408,19 @@ public final class RaftNode extends RaftState {
     void becomeFollower(long now, int newLeader, RaftEffects out) {
         announced = false;
         transferTarget = false;
-        office.leave();
+        leaderState.reset();
         updateLeader(newLeader, out);
-        boolean led = role == Role.LEADER;
+        boolean wasLeader = role == Role.LEADER;
         role = Role.FOLLOWER;
-        armElection(now);
-        if (led) {
-            out.leadership(false, term);
+        resetElectionTimer(now);
+        if (wasLeader) {
+            out.leadershipChanged(false, term);
         }
         persistVote(out);
     }
 
     /** NATS {@code resetInitializing}: the node has data, or is to make some. */
-    void leaveInitializing(long now) {
+    void resetInitializing(long now) {
         initializing = false;
         if (scaleUp) {
             scaleUp = false;
@@ -428,9 +429,9 @@ public final class RaftNode extends RaftState {
     }
 
     /** NATS {@code createCatchup}. */
-    CatchupClient beginCatchup(long now, long targetTerm, long targetIndex) {
-        CatchupClient last = catchup == null ? rare.endedCatchup : catchup;
-        CatchupClient begun = last == null ? new CatchupClient() : last;
+    CatchupState beginCatchup(long now, long targetTerm, long targetIndex) {
+        CatchupState last = catchup == null ? rare.endedCatchup : catchup;
+        CatchupState begun = last == null ? new CatchupState() : last;
         begun.begin(targetTerm, targetIndex, lastIndex, now);
         catchup = begun;
         return begun;
@@ -438,14 +439,14 @@ public final class RaftNode extends RaftState {
 
     /** NATS {@code cancelCatchup}: done, or given up. */
     void endCatchup(RaftEffects out) {
-        CatchupClient ended = catchup;
+        CatchupState ended = catchup;
         if (ended == null) {
             return;
         }
         catchup = null;
         ownRare().endedCatchup = ended;
         if (ended.signalled) {
-            out.catchingUp(false);
+            out.catchupChanged(false);
         }
     }
 
@@ -469,12 +470,12 @@ public final class RaftNode extends RaftState {
         assert applied <= processed : applied + " > " + processed;
         assert processed <= Math.max(commit, rare.pausedCommit) : processed + " > " + commit;
         assert !announced || role == Role.LEADER : role;
-        assert !announced || office.announceAt == 0 : office.announceAt;
+        assert !announced || leaderState.announceIndex == 0 : leaderState.announceIndex;
         assert role != Role.LEADER || leader == self : leader;
-        assert role != Role.CANDIDATE || leader == NOBODY : leader;
-        assert role == Role.LEADER || office.proposals.isEmpty() : office.proposals.size();
-        assert role == Role.LEADER || office.serving == null : role;
-        assert disk.term <= term : disk.term + " > " + term;
+        assert role != Role.CANDIDATE || leader == NO_PEER : leader;
+        assert role == Role.LEADER || leaderState.proposals.isEmpty() : leaderState.proposals.size();
+        assert role == Role.LEADER || leaderState.activeCatchups == null : role;
+        assert storage.term <= term : storage.term + " > " + term;
         return true;
     }
 }

@@ -19,21 +19,21 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
 
     // ---- follower, catching up
     @Nullable
-    CatchupClient catchup;
+    CatchupState catchup;
 
     // ---- candidate, leader
-    Office office = Office.VACANT;
+    LeaderState leaderState = LeaderState.VACANT;
 
     boolean announced;
 
     // ---- role and term
     Role role = Role.FOLLOWER;
-    byte leader = NOBODY;
-    byte vote = NOBODY;
+    byte leader = NO_PEER;
+    byte vote = NO_PEER;
     boolean hadLeader;
 
     /** NATS {@code maybeLeader}: was told to campaign first. */
-    boolean preferredFirst;
+    boolean preferredLeader;
 
     /** NATS {@code lxfer}: a leader has handed over to this node. */
     boolean transferTarget;
@@ -74,7 +74,7 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
 
     // ---- what is used more rarely
     final RaftLog log;
-    final RaftStorage disk;
+    final RaftStorage storage;
     final RandomSource random;
 
     RaftState(RaftOptions options, RaftStorage storage, RandomSource random) {
@@ -85,7 +85,7 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
         this.initializing = !options.recovering();
         this.scaleUp = options.scaleUp() && !options.observer();
         this.observer = options.observer();
-        this.disk = storage;
+        this.storage = storage;
         this.log = storage.log;
         this.random = random;
     }
@@ -119,7 +119,7 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
 
     @Override
     public long leaderSince() {
-        return office.leaderSince;
+        return leaderState.leaderSince;
     }
 
     @Override
@@ -133,7 +133,7 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     }
 
     @Override
-    public long created() {
+    public long startedAt() {
         return created;
     }
 
@@ -149,7 +149,7 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
 
     @Override
     public long voters() {
-        return office.votes | office.emptyVotes;
+        return leaderState.votes | leaderState.emptyVotes;
     }
 
     @Override
@@ -158,7 +158,7 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     }
 
     @Override
-    public long heardCommit() {
+    public long highestKnownCommit() {
         return Math.max(commit, rare.pausedCommit);
     }
 
@@ -203,8 +203,8 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     }
 
     @Override
-    public long decreedPeers() {
-        return profile.changes.decreed(members.peers, rare);
+    public long desiredPeers() {
+        return profile.membershipProtocol.desiredPeers(members.peers, rare);
     }
 
     @Override
@@ -238,18 +238,18 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     }
 
     /** How often it was, or stepped down for it. */
-    public int overruns() {
+    public int overrunCount() {
         return rare.overruns;
     }
 
     /** Catch-ups that this leader serves. */
-    public int catchupsRunning() {
-        return CatchupServer.count(office.serving);
+    public int activeCatchupCount() {
+        return CatchupHandler.count(leaderState.activeCatchups);
     }
 
     @Override
-    public long lastHeard(int peer) {
-        return members.heard(peer);
+    public long lastContact(int peer) {
+        return members.lastContact(peer);
     }
 
     @Override
@@ -258,12 +258,12 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     }
 
     @Override
-    public boolean isChanging(int peer) {
+    public boolean hasPendingChange(int peer) {
         return members.isChanging(peer);
     }
 
     @Override
-    public boolean isChanging() {
+    public boolean hasPendingChange() {
         return members.isChanging();
     }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What of one member lies on its server's disk: term and vote, peer set, log, last snapshot. It outlives the node: a restarted server
  * makes a new {@link RaftNode} over it. Members see the log as the operating system has it in its page cache; what of it is on the disk is
- * known too ({@link #syncedBy}). A killed process loses nothing, {@link #powerOff} what is not synced; {@link #wipe} and other damage is
+ * known too ({@link #setSyncSchedule}). A killed process loses nothing, {@link #powerOff} what is not synced; {@link #wipe} and other damage is
  * up to whoever owns it.
  */
 public final class RaftStorage {
@@ -14,7 +14,7 @@ public final class RaftStorage {
     static final int MISSING = -1;
 
     long term;
-    byte vote = RaftView.NOBODY;
+    byte vote = RaftView.NO_PEER;
     long peers;
     int clusterSize = MISSING;
 
@@ -24,21 +24,21 @@ public final class RaftStorage {
     final RaftLog log;
 
     /** Whether that snapshot cannot be read. */
-    boolean snapshotDamaged;
+    boolean snapshotCorrupt;
 
     /** Whether a member has been here from its first day on, so that an empty log is none that was lost. */
-    boolean begun;
+    boolean foundingMember;
 
     /** Whether the log was lost and the member is not known to be whole again; only careful profiles keep this mark. */
-    boolean incomplete;
+    boolean logLost;
 
     /** Writes that fail; null = none does. */
     private @Nullable WriteFaults writeFaults;
 
-    final SyncTimer syncs = new SyncTimer();
+    final SyncTimer syncTimer = new SyncTimer();
 
     /** What is damaged and has not been noticed yet; null = nothing. */
-    private @Nullable HiddenDamage damage;
+    private @Nullable LatentCorruption latentCorruption;
 
     /** Whether its log lies on the disk, too, not in the memory of the process. */
     private boolean isFile = true;
@@ -71,7 +71,7 @@ public final class RaftStorage {
     }
 
     /** It lies on a server's disk from now on. {@code newNumber}: how many have come before it there. */
-    public void place(int newNumber, boolean newIsFile) {
+    public void assignToDisk(int newNumber, boolean newIsFile) {
         number = newNumber;
         isFile = newIsFile;
     }
@@ -113,77 +113,77 @@ public final class RaftStorage {
      *
      * @param group what servers have of the group, this one among them
      */
-    public void share(long index, @Nullable RaftStorage[] group) {
-        if (LogPage.lineOf(index) == 0) {
-            log.page(index, group);
+    public void sharePages(long index, @Nullable RaftStorage[] group) {
+        if (LogPage.positionOf(index) == 0) {
+            log.moveToPages(index, group);
         }
     }
 
     // ---- when what is written is durable; term, vote, peer set and snapshots always are
 
     /** Called before the log is written, and before anybody asks: all that was there at the last sync is durable. */
-    void settle(long now) {
-        if (syncs.isDue(now)) {
+    void syncIfDue(long now) {
+        if (syncTimer.isDue(now)) {
             sync(now);
         }
     }
 
     private void sync(long now) {
-        if (syncs.hasFired(now, log.unsynced() > 0)) {
-            log.synced();
+        if (syncTimer.poll(now, log.unsyncedCount() > 0)) {
+            log.markSynced();
         }
     }
 
     /** From {@code now} on the log is synced then. */
-    public void syncedBy(long now, SyncTimes times) {
-        settle(now);
-        syncs.set(now, times);
+    public void setSyncSchedule(long now, SyncSchedule schedule) {
+        syncIfDue(now);
+        syncTimer.set(now, schedule);
     }
 
     /** The process that syncs is paused. */
-    public void freezeSyncs(long now) {
-        settle(now);
-        syncs.freeze();
+    public void pauseSyncs(long now) {
+        syncIfDue(now);
+        syncTimer.pause();
     }
 
     /** It goes on: a sync that was due meanwhile is made now. */
-    public void thawSyncs(long now) {
-        syncs.thaw(now);
+    public void resumeSyncs(long now) {
+        syncTimer.resume(now);
     }
 
     /** Entries that a power failure would take. */
-    public long unsynced(long now) {
-        settle(now);
-        return log.unsynced();
+    public long unsyncedCount(long now) {
+        syncIfDue(now);
+        return log.unsyncedCount();
     }
 
     /**
-     * The machine stops. {@code draw}: random bits, for the modes that keep some of what is not synced.
+     * The machine stops. {@code randomBits}: random bits, for the modes that keep some of what is not synced.
      *
      * @return how many entries are lost, one that is torn among them
      */
-    public long powerOff(long now, Unsynced mode, long draw) {
-        settle(now);
-        long pending = log.unsynced();
-        long kept = mode.keeps(pending, draw);
-        boolean torn = mode == Unsynced.TORN && log.lastsWithEntry(kept);
+    public long powerOff(long now, UnsyncedWritePolicy mode, long randomBits) {
+        syncIfDue(now);
+        long pending = log.unsyncedCount();
+        long kept = mode.survivingWrites(pending, randomBits);
+        boolean torn = mode == UnsyncedWritePolicy.TORN && log.keepsUnsyncedEntry(kept);
         long lost = pending > 0 ? log.loseUnsynced(kept) : 0;
-        syncs.set(now, SyncTimes.NONE);
-        forgetDamageBehindLog();
+        syncTimer.set(now, SyncSchedule.NONE);
+        clearCorruptionAfterLog();
         if (torn) {
-            damage().hit(log.last());
+            ensureCorruption().markUnreadable(log.last());
         }
-        if (damage != null && mode != Unsynced.KEEP) {
-            damage.shortened |= lost > 0;
-            damage.powerOff();
+        if (latentCorruption != null && mode != UnsyncedWritePolicy.KEEP) {
+            latentCorruption.logShortened |= lost > 0;
+            latentCorruption.powerOff();
         }
         return torn ? lost + 1 : lost;
     }
 
     /** What comes behind the last entry is written anew. */
-    private void forgetDamageBehindLog() {
-        if (damage != null) {
-            damage.cutAfter(log.last());
+    private void clearCorruptionAfterLog() {
+        if (latentCorruption != null) {
+            latentCorruption.truncateAfter(log.last());
         }
     }
 
@@ -199,109 +199,109 @@ public final class RaftStorage {
     /** The snapshot is gone; a log that goes on from it no longer joins anything. */
     public void loseSnapshot() {
         snapshot = null;
-        snapshotDamaged = false;
+        snapshotCorrupt = false;
     }
 
     /** The snapshot, if there is one, cannot be read: its checksum does not match. */
-    public void damageSnapshot() {
-        snapshotDamaged = snapshot != null;
+    public void corruptSnapshot() {
+        snapshotCorrupt = snapshot != null;
     }
 
     /** Something happens to the file that the log lies in; whether an entry is hit. */
-    public boolean harmLog(Harm harm, DoubleSupplier chance) {
+    public boolean corruptLog(FileCorruption corruption, DoubleSupplier random) {
         int[] hits = {0};
-        harm.strike(log, chance, (index, part) -> {
-            damage().hit(index);
+        corruption.apply(log, random, (index, position) -> {
+            ensureCorruption().markUnreadable(index);
             hits[0]++;
         });
         return hits[0] > 0;
     }
 
     /** Something happens to the file with term and vote. */
-    public void harmVote(Harm harm, DoubleSupplier chance) {
-        damage().misread = new Ballot(term, vote).after(harm, chance);
+    public void corruptTermVote(FileCorruption corruption, DoubleSupplier random) {
+        ensureCorruption().corruptTermVote = new TermVoteFile(term, vote).corrupt(corruption, random);
     }
 
     /** Something happens to the file with the peer set. */
-    public void harmPeers(Harm harm, DoubleSupplier chance) {
-        damage().misreadPeers = new PeerFile(peers, clusterSize).after(harm, chance);
+    public void corruptPeers(FileCorruption corruption, DoubleSupplier random) {
+        ensureCorruption().corruptPeers = new PeerFile(peers, clusterSize).corrupt(corruption, random);
     }
 
     /** A server is about to start a member: a peer set that cannot be read is written anew (NATS {@code createRaftGroup}, {@code setupMetaGroup}). */
-    public void mendPeers(long assignedPeers, int assignedSize) {
-        if (damage != null && PeerFile.UNREADABLE.equals(damage.misreadPeers)) {
+    public void rewriteUnreadablePeers(long assignedPeers, int assignedSize) {
+        if (latentCorruption != null && PeerFile.UNREADABLE.equals(latentCorruption.corruptPeers)) {
             writePeers(assignedPeers, assignedSize);
         }
     }
 
     /** The next {@code count} syncs of such a file report success, and do nothing: what they were for is in the disk's cache. */
-    public void loseSyncs(long now, Write what, int count) {
-        switch (what) {
+    public void loseSyncs(long now, WriteKind kind, int count) {
+        switch (kind) {
             case LOG -> {
-                settle(now);
-                damage(); // so that a careful member notices what it loses
-                syncs.loseNext(count);
+                syncIfDue(now);
+                ensureCorruption(); // so that a careful member notices what it loses
+                syncTimer.loseNext(count);
             }
-            case VOTE -> damage().lostVoteSyncs += count;
+            case VOTE -> ensureCorruption().lostVoteSyncs += count;
             case SNAPSHOT -> throw new IllegalArgumentException("snapshots are not looked at that closely");
         }
     }
 
     /** Whether nothing is damaged, and nothing that was lost is still to be fetched. */
-    public boolean isWhole() {
-        return !incomplete
-                && !snapshotDamaged
+    public boolean isIntact() {
+        return !logLost
+                && !snapshotCorrupt
                 && firstUnreadable() == 0
-                && !syncs.isLosing()
-                && (damage == null || damage.isOver());
+                && !syncTimer.losesNextSync()
+                && (latentCorruption == null || latentCorruption.isClean());
     }
 
     /** Whether no fault has left a trace on it. */
-    boolean isPlain() {
-        return damage == null && writeFaults == null && isWhole();
+    boolean isFaultFree() {
+        return latentCorruption == null && writeFaults == null && isIntact();
     }
 
-    private HiddenDamage damage() {
-        HiddenDamage all = damage == null ? new HiddenDamage() : damage;
-        damage = all;
-        return all;
+    private LatentCorruption ensureCorruption() {
+        LatentCorruption result = latentCorruption == null ? new LatentCorruption() : latentCorruption;
+        latentCorruption = result;
+        return result;
     }
 
     /**
-     * A node starts and reads the files. {@code careful}: it has written down elsewhere what must be there, so that it notices whatever is not, and gives up what it has.
+     * A node starts and reads the files. {@code verify}: it has written down elsewhere what must be there, so that it notices whatever is not, and gives up what it has.
      */
-    void read(boolean careful) {
-        HiddenDamage found = damage;
-        if (found == null) {
+    void load(boolean verify) {
+        LatentCorruption corruption = latentCorruption;
+        if (corruption == null) {
             return;
         }
-        Ballot misread = found.misread;
-        found.misread = null;
-        if (misread != null) {
-            term = careful ? 0 : misread.term();
-            vote = careful ? RaftView.NOBODY : misread.vote();
+        TermVoteFile termVote = corruption.corruptTermVote;
+        corruption.corruptTermVote = null;
+        if (termVote != null) {
+            term = verify ? 0 : termVote.term();
+            vote = verify ? RaftView.NO_PEER : termVote.vote();
         }
-        PeerFile misreadPeers = found.misreadPeers;
-        found.misreadPeers = null;
-        if (misreadPeers != null && !careful) {
-            peers = misreadPeers.peers();
-            clusterSize = misreadPeers.clusterSize();
+        PeerFile peerFile = corruption.corruptPeers;
+        corruption.corruptPeers = null;
+        if (peerFile != null && !verify) {
+            peers = peerFile.peers();
+            clusterSize = peerFile.clusterSize();
         }
-        if (careful && (misread != null || misreadPeers != null || found.shortened || firstUnreadable() != 0)) {
+        if (verify && (termVote != null || peerFile != null || corruption.logShortened || firstUnreadable() != 0)) {
             discard();
         }
-        found.shortened = false;
+        corruption.logShortened = false;
     }
 
     /** Index of the first entry that cannot be read; 0 = there is none. */
     long firstUnreadable() {
-        long index = damage == null ? 0 : damage.firstFrom(log.first());
-        return log.holds(index) ? index : 0;
+        long index = latentCorruption == null ? 0 : latentCorruption.firstUnreadableFrom(log.first());
+        return log.contains(index) ? index : 0;
     }
 
     void writeVote(long newTerm, byte newVote) {
-        if (damage != null) {
-            damage.voteWritten(new Ballot(term, vote));
+        if (latentCorruption != null) {
+            latentCorruption.onTermVoteWritten(new TermVoteFile(term, vote));
         }
         term = newTerm;
         vote = newVote;
@@ -310,43 +310,43 @@ public final class RaftStorage {
     void writePeers(long newPeers, int newClusterSize) {
         peers = newPeers;
         clusterSize = newClusterSize;
-        if (damage != null) {
-            damage.misreadPeers = null;
+        if (latentCorruption != null) {
+            latentCorruption.corruptPeers = null;
         }
     }
 
     /** The log loses what it has above {@code index}. */
     void truncateLog(long index) {
         log.truncateAfter(index);
-        if (damage != null) {
-            damage.cutAfter(index);
+        if (latentCorruption != null) {
+            latentCorruption.truncateAfter(index);
         }
     }
 
     /** Log and snapshot are given up, since what they belong to is damaged; the member knows that it had more. Term, vote and peer set stay. */
     public void discard() {
         loseMemory();
-        incomplete = true;
+        logLost = true;
     }
 
     /** The snapshot if it can be read. */
     @Nullable
     RaftSnapshot readableSnapshot() {
-        return snapshotDamaged ? null : snapshot;
+        return snapshotCorrupt ? null : snapshot;
     }
 
     /** The process that kept the log in memory has ended: log and snapshot are gone, vote and peer set are files. */
     public void loseMemory() {
         loseSnapshot();
         log.clear();
-        if (damage != null) {
-            damage.cutAfter(0);
+        if (latentCorruption != null) {
+            latentCorruption.truncateAfter(0);
         }
     }
 
     public void loseVote() {
         term = 0;
-        vote = RaftView.NOBODY;
+        vote = RaftView.NO_PEER;
     }
 
     /** All is gone; {@link #isEmpty} is true. */
@@ -356,9 +356,9 @@ public final class RaftStorage {
         clusterSize = MISSING;
         loseSnapshot();
         log.clear();
-        incomplete = false;
-        begun = false;
-        damage = null;
+        logLost = false;
+        foundingMember = false;
+        latentCorruption = null;
         failWrites(null);
     }
 
@@ -377,14 +377,14 @@ public final class RaftStorage {
     }
 
     /** The next {@code count} writes of that kind fail. */
-    public void failNext(Write what, int count) {
-        writeFaults().failNext(what, count);
+    public void failNext(WriteKind kind, int count) {
+        writeFaults().failNext(kind, count);
     }
 
     private WriteFaults writeFaults() {
-        WriteFaults all = writeFaults == null ? new WriteFaults() : writeFaults;
-        writeFaults = all;
-        return all;
+        WriteFaults result = writeFaults == null ? new WriteFaults() : writeFaults;
+        writeFaults = result;
+        return result;
     }
 
     /** Why nothing can be written, or null. */
@@ -394,20 +394,20 @@ public final class RaftStorage {
     }
 
     /** Whether no write fails. */
-    boolean isSound() {
-        return writeFaults == null || writeFaults.isOver();
+    boolean hasNoWriteFaults() {
+        return writeFaults == null || writeFaults.isClear();
     }
 
     /** A write of that kind is made, after which none is if it fails. */
-    void attempt(Write what) {
+    void attemptWrite(WriteKind kind) {
         if (writeFaults != null) {
-            writeFaults.attempt(what);
+            writeFaults.attempt(kind);
         }
     }
 
     /** Whether a write of that kind that is made now fails. */
-    boolean fails(Write what) {
-        return writeFaults != null && writeFaults.fails(what);
+    boolean nextWriteFails(WriteKind kind) {
+        return writeFaults != null && writeFaults.fails(kind);
     }
 
     public RaftStorage copy() {
@@ -416,13 +416,13 @@ public final class RaftStorage {
         copy.vote = vote;
         copy.snapshot = snapshot;
         copy.log.copyFrom(log);
-        copy.snapshotDamaged = snapshotDamaged;
-        copy.incomplete = incomplete;
-        copy.begun = begun;
-        copy.syncs.copyFrom(syncs);
-        copy.damage = damage == null ? null : damage.copy();
+        copy.snapshotCorrupt = snapshotCorrupt;
+        copy.logLost = logLost;
+        copy.foundingMember = foundingMember;
+        copy.syncTimer.copyFrom(syncTimer);
+        copy.latentCorruption = latentCorruption == null ? null : latentCorruption.copy();
         copy.writeFaults = writeFaults == null ? null : writeFaults.copy();
-        copy.place(number, isFile);
+        copy.assignToDisk(number, isFile);
         return copy;
     }
 }

@@ -3,7 +3,7 @@ package wavetank.core.raft;
 /** What may be seen of a node from outside: by the layer above, reports, checkers, traces. Reading changes nothing. */
 public interface RaftView {
     /** No peer, no leader, no vote. */
-    int NOBODY = -1;
+    int NO_PEER = -1;
 
     /** This node's peer index. */
     int self();
@@ -21,14 +21,14 @@ public interface RaftView {
     /** When {@link #isLeader()} became true, virtual µs; meaningless when it is false. */
     long leaderSince();
 
-    /** The known leader's peer index or {@link #NOBODY}. */
+    /** The known leader's peer index or {@link #NO_PEER}. */
     int leader();
 
     /** NATS {@code HadPreviousLeader}: a leader has been known since this member was started. */
     boolean hadLeader();
 
     /** When this member was started, virtual µs. */
-    long created();
+    long startedAt();
 
     /** When its next timer runs out, virtual µs. */
     long deadline();
@@ -43,7 +43,7 @@ public interface RaftView {
     long commit();
 
     /** The highest commit it has heard of: beyond {@link #commit()} while applying is paused (NATS {@code hcommit}). */
-    long heardCommit();
+    long highestKnownCommit();
 
     long processed();
 
@@ -66,7 +66,7 @@ public interface RaftView {
     long peers();
 
     /** The peer set that the layer above wants, as this node knows it; {@link #peers()} where decrees are in force at once. */
-    long decreedPeers();
+    long desiredPeers();
 
     int clusterSize();
 
@@ -84,7 +84,7 @@ public interface RaftView {
     boolean isOutOfResources();
 
     /** When that peer was last heard, virtual µs; −1 = never. */
-    long lastHeard(int peer);
+    long lastContact(int peer);
 
     /** The last index that peer acknowledged live to this leader. */
     long replicated(int peer);
@@ -115,10 +115,10 @@ public interface RaftView {
     }
 
     /** Whether an add or remove of that peer is appended here and not yet committed. */
-    boolean isChanging(int peer);
+    boolean hasPendingChange(int peer);
 
     /** Whether any is. */
-    boolean isChanging();
+    boolean hasPendingChange();
 
     /** The term of the entry at that index, or 0 where the log does not hold it. */
     long termAt(long index);

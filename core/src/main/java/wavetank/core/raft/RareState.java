@@ -15,14 +15,14 @@ final class RareState {
 
     /** The object of the last catch-up, when that is over; the next one takes it. */
     @Nullable
-    CatchupClient endedCatchup;
+    CatchupState endedCatchup;
 
     /** What a careful profile has to wait for after the log was lost; null = it was not. */
     @Nullable
-    LostLog lostLog;
+    LogLossRecovery lostLog;
 
-    /** The peers that {@link Steering} is to bring about; 0 = none were decreed. */
-    long decreed;
+    /** The peers that {@link MembershipReconciler} is to bring about; 0 = none were decreed. */
+    long desiredPeers;
 
     /** The commit known while paused (NATS {@code hcommit}). */
     long pausedCommit;
@@ -42,13 +42,13 @@ final class RareState {
     /** Peers that this server's node table does not call offline, as far as the host has told. */
     long online = -1L;
 
-    /** When the cluster last grew while this node led (NATS {@code lsut}), or {@link Membership#NEVER_HEARD}. */
-    long grownAt = Membership.NEVER_HEARD;
+    /** When the cluster last grew while this node led (NATS {@code lsut}), or {@link Membership#NO_CONTACT}. */
+    long grownAt = Membership.NO_CONTACT;
 
     /** By peer: since when it is not added again by itself (NATS {@code removed}), or {@link #NOT_REMOVED}. */
     private long @Nullable [] removedAt;
 
-    void banish(long set, long now) {
+    void markRemoved(long set, long now) {
         long[] times = removedAt;
         if (times == null) {
             times = new long[Long.SIZE];
@@ -58,20 +58,20 @@ final class RareState {
         mark(times, set, now);
     }
 
-    void forgive(long set) {
+    void clearRemoved(long set) {
         if (removedAt != null) {
             mark(removedAt, set, NOT_REMOVED);
         }
     }
 
     private static void mark(long[] times, long set, long value) {
-        for (long rest = set; rest != 0; rest &= rest - 1) {
-            times[Long.numberOfTrailingZeros(rest)] = value;
+        for (long remaining = set; remaining != 0; remaining &= remaining - 1) {
+            times[Long.numberOfTrailingZeros(remaining)] = value;
         }
     }
 
     /** Whether {@code peer} was removed less than {@code period} ago. */
-    boolean isBanished(int peer, long now, long period) {
+    boolean wasRemovedWithin(int peer, long now, long period) {
         return removedAt != null && removedAt[peer] != NOT_REMOVED && now - removedAt[peer] < period;
     }
 }

@@ -13,61 +13,61 @@ public final class SyncTimer {
     private long interval = NEVER;
 
     /** How many more syncs succeed and do nothing. */
-    private int lost;
+    private int syncsToLose;
 
     /** From {@code now} on it runs so. */
-    public void set(long now, SyncTimes newTimes) {
-        interval = newTimes.interval();
-        next = newTimes.after(now);
+    public void set(long now, SyncSchedule schedule) {
+        interval = schedule.interval();
+        next = schedule.nextAfter(now);
     }
 
-    public void freeze() {
-        next = isFrozen() ? next : ~next;
+    public void pause() {
+        next = isPaused() ? next : ~next;
     }
 
-    private boolean isFrozen() {
+    private boolean isPaused() {
         return next < 0;
     }
 
     /** What has run out meanwhile fires now, and from then on anew. */
-    public void thaw(long now) {
-        next = Math.max(now, isFrozen() ? ~next : next);
+    public void resume(long now) {
+        next = Math.max(now, isPaused() ? ~next : next);
     }
 
     /** The next {@code count} syncs that have something to do report success, and do nothing. */
     public void loseNext(int count) {
-        lost += count;
+        syncsToLose += count;
     }
 
     /** Whether the timer runs and has run out. */
     public boolean isDue(long now) {
-        return now >= next && !isFrozen();
+        return now >= next && !isPaused();
     }
 
     /**
      * Whether the store has been synced since this was last asked: all that was written before is durable. To be asked before each write. {@code dirty}: whether there
      * is something to sync.
      */
-    public boolean hasFired(long now, boolean dirty) {
+    public boolean poll(long now, boolean dirty) {
         if (!isDue(now)) {
             return false;
         }
-        boolean synced = !dirty || lost == 0 || isSyncedInTheEnd(now);
-        next = SyncTimes.after(now, next, interval);
+        boolean synced = !dirty || syncsToLose == 0 || consumeLostSyncs(now);
+        next = SyncSchedule.nextAfter(now, next, interval);
         return synced;
     }
 
     /** Whether, of the syncs that were due until now, one did something. */
-    private boolean isSyncedInTheEnd(long now) {
+    private boolean consumeLostSyncs(long now) {
         long due = interval == 0 ? 1 : 1 + (now - next) / interval;
-        boolean enough = due > lost;
-        lost -= (int) Math.min(due, lost);
-        return enough;
+        boolean synced = due > syncsToLose;
+        syncsToLose -= (int) Math.min(due, syncsToLose);
+        return synced;
     }
 
     /** Whether the next sync does nothing. */
-    public boolean isLosing() {
-        return lost > 0;
+    public boolean losesNextSync() {
+        return syncsToLose > 0;
     }
 
     /** Whether each write is synced at once. */
@@ -75,7 +75,7 @@ public final class SyncTimer {
         return interval == 0;
     }
 
-    /** When it runs out next, as {@link #resume} takes it. */
+    /** When it runs out next, as {@link #restore} takes it. */
     long next() {
         return next;
     }
@@ -85,14 +85,14 @@ public final class SyncTimer {
     }
 
     /** It goes on where another one was that lost no syncs. */
-    void resume(long itsNext, long itsInterval) {
-        next = itsNext;
-        interval = itsInterval;
+    void restore(long savedNext, long savedInterval) {
+        next = savedNext;
+        interval = savedInterval;
     }
 
-    void copyFrom(SyncTimer that) {
-        interval = that.interval;
-        next = that.next;
-        lost = that.lost;
+    void copyFrom(SyncTimer other) {
+        interval = other.interval;
+        next = other.next;
+        syncsToLose = other.syncsToLose;
     }
 }

@@ -4,9 +4,9 @@ import java.util.Arrays;
 
 /** Runs of equal terms in a log, oldest first: the index at which each begins, and its term. */
 final class TermRuns {
-    private static final int PAIR = 2;
+    private static final int STRIDE = 2;
 
-    private long[] runs = new long[2 * PAIR];
+    private long[] runs = new long[2 * STRIDE];
     private int count;
 
     boolean isEmpty() {
@@ -15,11 +15,11 @@ final class TermRuns {
 
     /** Adds a run after all others. */
     void push(long start, long term) {
-        if (runs.length == count * PAIR) {
+        if (runs.length == count * STRIDE) {
             runs = Arrays.copyOf(runs, runs.length * 2);
         }
-        runs[count * PAIR] = start;
-        runs[count * PAIR + 1] = term;
+        runs[count * STRIDE] = start;
+        runs[count * STRIDE + 1] = term;
         count++;
     }
 
@@ -32,32 +32,32 @@ final class TermRuns {
     }
 
     long lastTerm() {
-        return runs[(count - 1) * PAIR + 1];
+        return runs[(count - 1) * STRIDE + 1];
     }
 
     private long start(int run) {
-        return runs[run * PAIR];
+        return runs[run * STRIDE];
     }
 
     /** The term at an index in one of them. */
-    long at(long index) {
+    long termAt(long index) {
         for (int run = count - 1; run >= 0; run--) {
             if (start(run) <= index) {
-                return runs[run * PAIR + 1];
+                return runs[run * STRIDE + 1];
             }
         }
         throw new AssertionError("no term run holds index " + index);
     }
 
     /** Forgets those that end below {@code index}. {@code next}: where the run after all of them begins. */
-    void forgetBefore(long index, long next) {
-        int dead = 0;
-        while (dead < count && (dead + 1 < count ? start(dead + 1) : next) <= index) {
-            dead++;
+    void dropBefore(long index, long next) {
+        int dropped = 0;
+        while (dropped < count && (dropped + 1 < count ? start(dropped + 1) : next) <= index) {
+            dropped++;
         }
-        if (dead > 0) {
-            System.arraycopy(runs, dead * PAIR, runs, 0, (count - dead) * PAIR);
-            count -= dead;
+        if (dropped > 0) {
+            System.arraycopy(runs, dropped * STRIDE, runs, 0, (count - dropped) * STRIDE);
+            count -= dropped;
         }
     }
 

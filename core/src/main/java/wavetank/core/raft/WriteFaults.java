@@ -12,41 +12,41 @@ final class WriteFaults {
     String error;
 
     /** What fails to be written the next few times. */
-    private @Nullable Write failing;
+    private @Nullable WriteKind failingKind;
 
-    private int failures;
+    private int remainingFailures;
 
-    void failNext(Write what, int count) {
-        failing = what;
-        failures = count;
+    void failNext(WriteKind kind, int count) {
+        failingKind = kind;
+        remainingFailures = count;
     }
 
     /** Whether no write fails. */
-    boolean isOver() {
-        return error == null && failures == 0;
+    boolean isClear() {
+        return error == null && remainingFailures == 0;
     }
 
     /** A write of that kind is made, after which none is if it fails. */
-    void attempt(Write what) {
-        if (error == null && fails(what)) {
+    void attempt(WriteKind kind) {
+        if (error == null && fails(kind)) {
             error = IO_ERROR;
         }
     }
 
     /** Whether a write of that kind that is made now fails. */
-    boolean fails(Write what) {
-        if (failing != what || failures == 0) {
+    boolean fails(WriteKind kind) {
+        if (failingKind != kind || remainingFailures == 0) {
             return error != null;
         }
-        failures--;
+        remainingFailures--;
         return true;
     }
 
     WriteFaults copy() {
         WriteFaults copy = new WriteFaults();
         copy.error = error;
-        copy.failing = failing;
-        copy.failures = failures;
+        copy.failingKind = failingKind;
+        copy.remainingFailures = remainingFailures;
         return copy;
     }
 }

@@ -8,7 +8,7 @@ import wavetank.core.api.Inbox;
  * A request as it reaches a server.
  *
  * @param system whether it comes straight from the system account
- * @param entry index of the server that the client is connected to
+ * @param entryServer index of the server that the client is connected to
  * @param requiredLevel what the header {@code Nats-Required-Api-Level} says, or empty
  */
 public record ApiCall(
@@ -16,6 +16,6 @@ public record ApiCall(
         ApiRequest request,
         ClientInfo client,
         boolean system,
-        int entry,
+        int entryServer,
         Inbox reply,
         String requiredLevel) {}

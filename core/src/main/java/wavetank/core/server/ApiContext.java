@@ -12,7 +12,7 @@ import wavetank.core.api.ApiRequest;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.Page;
-import wavetank.core.api.Surroundings;
+import wavetank.core.api.ServerContext;
 import wavetank.core.meta.GroupAssignment;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
@@ -23,65 +23,65 @@ final class ApiContext {
     static final String SYSTEM_ACCOUNT = "$SYS";
 
     /** How long a server that knows less waits for one that knows more. */
-    static final long POLITE_DELAY = 500 * MILLISECOND;
+    static final long DELAYED_RESPONSE_WAIT = 500 * MILLISECOND;
 
     final ServerSpec spec;
-    final Surroundings env;
-    final ServerWorld world;
+    final ServerContext env;
+    final ServerRuntime runtime;
     final NodeRegistry nodes;
     final ServerDirectory directory;
-    final SortedMap<String, AccountSpec> accounts;
-    final Hosting hosting;
-    final MetaLayer meta;
-    final LeaderKnowledge knowledge;
-    final Infos infos;
+    final SortedMap<String, AccountConfig> accounts;
+    final StreamManager streamManager;
+    final MetaController meta;
+    final LeaderClusterView clusterView;
+    final AssetInfoFactory infos;
     final ApiCounters counters;
 
     ApiContext(
             ServerSpec spec,
-            Surroundings env,
-            ServerWorld world,
+            ServerContext env,
+            ServerRuntime runtime,
             NodeRegistry nodes,
             ServerDirectory directory,
-            SortedMap<String, AccountSpec> accounts,
-            Hosting hosting,
-            MetaLayer meta,
-            LeaderKnowledge knowledge,
-            Infos infos,
+            SortedMap<String, AccountConfig> accounts,
+            StreamManager streamManager,
+            MetaController meta,
+            LeaderClusterView clusterView,
+            AssetInfoFactory infos,
             ApiCounters counters) {
         this.spec = spec;
         this.env = env;
-        this.world = world;
+        this.runtime = runtime;
         this.nodes = nodes;
         this.directory = directory;
         this.accounts = accounts;
-        this.hosting = hosting;
+        this.streamManager = streamManager;
         this.meta = meta;
-        this.knowledge = knowledge;
+        this.clusterView = clusterView;
         this.infos = infos;
         this.counters = counters;
     }
 
-    void answer(ApiCall call, ApiResponse response) {
-        answer(call.client().account(), call.reply(), response);
+    void respond(ApiCall call, ApiResponse response) {
+        respond(call.client().account(), call.reply(), response);
     }
 
-    void answer(String account, Inbox to, ApiResponse response) {
-        counters.answered(account, response instanceof ApiResponse.Failed);
+    void respond(String account, Inbox to, ApiResponse response) {
+        counters.record(account, response instanceof ApiResponse.Failed);
         env.outbox().reply(to, response);
     }
 
     void fail(ApiCall call, String type, ApiError error) {
-        answer(call, new ApiResponse.Failed(type, error, null));
+        respond(call, new ApiResponse.Failed(type, error, null));
     }
 
     void fail(ApiCall call, String type, ApiError error, @Nullable Page page) {
-        answer(call, new ApiResponse.Failed(type, error, page));
+        respond(call, new ApiResponse.Failed(type, error, page));
     }
 
     /** Answers in half a second, unless the node that made it leaderless stops before. */
     void failLater(ApiCall call, String type, ApiError error, @Nullable Page page, @Nullable RaftMember unlessStopped) {
-        env.alarm().after(POLITE_DELAY, () -> {
+        env.scheduler().schedule(DELAYED_RESPONSE_WAIT, () -> {
             if (unlessStopped == null || unlessStopped.view().role() != Role.CLOSED) {
                 fail(call, type, error, page);
             }
@@ -97,7 +97,9 @@ final class ApiContext {
     /** The error of a body that could not be read, or null. */
     @Nullable
     ApiError malformedError(ApiCall call) {
-        return call.request() instanceof ApiRequest.Malformed bad ? ApiErrors.invalidJson(bad.error()) : null;
+        return call.request() instanceof ApiRequest.Malformed malformed
+                ? ApiErrors.invalidJson(malformed.error())
+                : null;
     }
 
     /** The error of a client that needs a newer server, or null (NATS {@code errorOnRequiredApiLevel}). */
@@ -107,8 +109,9 @@ final class ApiContext {
         if (required.isEmpty()) {
             return null;
         }
-        boolean known = required.matches("[+-]?[0-9]{1,9}") && Integer.parseInt(required) <= spec.release().apiLevel;
-        return known ? null : ApiErrors.REQUIRED_API_LEVEL;
+        boolean supported =
+                required.matches("[+-]?[0-9]{1,9}") && Integer.parseInt(required) <= spec.release().apiLevel;
+        return supported ? null : ApiErrors.REQUIRED_API_LEVEL;
     }
 
     /** What is wrong with a request whoever it is for, or null. */
@@ -119,7 +122,7 @@ final class ApiContext {
     }
 
     /** Whether the meta leader's handlers go on here; a leaderless server says so instead. {@code page}: what a refusal says of the list that is asked for. */
-    boolean isMetaLeaderFor(ApiCall call, String type, @Nullable Page page) {
+    boolean checkMetaLeader(ApiCall call, String type, @Nullable Page page) {
         if (meta.isLeaderless()) {
             fail(call, type, ApiErrors.NOT_AVAILABLE, page);
             return false;
@@ -139,17 +142,17 @@ final class ApiContext {
     }
 
     /** Where a list with details stands. In a cluster it says of an empty page that there is nothing at all. */
-    Page ofDetails(Page page) {
-        return spec.isClustered() ? page.orNothing() : page;
+    Page detailsPage(Page page) {
+        return spec.isClustered() ? page.withZeroTotalIfEmpty() : page;
     }
 
     AccountLimits limits(String account) {
-        AccountSpec found = accounts.get(account);
+        AccountConfig found = accounts.get(account);
         return found == null ? AccountLimits.UNLIMITED : found.limits();
     }
 
     boolean isEnabled(String account) {
-        AccountSpec spec = accounts.get(account);
+        AccountConfig spec = accounts.get(account);
         return spec != null && spec.jetStream();
     }
 
@@ -159,21 +162,21 @@ final class ApiContext {
 
     /** NATS {@code isGroupLeaderless}: a member of a group that knows no leader and has had time to find one. */
     boolean isLeaderless(RaftView group) {
-        if (group.leader() != RaftView.NOBODY) {
+        if (group.leader() != RaftView.NO_PEER) {
             return false;
         }
         long grace = 10_000 * MILLISECOND;
         long now = env.now();
-        boolean old = now - group.created() > grace;
+        boolean old = now - group.startedAt() > grace;
         return old || (group.hadLeader() && now - startedAt > grace);
     }
 
     /** Whether this server shall lead a group that has not had a leader yet: it may speak for that already. */
-    boolean isPreferredAndNew(GroupAssignment group, @Nullable RaftMember member) {
+    boolean isPreferredLeaderOfNewGroup(GroupAssignment group, @Nullable RaftMember member) {
         return member != null
                 && !member.view().hadLeader()
                 && group.preferred() == spec.index()
-                && env.now() - member.view().created() < 10 * SECOND;
+                && env.now() - member.view().startedAt() < 10 * SECOND;
     }
 
     /** When JetStream started here, virtual µs. */

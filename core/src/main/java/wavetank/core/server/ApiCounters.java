@@ -12,34 +12,34 @@ final class ApiCounters {
     }
 
     private final int level;
-    private final Runnable changed;
+    private final Runnable onChange;
     private final Count server = new Count();
     private final Map<String, Count> accounts = new HashMap<>();
 
-    /** {@code changed}: runs after each call. */
-    ApiCounters(int level, Runnable changed) {
+    /** {@code onChange}: runs after each call. */
+    ApiCounters(int level, Runnable onChange) {
         this.level = level;
-        this.changed = changed;
+        this.onChange = onChange;
     }
 
-    void answered(String account, boolean failed) {
-        Count own = accounts.computeIfAbsent(account, a -> new Count());
-        own.total++;
+    void record(String account, boolean failed) {
+        Count accountCount = accounts.computeIfAbsent(account, a -> new Count());
+        accountCount.total++;
         server.total++;
         if (failed) {
-            own.errors++;
+            accountCount.errors++;
             server.errors++;
         }
-        changed.run();
+        onChange.run();
     }
 
-    ApiStats server() {
+    ApiStats serverStats() {
         return new ApiStats(level, server.total, server.errors, 0);
     }
 
     /** An account's; the level of the API is that of the server. */
-    ApiStats account(String account) {
-        Count own = accounts.getOrDefault(account, new Count());
-        return new ApiStats(level, own.total, own.errors, 0);
+    ApiStats accountStats(String account) {
+        Count accountCount = accounts.getOrDefault(account, new Count());
+        return new ApiStats(level, accountCount.total, accountCount.errors, 0);
     }
 }

@@ -6,13 +6,13 @@ import java.util.List;
 
 /** Finds the handler of a request by its subject. */
 final class ApiDispatcher {
-    private static final String API = "$JS.API.";
+    private static final String API_PREFIX = "$JS.API.";
     /** After that, news that are on their way through the log are applied, or the next look tells. */
-    private static final long NEWS_WAIT = 5 * MILLISECOND;
+    private static final long BARRIER_RETRY_DELAY = 5 * MILLISECOND;
 
-    static final String SERVER = "$SYS.REQ.SERVER.";
+    static final String SERVER_PREFIX = "$SYS.REQ.SERVER.";
 
-    private static final String ACCOUNT = "$SYS.REQ.ACCOUNT.";
+    private static final String ACCOUNT_PREFIX = "$SYS.REQ.ACCOUNT.";
 
     private static final String CONNECTIONS = "CONNS";
     private static final List<String> ACCOUNT_SERVICES =
@@ -37,48 +37,48 @@ final class ApiDispatcher {
     private final ApiContext api;
     private final StreamApi streams;
     private final ConsumerApi consumers;
-    private final ConsumerControls controls;
+    private final ConsumerControlApi controls;
     private final SystemApi system;
-    private final ConnectionNews connections;
+    private final ConnectionEvents connections;
     private final OperatorApi operators;
-    private final StandAlone standAlone;
-    private final Backups backups;
-    private final Restores restores;
+    private final StandaloneFilter standalone;
+    private final BackupApi backups;
+    private final RestoreManager restores;
 
     ApiDispatcher(
             ApiContext api,
             StreamApi streams,
             ConsumerApi consumers,
             SystemApi system,
-            ConnectionNews connections,
-            Backups backups,
-            Restores restores) {
+            ConnectionEvents connections,
+            BackupApi backups,
+            RestoreManager restores) {
         this.api = api;
         this.streams = streams;
         this.consumers = consumers;
-        this.controls = new ConsumerControls(api);
+        this.controls = new ConsumerControlApi(api);
         this.system = system;
         this.connections = connections;
         this.operators = new OperatorApi(api);
-        this.standAlone = new StandAlone(api);
+        this.standalone = new StandaloneFilter(api);
         this.backups = backups;
         this.restores = restores;
     }
 
-    void on(ApiCall call) {
+    void dispatch(ApiCall call) {
         String subject = call.subject();
-        if (subject.startsWith(SERVER)) {
+        if (subject.startsWith(SERVER_PREFIX)) {
             if (call.system()) {
-                onServer(call, subject.substring(SERVER.length()));
+                onServer(call, subject.substring(SERVER_PREFIX.length()));
             }
-        } else if (subject.startsWith(ACCOUNT)) {
+        } else if (subject.startsWith(ACCOUNT_PREFIX)) {
             if (call.system()) {
-                onAccount(call, subject.substring(ACCOUNT.length()));
+                onAccount(call, subject.substring(ACCOUNT_PREFIX.length()));
             }
-        } else if (subject.startsWith(API) && api.meta.news().isUnderWay()) {
-            api.env.alarm().after(NEWS_WAIT, () -> on(call));
-        } else if (subject.startsWith(API) && api.meta.memberOrNull() != null) {
-            onJetStream(call, subject.substring(API.length()));
+        } else if (subject.startsWith(API_PREFIX) && api.meta.readBarrier().hasUnappliedHandoff()) {
+            api.env.scheduler().schedule(BARRIER_RETRY_DELAY, () -> dispatch(call));
+        } else if (subject.startsWith(API_PREFIX) && api.meta.memberOrNull() != null) {
+            onJetStream(call, subject.substring(API_PREFIX.length()));
         }
     }
 
@@ -86,68 +86,68 @@ final class ApiDispatcher {
     boolean hasService(String subject) {
         int dot = subject.lastIndexOf('.');
         String service = subject.substring(dot + 1);
-        if (subject.startsWith(ACCOUNT)) {
-            return dot > ACCOUNT.length() && ACCOUNT_SERVICES.contains(service);
+        if (subject.startsWith(ACCOUNT_PREFIX)) {
+            return dot > ACCOUNT_PREFIX.length() && ACCOUNT_SERVICES.contains(service);
         }
-        if (subject.equals(SERVER + "PING")) {
+        if (subject.equals(SERVER_PREFIX + "PING")) {
             return true;
         }
-        String whom = dot > SERVER.length() ? subject.substring(SERVER.length(), dot) : "";
-        return whom.equals("PING") && SERVICES.contains(service)
-                || whom.equals(api.spec.id()) && (SERVICES.contains(service) || service.equals("KICK"));
+        String target = dot > SERVER_PREFIX.length() ? subject.substring(SERVER_PREFIX.length(), dot) : "";
+        return target.equals("PING") && SERVICES.contains(service)
+                || target.equals(api.spec.id()) && (SERVICES.contains(service) || service.equals("KICK"));
     }
 
-    private void onAccount(ApiCall call, String rest) {
-        int dot = rest.lastIndexOf('.');
-        String account = rest.substring(0, Math.max(0, dot));
-        if (rest.endsWith("." + CONNECTIONS)) {
-            connections.answer(call.reply(), account);
+    private void onAccount(ApiCall call, String suffix) {
+        int dot = suffix.lastIndexOf('.');
+        String account = suffix.substring(0, Math.max(0, dot));
+        if (suffix.endsWith("." + CONNECTIONS)) {
+            connections.respond(call.reply(), account);
         } else {
             system.accountService(call, account);
         }
     }
 
-    private void onServer(ApiCall call, String rest) {
-        String own = api.spec.id();
-        if (rest.equals("PING") || rest.equals("PING.STATSZ") || rest.equals(own + ".STATSZ")) {
+    private void onServer(ApiCall call, String suffix) {
+        String serverId = api.spec.id();
+        if (suffix.equals("PING") || suffix.equals("PING.STATSZ") || suffix.equals(serverId + ".STATSZ")) {
             system.statsz(call);
-        } else if (rest.equals("PING.JSZ") || rest.equals(own + ".JSZ")) {
+        } else if (suffix.equals("PING.JSZ") || suffix.equals(serverId + ".JSZ")) {
             system.jsz(call);
-        } else if (rest.startsWith("PING.") || rest.startsWith(own + ".")) {
+        } else if (suffix.startsWith("PING.") || suffix.startsWith(serverId + ".")) {
             system.monitor(call);
         }
     }
 
-    private void onJetStream(ApiCall call, String rest) {
-        if (standAlone.isOver(call, rest)) {
+    private void onJetStream(ApiCall call, String suffix) {
+        if (standalone.intercept(call, suffix)) {
             return;
         }
-        if (rest.equals("META.LEADER.STEPDOWN")) {
+        if (suffix.equals("META.LEADER.STEPDOWN")) {
             system.metaStepDown(call);
-        } else if (rest.equals("SERVER.REMOVE")) {
+        } else if (suffix.equals("SERVER.REMOVE")) {
             system.removeServer(call);
-        } else if (rest.startsWith("ACCOUNT.")) {
-            operators.on(call, after(rest, "ACCOUNT."));
-        } else if (rest.equals("INFO")) {
+        } else if (suffix.startsWith("ACCOUNT.")) {
+            operators.handle(call, stripPrefix(suffix, "ACCOUNT."));
+        } else if (suffix.equals("INFO")) {
             system.accountInfo(call);
         } else if (call.system()) {
-            system.notForSystemAccount(call);
-        } else if (rest.startsWith("DIRECT.GET.")) {
-            String[] names = after(rest, "DIRECT.GET.").split("\\.", 2);
-            api.hosting.direct().answer(call, names[0], names.length > 1 ? names[1] : "");
-        } else if (rest.startsWith("STREAM.")) {
-            onStream(call, rest.substring("STREAM.".length()));
-        } else if (rest.startsWith("CONSUMER.")) {
-            onConsumer(call, rest.substring("CONSUMER.".length()));
+            system.rejectForSystemAccount(call);
+        } else if (suffix.startsWith("DIRECT.GET.")) {
+            String[] names = stripPrefix(suffix, "DIRECT.GET.").split("\\.", 2);
+            api.streamManager.directGets().respond(call, names[0], names.length > 1 ? names[1] : "");
+        } else if (suffix.startsWith("STREAM.")) {
+            onStream(call, suffix.substring("STREAM.".length()));
+        } else if (suffix.startsWith("CONSUMER.")) {
+            onConsumer(call, suffix.substring("CONSUMER.".length()));
         }
     }
 
     /** A call names one stream; where there are more tokens nobody answers. */
-    private void onStream(ApiCall call, String rest) {
-        int dot = rest.lastIndexOf('.');
-        String stream = rest.substring(dot + 1);
-        switch (rest.substring(0, Math.max(0, dot))) {
-            case "" -> onStreams(call, rest);
+    private void onStream(ApiCall call, String suffix) {
+        int dot = suffix.lastIndexOf('.');
+        String stream = suffix.substring(dot + 1);
+        switch (suffix.substring(0, Math.max(0, dot))) {
+            case "" -> onStreams(call, suffix);
             case "CREATE" -> streams.create(call, stream);
             case "UPDATE" -> streams.update(call, stream);
             case "DELETE" -> streams.delete(call, stream);
@@ -163,33 +163,37 @@ final class ApiDispatcher {
         }
     }
 
-    private void onStreams(ApiCall call, String rest) {
-        if (rest.equals("NAMES")) {
+    private void onStreams(ApiCall call, String suffix) {
+        if (suffix.equals("NAMES")) {
             streams.names(call);
-        } else if (rest.equals("LIST")) {
+        } else if (suffix.equals("LIST")) {
             streams.list(call);
         }
     }
 
     /** Only who creates a consumer may say more than its stream and its name. */
-    private void onConsumer(ApiCall call, String rest) {
-        int dot = rest.lastIndexOf('.');
-        int before = rest.lastIndexOf('.', dot - 1);
-        if (rest.startsWith("CREATE.")) {
-            consumers.create(call, ConsumerNames.of(after(rest, "CREATE.")));
-        } else if (rest.startsWith("NAMES.") && before < 0) {
-            consumers.names(call, after(rest, "NAMES."));
-        } else if (rest.startsWith("LIST.") && before < 0) {
-            consumers.list(call, after(rest, "LIST."));
-        } else if (before > 0) {
-            onConsumer(call, rest.substring(0, before), rest.substring(before + 1, dot), rest.substring(dot + 1));
+    private void onConsumer(ApiCall call, String suffix) {
+        int dot = suffix.lastIndexOf('.');
+        int previousDot = suffix.lastIndexOf('.', dot - 1);
+        if (suffix.startsWith("CREATE.")) {
+            consumers.create(call, ConsumerCreateSubject.parse(stripPrefix(suffix, "CREATE.")));
+        } else if (suffix.startsWith("NAMES.") && previousDot < 0) {
+            consumers.names(call, stripPrefix(suffix, "NAMES."));
+        } else if (suffix.startsWith("LIST.") && previousDot < 0) {
+            consumers.list(call, stripPrefix(suffix, "LIST."));
+        } else if (previousDot > 0) {
+            onConsumer(
+                    call,
+                    suffix.substring(0, previousDot),
+                    suffix.substring(previousDot + 1, dot),
+                    suffix.substring(dot + 1));
         }
     }
 
     private void onConsumer(ApiCall call, String verb, String stream, String consumer) {
         switch (verb) {
             case "MSG.NEXT" -> consumers.next(call, stream, consumer);
-            case "DURABLE.CREATE" -> consumers.create(call, new ConsumerNames(true, stream, consumer, ""));
+            case "DURABLE.CREATE" -> consumers.create(call, new ConsumerCreateSubject(true, stream, consumer, ""));
             case "DELETE" -> consumers.delete(call, stream, consumer);
             case "INFO" -> consumers.info(call, stream, consumer);
             case "PAUSE" -> controls.pause(call, stream, consumer);
@@ -200,7 +204,7 @@ final class ApiDispatcher {
         }
     }
 
-    private static String after(String text, String prefix) {
+    private static String stripPrefix(String text, String prefix) {
         return text.substring(prefix.length());
     }
 }

@@ -3,7 +3,7 @@ package wavetank.core.server;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.consumer.ConsumerNode;
 import wavetank.core.meta.ConsumerAssignment;
-import wavetank.core.source.FeedOutbox;
+import wavetank.core.source.SourceOutbox;
 
 /** A consumer that this server holds a replica of. */
 final class HostedConsumer {
@@ -11,19 +11,20 @@ final class HostedConsumer {
     final ConsumerNode node;
 
     /** The way to the copy that it feeds, or null. */
-    final @Nullable FeedOutbox feed;
+    final @Nullable SourceOutbox sourceOutbox;
 
     boolean responded;
     boolean sendStateWhenLeader;
-    boolean migrationArmed;
+    boolean migrationScheduled;
 
     /** Its creation has been told of, or was long ago. */
     boolean announced;
 
-    HostedConsumer(ConsumerAssignment assignment, ConsumerNode node, @Nullable FeedOutbox feed, boolean responded) {
+    HostedConsumer(
+            ConsumerAssignment assignment, ConsumerNode node, @Nullable SourceOutbox sourceOutbox, boolean responded) {
         this.assignment = assignment;
         this.node = node;
-        this.feed = feed;
+        this.sourceOutbox = sourceOutbox;
         this.responded = responded;
         this.announced = responded;
     }

@@ -8,14 +8,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.Named;
+import wavetank.core.api.NameIndex;
 import wavetank.core.meta.StreamAssignment;
-import wavetank.core.source.Copier;
-import wavetank.core.source.Feeds;
+import wavetank.core.source.DirectConsumerManager;
+import wavetank.core.source.SourceReplicator;
 import wavetank.core.stream.StreamNode;
 
 /** A stream that this server holds a replica of. */
-final class HostedStream implements Named.Item {
+final class HostedStream implements NameIndex.Item {
     StreamAssignment assignment;
     final StreamNode node;
     final ServerDisk.StreamFiles files;
@@ -23,7 +23,7 @@ final class HostedStream implements Named.Item {
 
     /** When it was made, if it has come back from a backup; else the meta group knows that. */
     @Nullable
-    Instant createdBefore;
+    Instant restoredCreationTime;
 
     /** Whether who asked for it has been answered, or somebody else does that. */
     boolean responded;
@@ -32,25 +32,25 @@ final class HostedStream implements Named.Item {
     boolean sendStateWhenLeader;
 
     /** Who copies other streams into it, while it is led here. */
-    final List<Copier> copiers = new ArrayList<>();
+    final List<SourceReplicator> replicators = new ArrayList<>();
 
     /** Who copies it to other streams; null if that was never asked of this replica. */
     @Nullable
-    Feeds feeds;
+    DirectConsumerManager directConsumers;
 
     /** A message could not be written to its store, which takes none any more. */
     boolean writeFailed;
 
-    boolean migrationArmed;
-    boolean interestCheckArmed;
+    boolean migrationScheduled;
+    boolean interestCheckScheduled;
 
     /** Whether this replica answers requests for messages itself, although it does not lead. */
-    boolean isDirect;
+    boolean servesDirectGets;
 
-    boolean directArmed;
+    boolean directCheckScheduled;
 
     /** Acknowledged by a consumer before they are stored here. */
-    final SortedSet<Long> acknowledgedAhead = new TreeSet<>();
+    final SortedSet<Long> preAcks = new TreeSet<>();
 
     HostedStream(StreamAssignment assignment, StreamNode node, ServerDisk.StreamFiles files, boolean responded) {
         this.assignment = assignment;
@@ -65,12 +65,12 @@ final class HostedStream implements Named.Item {
     }
 
     Instant created() {
-        Instant before = createdBefore;
-        return before == null ? assignment.created() : before;
+        Instant restored = restoredCreationTime;
+        return restored == null ? assignment.created() : restored;
     }
 
     /** Whether anybody wants to know of each of its messages. */
-    boolean isRead() {
-        return !consumers.isEmpty() || feeds != null;
+    boolean hasConsumers() {
+        return !consumers.isEmpty() || directConsumers != null;
     }
 }

@@ -16,116 +16,119 @@ import wavetank.core.api.StreamInfo;
 /** Asks the leaders of many assets for their state and collects what comes within 4 s (section 17.5 of the spec). */
 final class InfoGatherer {
     /** What came: infos by name, and the names of which nothing came. */
-    record Gathered(
+    record GatherResult(
             SortedMap<String, StreamInfo> streams, SortedMap<String, ConsumerInfo> consumers, List<String> missing) {}
 
-    private static final class Gathering {
-        final TreeSet<String> open;
+    private static final class PendingQuery {
+        final TreeSet<String> outstanding;
         final SortedMap<String, StreamInfo> streams = new TreeMap<>();
         final SortedMap<String, ConsumerInfo> consumers = new TreeMap<>();
-        final Consumer<Gathered> then;
+        final Consumer<GatherResult> callback;
 
-        Gathering(List<String> names, Consumer<Gathered> then) {
-            this.open = new TreeSet<>(names);
-            this.then = then;
+        PendingQuery(List<String> names, Consumer<GatherResult> callback) {
+            this.outstanding = new TreeSet<>(names);
+            this.callback = callback;
         }
     }
 
-    private static final long LIMIT = 4 * SECOND;
+    private static final long DEFAULT_TIMEOUT = 4 * SECOND;
 
     private final ApiContext api;
-    private final Map<Long, Gathering> running = new HashMap<>();
-    private long ids;
+    private final Map<Long, PendingQuery> queries = new HashMap<>();
+    private long lastId;
 
     InfoGatherer(ApiContext api) {
         this.api = api;
     }
 
-    /** {@code consumersOf} empty: {@code names} are streams. */
-    void gather(String account, String consumersOf, List<String> names, long limit, Consumer<Gathered> then) {
-        Gathering gathering = new Gathering(names, then);
+    /** {@code parentStream} empty: {@code names} are streams. */
+    void gather(
+            String account, String parentStream, List<String> names, long timeout, Consumer<GatherResult> callback) {
+        PendingQuery pending = new PendingQuery(names, callback);
         if (names.isEmpty()) {
-            finish(gathering);
+            finish(pending);
             return;
         }
-        long id = ++ids;
-        running.put(id, gathering);
-        SystemMessage.InfoQuery query = new SystemMessage.InfoQuery(id, account, consumersOf, names);
-        api.world.broadcast(query);
-        api.env.alarm().after(limit, () -> onLimit(id));
-        answer(query, answer -> onAnswer(answer));
+        long id = ++lastId;
+        queries.put(id, pending);
+        SystemMessage.InfoQuery query = new SystemMessage.InfoQuery(id, account, parentStream, names);
+        api.runtime.broadcast(query);
+        api.env.scheduler().schedule(timeout, () -> onTimeout(id));
+        respond(query, response -> onResponse(response));
     }
 
-    void gather(String account, String consumersOf, List<String> names, Consumer<Gathered> then) {
-        gather(account, consumersOf, names, LIMIT, then);
+    void gather(String account, String parentStream, List<String> names, Consumer<GatherResult> callback) {
+        gather(account, parentStream, names, DEFAULT_TIMEOUT, callback);
     }
 
-    void onAnswer(SystemMessage.InfoAnswer answer) {
-        Gathering gathering = running.get(answer.id());
-        if (gathering == null) {
+    void onResponse(SystemMessage.InfoResponse response) {
+        PendingQuery pending = queries.get(response.id());
+        if (pending == null) {
             return;
         }
-        for (StreamInfo info : answer.streams()) {
-            if (gathering.open.remove(info.config().name())) {
-                gathering.streams.put(info.config().name(), info);
+        for (StreamInfo info : response.streams()) {
+            if (pending.outstanding.remove(info.config().name())) {
+                pending.streams.put(info.config().name(), info);
             }
         }
-        for (ConsumerInfo info : answer.consumers()) {
-            if (gathering.open.remove(info.name())) {
-                gathering.consumers.put(info.name(), info);
+        for (ConsumerInfo info : response.consumers()) {
+            if (pending.outstanding.remove(info.name())) {
+                pending.consumers.put(info.name(), info);
             }
         }
-        if (gathering.open.isEmpty()) {
-            running.remove(answer.id());
-            finish(gathering);
+        if (pending.outstanding.isEmpty()) {
+            queries.remove(response.id());
+            finish(pending);
         }
     }
 
-    private void onLimit(long id) {
-        Gathering gathering = running.remove(id);
-        if (gathering != null) {
-            finish(gathering);
+    private void onTimeout(long id) {
+        PendingQuery pending = queries.remove(id);
+        if (pending != null) {
+            finish(pending);
         }
     }
 
-    private static void finish(Gathering gathering) {
-        gathering.then.accept(new Gathered(gathering.streams, gathering.consumers, List.copyOf(gathering.open)));
+    private static void finish(PendingQuery pending) {
+        pending.callback.accept(new GatherResult(pending.streams, pending.consumers, List.copyOf(pending.outstanding)));
     }
 
     /** Answers a query with what this server leads; what is leaderless is answered half a second later, by every member. */
-    void answer(SystemMessage.InfoQuery query, Consumer<SystemMessage.InfoAnswer> to) {
+    void respond(SystemMessage.InfoQuery query, Consumer<SystemMessage.InfoResponse> sink) {
         List<StreamInfo> streams = new ArrayList<>();
         List<ConsumerInfo> consumers = new ArrayList<>();
         List<HostedStream> leaderless = new ArrayList<>();
         for (String name : query.names()) {
-            if (query.consumersOf().isEmpty()) {
-                HostedStream hosted = api.hosting.stream(query.account(), name);
+            if (query.parentStream().isEmpty()) {
+                HostedStream hosted = api.streamManager.stream(query.account(), name);
                 if (hosted != null && hosted.node.isLeader()) {
-                    streams.add(api.infos.listed(hosted));
+                    streams.add(api.infos.forList(hosted));
                 } else if (hosted != null && api.isGroupLeaderless(hosted.node.memberOrNull())) {
                     leaderless.add(hosted);
                 }
             } else {
-                HostedConsumer hosted = api.hosting.consumer(query.account(), query.consumersOf(), name);
+                HostedConsumer hosted = api.streamManager.consumer(query.account(), query.parentStream(), name);
                 if (hosted != null && hosted.node.isLeader()) {
                     consumers.add(api.infos.consumer(hosted, false));
                 }
             }
         }
         if (!streams.isEmpty() || !consumers.isEmpty()) {
-            to.accept(new SystemMessage.InfoAnswer(query.id(), streams, consumers));
+            sink.accept(new SystemMessage.InfoResponse(query.id(), streams, consumers));
         }
         if (!leaderless.isEmpty()) {
-            api.env.alarm().after(ApiContext.POLITE_DELAY, () -> answerLeaderless(query, leaderless, to));
+            api.env
+                    .scheduler()
+                    .schedule(ApiContext.DELAYED_RESPONSE_WAIT, () -> respondForLeaderless(query, leaderless, sink));
         }
     }
 
-    private void answerLeaderless(
-            SystemMessage.InfoQuery query, List<HostedStream> hosted, Consumer<SystemMessage.InfoAnswer> to) {
+    private void respondForLeaderless(
+            SystemMessage.InfoQuery query, List<HostedStream> hosted, Consumer<SystemMessage.InfoResponse> sink) {
         List<StreamInfo> streams = new ArrayList<>();
         for (HostedStream stream : hosted) {
-            streams.add(api.infos.listed(stream));
+            streams.add(api.infos.forList(stream));
         }
-        to.accept(new SystemMessage.InfoAnswer(query.id(), streams, List.of()));
+        sink.accept(new SystemMessage.InfoResponse(query.id(), streams, List.of()));
     }
 }

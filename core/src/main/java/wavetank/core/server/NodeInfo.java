@@ -10,7 +10,7 @@ import wavetank.core.api.JetStreamUsage;
  *
  * @param config its JetStream configuration, null until its first report
  * @param stats its JetStream usage, null until its first report
- * @param heardAt time of its last report or connection, virtual µs
+ * @param lastSeenAt time of its last report or connection, virtual µs
  */
 record NodeInfo(
         int peer,
@@ -20,8 +20,8 @@ record NodeInfo(
         @Nullable JetStreamConfig config,
         @Nullable JetStreamUsage stats,
         boolean offline,
-        long heardAt) {
+        long lastSeenAt) {
     NodeInfo withOffline(boolean value) {
-        return new NodeInfo(peer, name, cluster, tags, config, stats, value, heardAt);
+        return new NodeInfo(peer, name, cluster, tags, config, stats, value, lastSeenAt);
     }
 }

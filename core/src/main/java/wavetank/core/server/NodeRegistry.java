@@ -25,7 +25,7 @@ public final class NodeRegistry {
      * When each process reported last, by its server's id, until it takes its leave: a server that was killed and came back has a new one, and both count
      * until the old one is an orphan (NATS {@code sys.servers}).
      */
-    private final SortedMap<String, Long> processes = new TreeMap<>();
+    private final SortedMap<String, Long> lastReportById = new TreeMap<>();
 
     /** Who is connected to this server, a bit each. */
     private long connections;
@@ -49,17 +49,17 @@ public final class NodeRegistry {
     }
 
     /** The server's own entry, from its configuration. */
-    void self(ServerSpec spec, JetStreamConfig config, @Nullable JetStreamUsage stats, long now) {
+    void updateSelf(ServerSpec spec, JetStreamConfig config, @Nullable JetStreamUsage stats, long now) {
         put(new NodeInfo(spec.index(), spec.name(), spec.cluster(), spec.tags(), config, stats, false, now));
     }
 
     /** A route has come up: the entry is made anew, without what only reports tell. */
-    void routed(int peer, String cluster, long now) {
+    void onRouteUp(int peer, String cluster, long now) {
         put(new NodeInfo(peer, directory.name(peer), cluster, List.of(), null, null, false, now));
     }
 
     /** Whether there is a connection to it. */
-    void connected(int peer, boolean up) {
+    void setConnected(int peer, boolean up) {
         connections = up ? connections | 1L << peer : connections & ~(1L << peer);
     }
 
@@ -68,21 +68,21 @@ public final class NodeRegistry {
     }
 
     /** A report; returns true if the server was not known before. */
-    boolean reported(int peer, SystemMessage.Statsz report, long now) {
+    boolean onStatsz(int peer, SystemMessage.Statsz report, long now) {
         boolean isNew = get(peer) == null;
         put(new NodeInfo(
                 peer, report.name(), report.cluster(), report.tags(), report.config(), report.stats(), false, now));
-        processes.put(report.id(), now);
+        lastReportById.put(report.id(), now);
         return isNew;
     }
 
     /** A server has said that it stops; {@code id}: of its process. */
-    void left(int peer, String id) {
-        offline(peer);
-        processes.remove(id);
+    void onShutdown(int peer, String id) {
+        markOffline(peer);
+        lastReportById.remove(id);
     }
 
-    private void offline(int peer) {
+    private void markOffline(int peer) {
         NodeInfo node = get(peer);
         if (node != null) {
             put(node.withOffline(true));
@@ -90,13 +90,13 @@ public final class NodeRegistry {
     }
 
     /** Calls offline who has been silent too long. */
-    void sweep(int self, long now) {
+    void markOrphansOffline(int self, long now) {
         for (NodeInfo node : nodes.clone()) {
-            if (node != null && node.peer() != self && now - node.heardAt() > ORPHAN_AFTER) {
-                offline(node.peer());
+            if (node != null && node.peer() != self && now - node.lastSeenAt() > ORPHAN_AFTER) {
+                markOffline(node.peer());
             }
         }
-        processes.values().removeIf(heardAt -> now - heardAt > ORPHAN_AFTER);
+        lastReportById.values().removeIf(lastSeenAt -> now - lastSeenAt > ORPHAN_AFTER);
     }
 
     /** Whether reports should say that it is offline: marked so, or never heard of. */
@@ -126,8 +126,8 @@ public final class NodeRegistry {
     }
 
     /** The servers that count as running, this one included (NATS {@code active_servers}). */
-    int active() {
-        return processes.size() + 1;
+    int activeServerCount() {
+        return lastReportById.size() + 1;
     }
 
     /** The name to print for a peer. */

@@ -7,12 +7,12 @@ import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
-import wavetank.core.meta.Checked;
+import wavetank.core.meta.ApiResult;
 import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.meta.MetaEntry;
-import wavetank.core.meta.StreamAdmin;
 import wavetank.core.meta.StreamAssignment;
-import wavetank.core.meta.StreamMoves;
+import wavetank.core.meta.StreamMovePlanner;
+import wavetank.core.meta.StreamPlanner;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftView;
 
@@ -22,16 +22,16 @@ import wavetank.core.raft.RaftView;
  */
 final class OperatorApi {
     private final ApiContext api;
-    private final StreamMoves moves;
+    private final StreamMovePlanner moves;
 
     OperatorApi(ApiContext api) {
         this.api = api;
-        this.moves = new StreamMoves(api.knowledge, new StreamAdmin(api.knowledge));
+        this.moves = new StreamMovePlanner(api.clusterView, new StreamPlanner(api.clusterView));
     }
 
-    /** {@code rest}: the subject behind {@code $JS.API.ACCOUNT.}. */
-    void on(ApiCall call, String rest) {
-        String[] tokens = rest.split("\\.", -1);
+    /** {@code suffix}: the subject behind {@code $JS.API.ACCOUNT.}. */
+    void handle(ApiCall call, String suffix) {
+        String[] tokens = suffix.split("\\.", -1);
         if (!api.meta.isLeader()) {
             return;
         }
@@ -40,7 +40,7 @@ final class OperatorApi {
         } else if (tokens.length == 4
                 && tokens[0].equals("STREAM")
                 && api.spec.isClustered()
-                && mayMove(call, tokens[2])) {
+                && canMove(call, tokens[2])) {
             if (tokens[1].equals("MOVE")) {
                 move(call, tokens[2], tokens[3]);
             } else if (tokens[1].equals("CANCEL_MOVE")) {
@@ -49,7 +49,7 @@ final class OperatorApi {
         }
     }
 
-    private static boolean mayMove(ApiCall call, String account) {
+    private static boolean canMove(ApiCall call, String account) {
         return call.system() || call.client().account().equals(account);
     }
 
@@ -64,9 +64,9 @@ final class OperatorApi {
         ApiRequest.StreamMove request = call.request() instanceof ApiRequest.StreamMove move
                 ? move
                 : new ApiRequest.StreamMove("", "", "", List.of());
-        int from = RaftView.NOBODY;
+        int from = RaftView.NO_PEER;
         if (!request.server().isEmpty()) {
-            from = api.directory.byName(request.server());
+            from = api.directory.indexOfName(request.server());
             boolean isMember = from >= 0 && (api.meta.member().view().peers() & (1L << from)) != 0;
             if (!isMember || api.nodes.get(from) == null) {
                 api.fail(call, type, ApiErrors.SERVER_NOT_MEMBER);
@@ -74,14 +74,14 @@ final class OperatorApi {
             }
         }
         StreamAssignment before = api.meta.inflight().stream(account, stream);
-        Checked<List<MetaEntry>> decision =
-                moves.move(account, stream, request, from, call.reply().later());
+        ApiResult<List<MetaEntry>> decision =
+                moves.move(account, stream, request, from, call.reply().withoutAuditBody());
         if (propose(call, type, decision) && before != null) {
-            api.world.log(
+            api.runtime.log(
                     LogLevel.INFO,
                     "Requested move for stream '" + account + " > " + stream + "' R="
                             + before.config().numReplicas() + " from "
-                            + names(before.group().peers()) + " to " + names(peers(decision)));
+                            + formatNames(before.group().peers()) + " to " + formatNames(peers(decision)));
         }
     }
 
@@ -93,32 +93,32 @@ final class OperatorApi {
             return;
         }
         StreamAssignment before = api.meta.inflight().stream(account, stream);
-        Checked<List<MetaEntry>> decision =
-                moves.cancel(account, stream, call.reply().later());
+        ApiResult<List<MetaEntry>> decision =
+                moves.cancel(account, stream, call.reply().withoutAuditBody());
         if (propose(call, type, decision) && before != null) {
-            api.world.log(
+            api.runtime.log(
                     LogLevel.INFO,
                     "Requested cancel of move: R=" + before.config().numReplicas() + " '" + account + " > " + stream
-                            + "' to peer set " + names(before.group().peers()) + " and restore previous peer set "
-                            + names(peers(decision)));
+                            + "' to peer set " + formatNames(before.group().peers()) + " and restore previous peer set "
+                            + formatNames(peers(decision)));
         }
     }
 
-    private boolean propose(ApiCall call, String type, Checked<List<MetaEntry>> decision) {
-        if (decision instanceof Checked.Fine<List<MetaEntry>> fine) {
-            api.meta.propose(fine.value());
+    private boolean propose(ApiCall call, String type, ApiResult<List<MetaEntry>> decision) {
+        if (decision instanceof ApiResult.Ok<List<MetaEntry>> ok) {
+            api.meta.propose(ok.value());
             return true;
         }
-        api.fail(call, type, ((Checked.Refused<List<MetaEntry>>) decision).error());
+        api.fail(call, type, ((ApiResult.Failed<List<MetaEntry>>) decision).error());
         return false;
     }
 
-    private static List<Integer> peers(Checked<List<MetaEntry>> decision) {
-        MetaEntry first = ((Checked.Fine<List<MetaEntry>>) decision).value().get(0);
+    private static List<Integer> peers(ApiResult<List<MetaEntry>> decision) {
+        MetaEntry first = ((ApiResult.Ok<List<MetaEntry>>) decision).value().get(0);
         return ((MetaEntry.UpdateStream) first).assignment().group().peers();
     }
 
-    private String names(List<Integer> peers) {
+    private String formatNames(List<Integer> peers) {
         List<String> names = new ArrayList<>();
         for (int peer : peers) {
             names.add(api.nodes.nameOf(peer));
@@ -147,11 +147,11 @@ final class OperatorApi {
             }
             entries.add(new MetaEntry.RemoveStream(stream.client(), stream.name(), Inbox.NONE));
         }
-        api.world.log(
+        api.runtime.log(
                 LogLevel.INFO,
                 "Purge request for account " + account + " (streams: " + streams + ", consumer: "
                         + (entries.size() - streams) + ", hasAccount: " + (streams > 0) + ")");
         api.meta.propose(entries);
-        api.answer(call, new ApiResponse.Initiated(type));
+        api.respond(call, new ApiResponse.Initiated(type));
     }
 }

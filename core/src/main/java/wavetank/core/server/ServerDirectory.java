@@ -41,12 +41,12 @@ public final class ServerDirectory {
     }
 
     /** The peer whose id that is, or −1. */
-    public int byId(String id) {
+    public int indexOfId(String id) {
         return ids.indexOf(id);
     }
 
     /** The peer of that name, or −1. */
-    public int byName(String name) {
+    public int indexOfName(String name) {
         return names.indexOf(name);
     }
 }

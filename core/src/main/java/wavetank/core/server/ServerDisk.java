@@ -10,44 +10,44 @@ import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.Named;
+import wavetank.core.api.NameIndex;
 import wavetank.core.api.Storage;
 import wavetank.core.api.StreamConfig;
 import wavetank.core.api.Subjects;
-import wavetank.core.consumer.ConsumerFile;
 import wavetank.core.consumer.ConsumerState;
+import wavetank.core.consumer.ConsumerStateFile;
 import wavetank.core.kernel.Micros;
+import wavetank.core.meta.AssetIdentity;
 import wavetank.core.meta.ConsumerAssignment;
-import wavetank.core.meta.Origin;
 import wavetank.core.meta.StreamAssignment;
-import wavetank.core.raft.Harm;
+import wavetank.core.raft.FileCorruption;
 import wavetank.core.raft.RaftProfile;
-import wavetank.core.raft.SyncTimes;
-import wavetank.core.raft.Unsynced;
-import wavetank.core.stream.MessageBlocks;
+import wavetank.core.raft.SyncSchedule;
+import wavetank.core.raft.UnsyncedWritePolicy;
+import wavetank.core.stream.MessageBlockCorruption;
 import wavetank.core.stream.StreamStore;
 
 /** The streams and consumers in a server's store directory. It outlives the process. */
 public final class ServerDisk {
     /** A stream's messages and its consumers' states. */
-    static final class StreamFiles implements Named.Item {
+    static final class StreamFiles implements NameIndex.Item {
         /** See {@link ServerDisk#key}. */
         private final String name;
 
         private StreamStore store;
-        private final MessageBlocks blocks = new MessageBlocks();
+        private final MessageBlockCorruption blocks = new MessageBlockCorruption();
 
         /** Whether the index of the blocks was written when the process ended, and can be read. */
         private boolean indexed;
 
         /** The configuration that the file with it does not say any more; null: it is whole. */
-        private @Nullable StreamConfig damagedMeta;
+        private @Nullable StreamConfig corruptedConfig;
 
         /** Whether the power failure took messages. */
-        private boolean shortened;
+        private boolean truncated;
 
         private final Storage storage;
-        private Origin origin;
+        private AssetIdentity identity;
         private final SortedMap<String, ConsumerFiles> consumers = new TreeMap<>();
 
         /** How many came before it on this disk. */
@@ -56,7 +56,7 @@ public final class ServerDisk {
         StreamFiles(StreamAssignment stream, StreamStore store, long number) {
             this.name = key(stream.account(), stream.name());
             this.storage = stream.config().storage();
-            this.origin = stream.origin();
+            this.identity = stream.identity();
             this.store = store;
             this.number = number;
         }
@@ -72,51 +72,52 @@ public final class ServerDisk {
 
         /** The state of a consumer: what is there, unless that is of another one of its name. */
         ConsumerState open(ConsumerAssignment consumer) {
-            ConsumerFiles there = consumers.get(consumer.name());
-            if (there == null || consumer.origin().isAnotherThan(there.origin)) {
-                there = new ConsumerFiles(consumer.origin(), consumer.config(), new ConsumerState());
-                consumers.put(consumer.name(), there);
+            ConsumerFiles existing = consumers.get(consumer.name());
+            if (existing == null || consumer.identity().isDifferentAsset(existing.identity)) {
+                existing = new ConsumerFiles(consumer.identity(), consumer.config(), new ConsumerState());
+                consumers.put(consumer.name(), existing);
             }
-            there.origin = consumer.origin();
-            there.config = consumer.config();
-            there.isAlone = !consumer.group().isReplicated();
-            there.storage = consumer.group().storage();
-            return there.state;
+            existing.identity = consumer.identity();
+            existing.config = consumer.config();
+            existing.isUnreplicated = !consumer.group().isReplicated();
+            existing.storage = consumer.group().storage();
+            return existing.state;
         }
 
         /** The groups of the stream, and of those consumers that nobody else has the state of. */
         private void listGroups(List<String> names) {
-            names.add(origin.group());
+            names.add(identity.group());
             listConsumers(names);
         }
 
         private void listConsumers(List<String> names) {
             for (ConsumerFiles consumer : consumers.values()) {
-                if (consumer.isAlone) {
-                    names.add(consumer.origin.group());
+                if (consumer.isUnreplicated) {
+                    names.add(consumer.identity.group());
                 }
             }
         }
 
         private void listConsumersInMemory(List<String> names) {
             for (ConsumerFiles consumer : consumers.values()) {
-                if (consumer.isAlone && consumer.storage == Storage.MEMORY) {
-                    names.add(consumer.origin.group());
+                if (consumer.isUnreplicated && consumer.storage == Storage.MEMORY) {
+                    names.add(consumer.identity.group());
                 }
             }
         }
 
         /** A server starts; what it says of consumers that it cannot read goes to {@code warnings}. */
-        private void readConsumers(boolean discards, String stream, Consumer<String> warnings) {
+        private void recoverConsumers(boolean discards, String stream, Consumer<String> warnings) {
             consumers.forEach((name, files) -> {
-                ConsumerFile damaged = files.damaged;
-                ConsumerState read = damaged == null ? files.state : damaged.read(files.state);
-                if (read == null) {
+                ConsumerStateFile corrupted = files.corrupted;
+                ConsumerState recovered = corrupted == null ? files.state : corrupted.read(files.state);
+                if (recovered == null) {
                     warnings.accept("Error adding consumer '" + stream + " > " + name
                             + "': error creating store for consumer: corrupt state file (10104)");
                 }
-                files.damaged = null;
-                files.state = read == null || (discards && read != files.state) ? new ConsumerState() : read;
+                files.corrupted = null;
+                files.state =
+                        recovered == null || (discards && recovered != files.state) ? new ConsumerState() : recovered;
             });
         }
 
@@ -124,36 +125,36 @@ public final class ServerDisk {
          * The stream may have lost for good what consumers have given out already: those that are alone with it shall not miss what comes in its place. One with
          * replicas gets its end back from them.
          */
-        private void takeConsumersBack(String stream, Consumer<String> warnings) {
+        private void rewindConsumers(String stream, Consumer<String> warnings) {
             consumers.forEach((name, files) -> {
                 long delivered = files.state.deliveredStream();
-                if (files.isAlone && delivered > store.lastSeq()) {
+                if (files.isUnreplicated && delivered > store.lastSeq()) {
                     warnings.accept("JetStream consumer '" + stream + " > " + name + "' delivered sequence " + delivered
                             + " past last stream sequence of " + store.lastSeq());
-                    files.state.takeBackTo(store.lastSeq());
+                    files.state.truncateTo(store.lastSeq());
                 }
             });
         }
 
         /**
          * What is in memory is gone; when something was last given out or acknowledged is in no file, only in the log of those with replicas. {@code killedAt}: virtual µs, or
-         * never; the groups of those whose files were behind then go to {@code losers}.
+         * never; the groups of those whose files were behind then go to {@code affectedGroups}.
          */
-        private void forgetConsumers(long killedAt, List<String> losers) {
+        private void dropVolatileConsumerState(long killedAt, List<String> affectedGroups) {
             consumers.values().removeIf(consumer -> consumer.storage == Storage.MEMORY);
             for (ConsumerFiles consumer : consumers.values()) {
-                if (consumer.isAlone) {
-                    consumer.state.forgetTimes();
-                    if (killedAt != Micros.NEVER && consumer.state.processKilled(killedAt)) {
-                        losers.add(consumer.origin.group());
+                if (consumer.isUnreplicated) {
+                    consumer.state.clearActivityTimes();
+                    if (killedAt != Micros.NEVER && consumer.state.onProcessKilled(killedAt)) {
+                        affectedGroups.add(consumer.identity.group());
                     }
                 }
             }
         }
 
         /** The meta group says something else of the stream: a scale-up renames its group. */
-        void belongTo(StreamAssignment stream) {
-            origin = new Origin(origin.created(), stream.group().name());
+        void updateIdentity(StreamAssignment stream) {
+            identity = new AssetIdentity(identity.created(), stream.group().name());
         }
 
         /** The consumer is deleted. Gives whether there was anything of it. */
@@ -180,33 +181,35 @@ public final class ServerDisk {
             return consumers.entrySet().stream()
                     .anyMatch(c -> !known.contains(c.getKey())
                             && Subjects.matchesAny(c.getValue().config.filters(), subject)
-                            && c.getValue().state.needs(seq, c.getValue().config.ackPolicy()));
+                            && c.getValue()
+                                    .state
+                                    .needsAck(seq, c.getValue().config.ackPolicy()));
         }
     }
 
     private static final class ConsumerFiles {
-        private Origin origin;
+        private AssetIdentity identity;
         private ConsumerConfig config;
-        private boolean isAlone;
+        private boolean isUnreplicated;
         private Storage storage = Storage.FILE;
         private ConsumerState state;
-        private @Nullable ConsumerFile damaged;
+        private @Nullable ConsumerStateFile corrupted;
 
-        ConsumerFiles(Origin origin, ConsumerConfig config, ConsumerState state) {
-            this.origin = origin;
+        ConsumerFiles(AssetIdentity identity, ConsumerConfig config, ConsumerState state) {
+            this.identity = identity;
             this.config = config;
             this.state = state;
         }
     }
 
     /** When a store is synced from {@code now} on. */
-    public interface Syncs {
-        SyncTimes of(long number, long now);
+    public interface StoreSyncPolicy {
+        SyncSchedule find(long number, long now);
     }
 
     /** Uniform in [0, 1). */
-    public interface Draws {
-        double of(long store, long draw);
+    public interface FaultRandom {
+        double find(long store, long draw);
     }
 
     private static final String SEPARATOR = " > ";
@@ -214,13 +217,13 @@ public final class ServerDisk {
     /** What a write to a full disk says. */
     public static final String NO_SPACE = "no space left on device";
 
-    private final Named<StreamFiles> streams = new Named<>();
+    private final NameIndex<StreamFiles> streams = new NameIndex<>();
     private boolean full;
-    private Syncs syncs = (number, now) -> SyncTimes.NONE;
-    private long opened;
+    private StoreSyncPolicy syncPolicy = (number, now) -> SyncSchedule.NONE;
+    private long storesCreated;
 
     /** By {@link #key}. */
-    Named<StreamFiles> streams() {
+    NameIndex<StreamFiles> streams() {
         return streams;
     }
 
@@ -229,42 +232,42 @@ public final class ServerDisk {
     }
 
     /** Whether there is something of a stream of that name. */
-    boolean has(String account, String stream) {
+    boolean contains(String account, String stream) {
         return streams.get(key(account, stream)) != null;
     }
 
     /** Whether there are files of that very stream. */
-    boolean has(StreamAssignment stream) {
-        return of(stream) != null;
+    boolean contains(StreamAssignment stream) {
+        return find(stream) != null;
     }
 
-    private @Nullable StreamFiles of(StreamAssignment stream) {
-        StreamFiles there = streams.get(key(stream.account(), stream.name()));
-        return there == null || stream.origin().isAnotherThan(there.origin) ? null : there;
+    private @Nullable StreamFiles find(StreamAssignment stream) {
+        StreamFiles existing = streams.get(key(stream.account(), stream.name()));
+        return existing == null || stream.identity().isDifferentAsset(existing.identity) ? null : existing;
     }
 
     /** The files of a stream: what is there, or new ones if that is nothing or another stream's of its name. {@code clock}: virtual µs. */
     StreamFiles open(StreamAssignment stream, LongSupplier clock) {
-        StreamFiles there = of(stream);
-        if (there != null) {
-            there.belongTo(stream);
-            return there;
+        StreamFiles existing = find(stream);
+        if (existing != null) {
+            existing.updateIdentity(stream);
+            return existing;
         }
-        StreamFiles files = new StreamFiles(stream, new StreamStore(stream.config()), opened++);
+        StreamFiles files = new StreamFiles(stream, new StreamStore(stream.config()), storesCreated++);
         if (files.storage == Storage.FILE) {
-            keepOnDisk(files, clock);
+            makePersistent(files, clock);
         }
         streams.put(files);
         return files;
     }
 
-    private void keepOnDisk(StreamFiles files, LongSupplier clock) {
-        files.store.keepOnDisk(clock);
-        files.store.syncedBy(syncs.of(files.number, clock.getAsLong()));
+    private void makePersistent(StreamFiles files, LongSupplier clock) {
+        files.store.enableJournal(clock);
+        files.store.setSyncTimes(syncPolicy.find(files.number, clock.getAsLong()));
     }
 
     /** Whether nothing more fits on it. */
-    public void fill(boolean isFull) {
+    public void setFull(boolean isFull) {
         full = isFull;
     }
 
@@ -273,27 +276,27 @@ public final class ServerDisk {
     }
 
     /** From {@code now} on the stores are synced so. */
-    public void syncedBy(long now, Syncs times) {
-        syncs = times;
-        for (StreamFiles files : streams.inOrder()) {
-            files.store.syncedBy(times.of(files.number, now));
+    public void setSyncPolicy(long now, StoreSyncPolicy times) {
+        syncPolicy = times;
+        for (StreamFiles files : streams.sorted()) {
+            files.store.setSyncTimes(times.find(files.number, now));
         }
     }
 
     /** The process that syncs is paused. */
-    public void freezeSyncs() {
-        streams.inOrder().forEach(files -> files.store.freezeSyncs());
+    public void pauseSyncs() {
+        streams.sorted().forEach(files -> files.store.pauseSyncs());
     }
 
     /** It goes on: syncs that were due meanwhile are made now. */
-    public void thawSyncs() {
-        streams.inOrder().forEach(files -> files.store.thawSyncs());
+    public void resumeSyncs() {
+        streams.sorted().forEach(files -> files.store.resumeSyncs());
     }
 
     /** The groups of streams, and of consumers without replicas, that are gone with the process. */
     public List<String> groupsInMemory() {
         List<String> names = new ArrayList<>();
-        for (StreamFiles files : streams.inOrder()) {
+        for (StreamFiles files : streams.sorted()) {
             if (files.storage == Storage.MEMORY) {
                 files.listGroups(names);
             } else {
@@ -308,58 +311,58 @@ public final class ServerDisk {
      *
      * @return the groups of consumers that have lost something
      */
-    public List<String> processEnded(boolean clean, long now) {
-        List<String> losers = new ArrayList<>();
+    public List<String> onProcessExit(boolean clean, long now) {
+        List<String> affectedGroups = new ArrayList<>();
         streams.removeIf(files -> files.storage == Storage.MEMORY);
-        for (StreamFiles files : streams.inOrder()) {
+        for (StreamFiles files : streams.sorted()) {
             files.indexed = clean;
-            files.forgetConsumers(clean ? Micros.NEVER : now, losers);
+            files.dropVolatileConsumerState(clean ? Micros.NEVER : now, affectedGroups);
             if (clean) {
                 files.store.flush();
             } else {
-                files.store.processKilled();
+                files.store.onProcessKilled();
             }
         }
-        return losers;
+        return affectedGroups;
     }
 
     /**
      * The power has failed, after the process has ended. Consumer states are never synced (fault model, section 4.1), unless each write is.
-     * {@code draws}: random bits, by the number of a store.
+     * {@code random}: random bits, by the number of a store.
      *
      * @return the groups of the streams and consumers that have lost something
      */
-    public List<String> powerOff(Unsynced mode, boolean always, LongUnaryOperator draws) {
-        List<String> losers = new ArrayList<>();
-        for (StreamFiles files : streams.inOrder()) {
-            files.shortened = files.store.powerOff(mode, draws.applyAsLong(files.number));
-            if (files.shortened) {
-                losers.add(files.origin.group());
+    public List<String> powerOff(UnsyncedWritePolicy mode, boolean syncAlways, LongUnaryOperator random) {
+        List<String> affectedGroups = new ArrayList<>();
+        for (StreamFiles files : streams.sorted()) {
+            files.truncated = files.store.powerOff(mode, random.applyAsLong(files.number));
+            if (files.truncated) {
+                affectedGroups.add(files.identity.group());
             }
-            if (!always && mode != Unsynced.KEEP) {
-                files.listConsumers(losers);
+            if (!syncAlways && mode != UnsyncedWritePolicy.KEEP) {
+                files.listConsumers(affectedGroups);
                 files.consumers.clear();
             }
         }
-        return losers;
+        return affectedGroups;
     }
 
     /**
      * Something happens to the files that messages lie in.
      *
-     * @param draws numbers in [0, 1), by the number of a store and their own
+     * @param random numbers in [0, 1), by the number of a store and their own
      * @return the groups of the streams that may be hit
      */
-    public List<String> harm(Harm harm, Draws draws) {
-        List<String> hit = new ArrayList<>();
-        for (StreamFiles files : streams.inOrder()) {
+    public List<String> corruptMessages(FileCorruption corruption, FaultRandom random) {
+        List<String> affectedGroups = new ArrayList<>();
+        for (StreamFiles files : streams.sorted()) {
             if (files.storage == Storage.FILE && files.store.messages() > 0) {
                 long[] draw = {0};
-                files.blocks.harm(files.store, harm, () -> draws.of(files.number, draw[0]++));
-                files.listGroups(hit);
+                files.blocks.corrupt(files.store, corruption, () -> random.find(files.number, draw[0]++));
+                files.listGroups(affectedGroups);
             }
         }
-        return hit;
+        return affectedGroups;
     }
 
     /**
@@ -367,62 +370,63 @@ public final class ServerDisk {
      *
      * @return the groups of these consumers and of their streams
      */
-    public List<String> harmConsumers(Harm harm, Draws draws) {
-        List<String> hit = new ArrayList<>();
-        for (StreamFiles files : streams.inOrder()) {
+    public List<String> corruptConsumerStates(FileCorruption corruption, FaultRandom random) {
+        List<String> affectedGroups = new ArrayList<>();
+        for (StreamFiles files : streams.sorted()) {
             if (files.storage == Storage.FILE && !files.consumers.isEmpty()) {
                 long[] draw = {0};
-                hit.add(files.origin.group());
+                affectedGroups.add(files.identity.group());
                 for (ConsumerFiles consumer : files.consumers.values()) {
-                    consumer.damaged = ConsumerFile.hit(consumer.state, harm, () -> draws.of(files.number, draw[0]++));
-                    hit.add(consumer.origin.group());
+                    consumer.corrupted = ConsumerStateFile.corrupt(
+                            consumer.state, corruption, () -> random.find(files.number, draw[0]++));
+                    affectedGroups.add(consumer.identity.group());
                 }
             }
         }
-        return hit;
+        return affectedGroups;
     }
 
     /** The files with the configurations of streams do not match their checksums any more. */
-    public void harmMeta() {
-        streams.inOrder().forEach(files -> files.damagedMeta = files.store.config());
+    public void corruptStreamConfigs() {
+        streams.sorted().forEach(files -> files.corruptedConfig = files.store.config());
     }
 
     /** The indexes of the files that messages lie in cannot be read; a running process writes them anew when it ends. */
-    public void harmIndexes() {
-        streams.inOrder().forEach(files -> files.indexed = false);
+    public void corruptIndexes() {
+        streams.sorted().forEach(files -> files.indexed = false);
     }
 
     /** Bytes of messages that a process has to go through when it starts. */
     public long bytesWithoutIndex() {
         long sum = 0;
-        for (StreamFiles files : streams.inOrder()) {
+        for (StreamFiles files : streams.sorted()) {
             sum += files.indexed ? 0 : files.store.bytes();
         }
         return sum;
     }
 
     /** What there is, of all accounts. */
-    record Found(int streams, int consumers, long messages, long bytes) {
-        static final Found NOTHING = new Found(0, 0, 0, 0);
+    record DiskSummary(int streams, int consumers, long messages, long bytes) {
+        static final DiskSummary EMPTY = new DiskSummary(0, 0, 0, 0);
     }
 
-    Found found() {
+    DiskSummary summary() {
         int consumers = 0;
         long messages = 0;
         long bytes = 0;
-        List<StreamFiles> all = streams.inOrder();
+        List<StreamFiles> all = streams.sorted();
         for (StreamFiles files : all) {
             consumers += files.consumers.size();
             messages += files.store.messages();
             bytes += files.store.bytes();
         }
-        return new Found(all.size(), consumers, messages, bytes);
+        return new DiskSummary(all.size(), consumers, messages, bytes);
     }
 
     /** Bytes of messages, by account. */
     SortedMap<String, Long> bytes() {
         SortedMap<String, Long> bytes = new TreeMap<>();
-        for (StreamFiles files : streams.inOrder()) {
+        for (StreamFiles files : streams.sorted()) {
             String account = files.name.substring(0, files.name.indexOf(SEPARATOR));
             bytes.merge(account, files.store.bytes(), Long::sum);
         }
@@ -432,15 +436,15 @@ public final class ServerDisk {
     /** The groups of all streams, and of those consumers that nobody else has the state of. */
     public List<String> groups() {
         List<String> names = new ArrayList<>();
-        streams.inOrder().forEach(files -> files.listGroups(names));
+        streams.sorted().forEach(files -> files.listGroups(names));
         return names;
     }
 
     /** The groups of such consumers of these streams, which are groups, too. */
-    public List<String> consumersOf(List<String> streamGroups) {
+    public List<String> consumerGroupsOf(List<String> streamGroups) {
         List<String> names = new ArrayList<>();
-        for (StreamFiles files : streams.inOrder()) {
-            if (streamGroups.contains(files.origin.group())) {
+        for (StreamFiles files : streams.sorted()) {
+            if (streamGroups.contains(files.identity.group())) {
                 files.listConsumers(names);
             }
         }
@@ -449,7 +453,7 @@ public final class ServerDisk {
 
     /** The next {@code count} syncs of the files that messages lie in report success, and do nothing. */
     public void loseSyncs(int count) {
-        for (StreamFiles files : streams.inOrder()) {
+        for (StreamFiles files : streams.sorted()) {
             files.store.loseSyncs(count);
         }
     }
@@ -460,22 +464,22 @@ public final class ServerDisk {
      * @param warnings are told what it finds damaged besides messages
      * @return the groups of the streams that it has given up
      */
-    public List<String> read(RaftProfile profile, LongSupplier clock, Consumer<String> warnings) {
-        boolean discards = profile.discardsDamagedReplicas();
+    public List<String> recover(RaftProfile profile, LongSupplier clock, Consumer<String> warnings) {
+        boolean discards = profile.discardsCorruptReplicas();
         List<String> discarded = new ArrayList<>();
-        for (StreamFiles files : streams.inOrder()) {
-            if (files.store.config().equals(files.damagedMeta)) {
+        for (StreamFiles files : streams.sorted()) {
+            if (files.store.config().equals(files.corruptedConfig)) {
                 warnings.accept("Stream metafile of '" + files.name + "': checksums do not match");
             }
-            files.readConsumers(discards, files.name, warnings);
-            boolean damaged = files.blocks.read(files.store, files.indexed) > 0 || files.shortened;
-            files.shortened = false;
-            if (damaged && discards && files.store.config().numReplicas() > 1) {
+            files.recoverConsumers(discards, files.name, warnings);
+            boolean corrupted = files.blocks.recover(files.store, files.indexed) > 0 || files.truncated;
+            files.truncated = false;
+            if (corrupted && discards && files.store.config().numReplicas() > 1) {
                 files.store = new StreamStore(files.store.config());
-                keepOnDisk(files, clock);
-                discarded.add(files.origin.group());
-            } else if (profile.takesConsumersBack() && files.store.config().numReplicas() == 1) {
-                files.takeConsumersBack(files.name, warnings);
+                makePersistent(files, clock);
+                discarded.add(files.identity.group());
+            } else if (profile.rewindsConsumers() && files.store.config().numReplicas() == 1) {
+                files.rewindConsumers(files.name, warnings);
             }
         }
         return discarded;

@@ -14,32 +14,32 @@ public interface ServerSockets {
         }
 
         @Override
-        public List<Closed> closed() {
+        public List<ClosedClient> closed() {
             return List.of();
         }
 
         @Override
-        public long everConnected() {
+        public long totalConnections() {
             return 0;
         }
 
         @Override
-        public DataStats pastIn() {
+        public DataStats closedClientsIn() {
             return DataStats.NONE;
         }
 
         @Override
-        public DataStats pastIn(String account) {
+        public DataStats closedClientsIn(String account) {
             return DataStats.NONE;
         }
 
         @Override
-        public DataStats pastOut() {
+        public DataStats closedClientsOut() {
             return DataStats.NONE;
         }
 
         @Override
-        public DataStats pastOut(String account) {
+        public DataStats closedClientsOut(String account) {
             return DataStats.NONE;
         }
 
@@ -76,8 +76,8 @@ public interface ServerSockets {
             DataStats out,
             List<Subscription> subscriptions) {
         /** Whether it listens to a subject that the filter has in it. */
-        boolean hears(String filter) {
-            return subscriptions.stream().anyMatch(each -> Subjects.matches(each.subject(), filter));
+        boolean subscribesTo(String filter) {
+            return subscriptions.stream().anyMatch(subscription -> Subjects.matches(subscription.subject(), filter));
         }
     }
 
@@ -92,7 +92,7 @@ public interface ServerSockets {
     record Subscription(String subject, String queue, String sid, long msgs, long max) {}
 
     /** A client as it was when its connection ended, when that was, and why in NATS's words ({@code ClosedState}). */
-    record Closed(Client client, long stop, String reason) {}
+    record ClosedClient(Client client, long stop, String reason) {}
 
     /** Another server that is connected. */
     record Peer(int index, String id, long since, long rttMicros) {}
@@ -101,22 +101,22 @@ public interface ServerSockets {
     List<Client> clients();
 
     /** Those that are gone, the latest last; after very many the first ones are forgotten. */
-    List<Closed> closed();
+    List<ClosedClient> closed();
 
     /** How many clients have connected since the process started. */
-    long everConnected();
+    long totalConnections();
 
     /** What clients that are gone had sent. */
-    DataStats pastIn();
+    DataStats closedClientsIn();
 
     /** The same of one account's. */
-    DataStats pastIn(String account);
+    DataStats closedClientsIn(String account);
 
     /** What clients that are gone had got. */
-    DataStats pastOut();
+    DataStats closedClientsOut();
 
     /** The same of one account's. */
-    DataStats pastOut(String account);
+    DataStats closedClientsOut(String account);
 
     /** The servers that it has a connection to, in order of their indices. */
     List<Peer> peers();

@@ -21,7 +21,7 @@ import java.util.List;
 public record ServerSpec(
         int index,
         String name,
-        Release release,
+        ServerRelease release,
         String cluster,
         String host,
         String id,

@@ -18,48 +18,49 @@ final class SystemApi {
     private static final int BAD_REQUEST = 400;
 
     private final ApiContext api;
-    private final Reports reports;
-    private final Monitor monitor;
+    private final ServerReporter reporter;
+    private final MonitorService monitor;
 
-    SystemApi(ApiContext api, Reports reports, Monitor monitor) {
+    SystemApi(ApiContext api, ServerReporter reporter, MonitorService monitor) {
         this.api = api;
-        this.reports = reports;
+        this.reporter = reporter;
         this.monitor = monitor;
     }
 
     /** {@code $SYS.REQ.SERVER.PING.JSZ} or one server's. */
     void jsz(ApiCall call) {
-        if (isMalformed(call)) {
+        if (rejectIfMalformed(call)) {
             return;
         }
         ApiRequest.Jsz request = call.request() instanceof ApiRequest.Jsz jsz
                 ? jsz
                 : new ApiRequest.Jsz(JszOptions.NONE, EventFilter.ALL);
-        if (!passes(request.filter())) {
+        if (!matchesFilter(request.filter())) {
             return;
         }
-        JetStreamInfo info = reports.jetStream(request.options());
+        JetStreamInfo info = reporter.jetStream(request.options());
         if (info != null) {
-            api.world.reply(call.reply(), new ApiResponse.Jsz(reports.serverInfo(), info));
+            api.runtime.reply(call.reply(), new ApiResponse.Jsz(reporter.serverInfo(), info));
         }
     }
 
     /** {@code $SYS.REQ.SERVER.PING}. */
     void statsz(ApiCall call) {
-        if (isMalformed(call)) {
+        if (rejectIfMalformed(call)) {
             return;
         }
         EventFilter filter = call.request() instanceof ApiRequest.Statsz statsz ? statsz.filter() : EventFilter.ALL;
-        if (passes(filter)) {
-            api.world.reply(call.reply(), new ApiResponse.Statsz(reports.serverInfo(), reports.stats()));
+        if (matchesFilter(filter)) {
+            api.runtime.reply(call.reply(), new ApiResponse.Statsz(reporter.serverInfo(), reporter.stats()));
         }
     }
 
     /** Every server answers a body that cannot be read, whomever it asks. */
-    private boolean isMalformed(ApiCall call) {
-        if (call.request() instanceof ApiRequest.Malformed bad) {
-            api.world.reply(
-                    call.reply(), new ApiResponse.SystemError(reports.serverInfo(), false, BAD_REQUEST, bad.error()));
+    private boolean rejectIfMalformed(ApiCall call) {
+        if (call.request() instanceof ApiRequest.Malformed malformed) {
+            api.runtime.reply(
+                    call.reply(),
+                    new ApiResponse.SystemError(reporter.serverInfo(), false, BAD_REQUEST, malformed.error()));
             return true;
         }
         return false;
@@ -67,60 +68,63 @@ final class SystemApi {
 
     /** The other services of {@code $SYS.REQ.SERVER}. */
     void monitor(ApiCall call) {
-        if (!isMalformed(call) && call.request() instanceof ApiRequest.Monitor request && passes(request.filter())) {
+        if (!rejectIfMalformed(call)
+                && call.request() instanceof ApiRequest.Monitor request
+                && matchesFilter(request.filter())) {
             boolean isKick = request.options() instanceof MonitorOptions.Kick;
-            answer(call, monitor.ask(request.options()), !isKick);
+            respond(call, monitor.query(request.options()), !isKick);
         }
     }
 
     /** {@code $SYS.REQ.ACCOUNT.<account>.<service>}; {@code PING} is every account. The body is that of the service. */
     void accountService(ApiCall call, String account) {
-        if (isMalformed(call)) {
+        if (rejectIfMalformed(call)) {
             return;
         }
-        if (call.request() instanceof ApiRequest.Jsz jsz && passes(jsz.filter())) {
-            answer(call, monitor.jetStreamOf(account, jsz.options()), true);
-        } else if (call.request() instanceof ApiRequest.Monitor request && passes(request.filter())) {
+        if (call.request() instanceof ApiRequest.Jsz jsz && matchesFilter(jsz.filter())) {
+            respond(call, monitor.accountJsz(account, jsz.options()), true);
+        } else if (call.request() instanceof ApiRequest.Monitor request && matchesFilter(request.filter())) {
             accountService(call, account, request.options());
         }
     }
 
     private void accountService(ApiCall call, String account, MonitorOptions options) {
         if (options instanceof MonitorOptions.AccountInfo) {
-            answer(call, monitor.infoOf(account), true);
+            respond(call, monitor.accountInfo(account), true);
         } else if (options instanceof MonitorOptions.Connz connz) {
-            answer(call, monitor.ask(connz.of(account)), true);
+            respond(call, monitor.query(connz.forAccount(account)), true);
         } else if (options instanceof MonitorOptions.Subsz subsz) {
-            answer(call, monitor.ask(subsz.of(account)), true);
+            respond(call, monitor.query(subsz.forAccount(account)), true);
         } else if (options instanceof MonitorOptions.Leafz) {
-            answer(call, monitor.ask(options), true);
+            respond(call, monitor.query(options), true);
         } else if (options instanceof MonitorOptions.Accstatz accstatz) {
-            statz(call, account.equals("PING") ? accstatz : accstatz.of(account));
+            statz(call, account.equals("PING") ? accstatz : accstatz.forAccount(account));
         }
     }
 
     /** Only where the accounts have connections somebody answers. */
     private void statz(ApiCall call, MonitorOptions.Accstatz options) {
-        Monitor.Result result = monitor.ask(options);
-        boolean isEmpty = result instanceof Monitor.Result.Answer answer
-                && answer.data() instanceof MonitorData.AccountStats stats
+        MonitorService.MonitorResult result = monitor.query(options);
+        boolean isEmpty = result instanceof MonitorService.MonitorResult.Success success
+                && success.data() instanceof MonitorData.AccountStats stats
                 && stats.accounts().isEmpty();
         if (!isEmpty) {
-            answer(call, result, true);
+            respond(call, result, true);
         }
     }
 
-    private void answer(ApiCall call, Monitor.Result result, boolean nullData) {
-        if (result instanceof Monitor.Result.Answer answer) {
-            api.world.reply(call.reply(), new ApiResponse.Monitor(reports.serverInfo(), answer.data()));
-        } else if (result instanceof Monitor.Result.Refused refused) {
-            api.world.reply(
+    private void respond(ApiCall call, MonitorService.MonitorResult result, boolean nullData) {
+        if (result instanceof MonitorService.MonitorResult.Success success) {
+            api.runtime.reply(call.reply(), new ApiResponse.Monitor(reporter.serverInfo(), success.data()));
+        } else if (result instanceof MonitorService.MonitorResult.Failure failure) {
+            api.runtime.reply(
                     call.reply(),
-                    new ApiResponse.SystemError(reports.serverInfo(), nullData, refused.code(), refused.description()));
+                    new ApiResponse.SystemError(
+                            reporter.serverInfo(), nullData, failure.code(), failure.description()));
         }
     }
 
-    private boolean passes(EventFilter filter) {
+    private boolean matchesFilter(EventFilter filter) {
         ServerSpec spec = api.spec;
         boolean exact = filter.exactMatch();
         return matches(filter.name(), spec.name(), exact)
@@ -130,8 +134,8 @@ final class SystemApi {
                 && spec.tags().containsAll(filter.tags());
     }
 
-    private static boolean matches(String wanted, String own, boolean exact) {
-        return wanted.isEmpty() || (exact ? own.equals(wanted) : own.contains(wanted));
+    private static boolean matches(String pattern, String value, boolean exact) {
+        return pattern.isEmpty() || (exact ? value.equals(pattern) : value.contains(pattern));
     }
 
     /** {@code $JS.API.INFO}: the meta leader answers. */
@@ -144,10 +148,10 @@ final class SystemApi {
             if (level != null) {
                 api.fail(call, type, level);
             } else if (api.isEnabled(call.client().account())) {
-                api.answer(
+                api.respond(
                         call,
                         new ApiResponse.Account(
-                                reports.accountInfo(call.client().account())));
+                                reporter.accountInfo(call.client().account())));
             } else {
                 api.fail(call, type, ApiErrors.NOT_ENABLED_FOR_ACCOUNT);
             }
@@ -167,12 +171,12 @@ final class SystemApi {
             api.fail(call, type, malformed);
             return;
         }
-        StepDownChoice.Choice choice = StepDownChoice.choose(api, call.request(), meta.view());
-        if (choice instanceof StepDownChoice.Choice.Refused refused) {
-            api.fail(call, type, refused.error());
-        } else if (choice instanceof StepDownChoice.Choice.Peer chosen) {
+        StepDownSelector.Successor choice = StepDownSelector.select(api, call.request(), meta.view());
+        if (choice instanceof StepDownSelector.Successor.Rejected failure) {
+            api.fail(call, type, failure.error());
+        } else if (choice instanceof StepDownSelector.Successor.Peer chosen) {
             meta.stepDown(chosen.peer(), api.nodes.online());
-            api.answer(call, new ApiResponse.Success(type));
+            api.respond(call, new ApiResponse.Success(type));
         }
     }
 
@@ -188,7 +192,8 @@ final class SystemApi {
             api.fail(call, type, error);
             return;
         }
-        int peer = find((ApiRequest.ServerRemove) call.request(), meta.view().peers());
+        int peer =
+                findPeer((ApiRequest.ServerRemove) call.request(), meta.view().peers());
         if (peer < 0) {
             api.fail(call, type, ApiErrors.SERVER_NOT_MEMBER);
             return;
@@ -214,17 +219,17 @@ final class SystemApi {
     }
 
     /** By id if one is given, else by the name of a server that has been heard of. */
-    private int find(ApiRequest.ServerRemove request, long members) {
+    private int findPeer(ApiRequest.ServerRemove request, long members) {
         int peer = request.peerId().isEmpty()
-                ? api.directory.byName(request.peer())
-                : api.directory.byId(request.peerId());
+                ? api.directory.indexOfName(request.peer())
+                : api.directory.indexOfId(request.peerId());
         boolean known = peer >= 0 && (!request.peerId().isEmpty() || api.nodes.get(peer) != null);
         return known && (members & (1L << peer)) != 0 ? peer : -1;
     }
 
     /** Another {@code $JS.API} call straight from the system account (section 2.7): answered where the client is connected. */
-    void notForSystemAccount(ApiCall call) {
-        if (call.entry() == api.spec.index()) {
+    void rejectForSystemAccount(ApiCall call) {
+        if (call.entryServer() == api.spec.index()) {
             api.fail(call, "system_response", ApiErrors.NOT_ENABLED_FOR_ACCOUNT);
         }
     }

@@ -10,7 +10,7 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.JetStreamConfig;
 import wavetank.core.api.JetStreamUsage;
 import wavetank.core.api.StreamInfo;
-import wavetank.core.source.CopyMessage;
+import wavetank.core.source.SourceMessage;
 import wavetank.core.stream.StreamSync;
 
 /** What servers say to each other outside of RAFT. */
@@ -38,18 +38,19 @@ public sealed interface SystemMessage {
     record AssignmentFailed(String account, String stream, String consumer, ApiError error, boolean update, Inbox reply)
             implements SystemMessage {}
 
-    /** Whoever leads one of these shall tell its state; {@code consumersOf} empty: {@code names} are streams. */
-    record InfoQuery(long id, String account, String consumersOf, List<String> names) implements SystemMessage {}
+    /** Whoever leads one of these shall tell its state; {@code parentStream} empty: {@code names} are streams. */
+    record InfoQuery(long id, String account, String parentStream, List<String> names) implements SystemMessage {}
 
-    record InfoAnswer(long id, List<StreamInfo> streams, List<ConsumerInfo> consumers) implements SystemMessage {}
+    record InfoResponse(long id, List<StreamInfo> streams, List<ConsumerInfo> consumers) implements SystemMessage {}
 
     /** Members of a stream copy messages. */
-    record Sync(String account, String stream, StreamSync message) implements SystemMessage {}
+    record Catchup(String account, String stream, StreamSync message) implements SystemMessage {}
 
     /** What a stream's copies and those who feed them say; {@code stream}: the one that shall hear it. */
-    record Copy(String account, String stream, CopyMessage message) implements SystemMessage {}
+    record Source(String account, String stream, SourceMessage message) implements SystemMessage {}
 
     /** Bytes that the sender stores for each account, memory and file, and the API calls that it has answered to it. */
-    record Usage(SortedMap<String, Long> memory, SortedMap<String, Long> storage, SortedMap<String, ApiStats> calls)
+    record AccountUsage(
+            SortedMap<String, Long> memory, SortedMap<String, Long> storage, SortedMap<String, ApiStats> calls)
             implements SystemMessage {}
 }

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 record CounterSources(SortedMap<String, SortedMap<String, BigInteger>> sums) {
     static final CounterSources NONE = new CounterSources(new TreeMap<>());
 
-    private static final String TEXT = "\"((?:[^\"\\\\]|\\\\.)*+)\"";
-    private static final Pattern SUM = Pattern.compile(TEXT + ":\"(-?\\d+)\"(?:,(?=\")|(?=}))");
-    private static final Pattern STREAM = Pattern.compile(TEXT + ":\\{");
+    private static final String JSON_STRING = "\"((?:[^\"\\\\]|\\\\.)*+)\"";
+    private static final Pattern SUM = Pattern.compile(JSON_STRING + ":\"(-?\\d+)\"(?:,(?=\")|(?=}))");
+    private static final Pattern STREAM = Pattern.compile(JSON_STRING + ":\\{");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))");
 
     /** What a header says, or null if that is no such thing; nothing if there is none. */
@@ -25,43 +25,44 @@ record CounterSources(SortedMap<String, SortedMap<String, BigInteger>> sums) {
             return NONE;
         }
         SortedMap<String, SortedMap<String, BigInteger>> sums = new TreeMap<>();
-        Matcher text = STREAM.matcher(header);
-        int at = header.startsWith("{\"") ? 1 : -1;
-        while (at > 0 && text.usePattern(STREAM).region(at, header.length()).lookingAt()) {
-            SortedMap<String, BigInteger> ofStream = new TreeMap<>();
-            sums.put(unescaped(text.group(1)), ofStream);
-            at = text.end();
-            while (text.usePattern(SUM).region(at, header.length()).lookingAt()) {
-                ofStream.put(unescaped(text.group(1)), new BigInteger(text.group(2)));
-                at = text.end();
+        Matcher matcher = STREAM.matcher(header);
+        int position = header.startsWith("{\"") ? 1 : -1;
+        while (position > 0
+                && matcher.usePattern(STREAM).region(position, header.length()).lookingAt()) {
+            SortedMap<String, BigInteger> subjectSums = new TreeMap<>();
+            sums.put(unescape(matcher.group(1)), subjectSums);
+            position = matcher.end();
+            while (matcher.usePattern(SUM).region(position, header.length()).lookingAt()) {
+                subjectSums.put(unescape(matcher.group(1)), new BigInteger(matcher.group(2)));
+                position = matcher.end();
             }
-            at += header.startsWith("},", at) ? 2 : 1;
+            position += header.startsWith("},", position) ? 2 : 1;
         }
-        return at == header.length() - 1 && header.endsWith("}}") ? new CounterSources(sums) : null;
+        return position == header.length() - 1 && header.endsWith("}}") ? new CounterSources(sums) : null;
     }
 
     /** What that subject of that stream had come to. */
-    BigInteger of(String stream, String subject) {
-        SortedMap<String, BigInteger> ofStream = sums.get(stream);
-        return ofStream == null ? BigInteger.ZERO : ofStream.getOrDefault(subject, BigInteger.ZERO);
+    BigInteger sum(String stream, String subject) {
+        SortedMap<String, BigInteger> subjectSums = sums.get(stream);
+        return subjectSums == null ? BigInteger.ZERO : subjectSums.getOrDefault(subject, BigInteger.ZERO);
     }
 
     CounterSources with(String stream, String subject, BigInteger sum) {
-        SortedMap<String, SortedMap<String, BigInteger>> more = new TreeMap<>(sums);
-        SortedMap<String, BigInteger> ofStream = new TreeMap<>(sums.getOrDefault(stream, new TreeMap<>()));
-        ofStream.put(subject, sum);
-        more.put(stream, ofStream);
-        return new CounterSources(more);
+        SortedMap<String, SortedMap<String, BigInteger>> updated = new TreeMap<>(sums);
+        SortedMap<String, BigInteger> subjectSums = new TreeMap<>(sums.getOrDefault(stream, new TreeMap<>()));
+        subjectSums.put(subject, sum);
+        updated.put(stream, subjectSums);
+        return new CounterSources(updated);
     }
 
     /** As the header has it. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("{");
-        sums.forEach((stream, ofStream) -> {
-            quoted(text, stream).append("{");
-            ofStream.forEach((subject, sum) ->
-                    quoted(text, subject).append('"').append(sum).append("\","));
+        sums.forEach((stream, subjectSums) -> {
+            appendKey(text, stream).append("{");
+            subjectSums.forEach((subject, sum) ->
+                    appendKey(text, subject).append('"').append(sum).append("\","));
             text.setLength(text.length() - 1);
             text.append("},");
         });
@@ -70,7 +71,7 @@ record CounterSources(SortedMap<String, SortedMap<String, BigInteger>> sums) {
     }
 
     /** A name as Go's JSON writes it, and a colon. Names of streams and subjects have no control characters. */
-    private static StringBuilder quoted(StringBuilder text, String name) {
+    private static StringBuilder appendKey(StringBuilder text, String name) {
         text.append('"');
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
@@ -85,11 +86,11 @@ record CounterSources(SortedMap<String, SortedMap<String, BigInteger>> sums) {
         return text.append("\":");
     }
 
-    private static String unescaped(String text) {
+    private static String unescape(String text) {
         return ESCAPED.matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) == null
-                                ? found.group(2)
-                                : String.valueOf((char) Integer.parseInt(found.group(1), 16))));
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        match.group(1) == null
+                                ? match.group(2)
+                                : String.valueOf((char) Integer.parseInt(match.group(1), 16))));
     }
 }

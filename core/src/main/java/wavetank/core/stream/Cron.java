@@ -49,8 +49,8 @@ final class Cron {
         }
     }
 
-    /** {@code a,b-c,d/step}; names stand for numbers from {@code least} on. */
-    private static Field field(String text, int least, int most, List<String> names) {
+    /** {@code a,b-c,d/step}; names stand for numbers from {@code min} on. */
+    private static Field field(String text, int min, int max, List<String> names) {
         long bits = 0;
         boolean any = false;
         for (String part : text.split(",")) {
@@ -58,11 +58,11 @@ final class Cron {
             int step = range.length == 2 ? number(range[1], List.of(), 0) : 1;
             String[] ends = range[0].split("-", 2);
             boolean open = ends[0].equals("*") || ends[0].equals("?");
-            int from = open ? least : number(ends[0], names, least);
+            int from = open ? min : number(ends[0], names, min);
             int to = open || (ends.length == 1 && range.length == 2)
-                    ? most
-                    : ends.length == 2 ? number(ends[1], names, least) : from;
-            if (step == 0 || from < least || to > most || from > to) {
+                    ? max
+                    : ends.length == 2 ? number(ends[1], names, min) : from;
+            if (step == 0 || from < min || to > max || from > to) {
                 throw new BadPatternException();
             }
             for (int each = from; each <= to; each += step) {

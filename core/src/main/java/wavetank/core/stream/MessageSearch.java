@@ -23,11 +23,11 @@ public final class MessageSearch {
     }
 
     /** The sequence of the last message of each subject under the filters up to {@code upTo}, in order. */
-    public static List<Long> lastOfSubjects(StreamStore store, List<String> filters, long upTo) {
+    public static List<Long> lastSeqPerSubject(StreamStore store, List<String> filters, long upTo) {
         List<Long> last = new ArrayList<>();
         ObjectOpenHashSet<String> found = new ObjectOpenHashSet<>();
         long first = Math.max(1, store.firstSeq());
-        for (long seq = Math.min(upTo, store.lastSeq()); seq >= first && found.size() < store.subjects(); seq--) {
+        for (long seq = Math.min(upTo, store.lastSeq()); seq >= first && found.size() < store.subjectCount(); seq--) {
             StoredMessage message = store.get(seq);
             if (message != null && found.add(message.subject()) && Subjects.matchesAny(filters, message.subject())) {
                 last.add(seq);
@@ -38,7 +38,7 @@ public final class MessageSearch {
     }
 
     /** The last sequence under one of the filters, which may have wildcards; 0 if there is none. */
-    public long last(List<String> filters) {
+    public long lastSeq(List<String> filters) {
         if (filters.size() == 1 && !Subjects.hasWildcards(filters.get(0))) {
             return store.lastSeqOf(filters.get(0));
         }
@@ -64,7 +64,7 @@ public final class MessageSearch {
     }
 
     /** The first sequence that was stored at that time or later; beyond the last if there is none. */
-    public long firstSince(Instant time) {
+    public long firstSeqSince(Instant time) {
         long micros = clock.micros(time);
         for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
             StoredMessage message = store.get(seq);
@@ -76,17 +76,17 @@ public final class MessageSearch {
     }
 
     /** Where a request for a message begins to look. */
-    public long startOf(ApiRequest.MessageGet get) {
-        Instant since = get.since();
-        return since == null ? get.seq() : firstSince(since);
+    public long startSeq(ApiRequest.MessageGet get) {
+        Instant since = get.startTime();
+        return since == null ? get.seq() : firstSeqSince(since);
     }
 
     /** The message that is asked for, or null. */
     public @Nullable StoredMessage find(ApiRequest.MessageGet get) {
         if (!get.lastBySubject().isEmpty()) {
-            return store.get(last(List.of(get.lastBySubject())));
+            return store.get(lastSeq(List.of(get.lastBySubject())));
         }
-        long seq = startOf(get);
+        long seq = startSeq(get);
         return get.nextBySubject().isEmpty() ? store.get(seq) : store.next(seq, List.of(get.nextBySubject()));
     }
 }

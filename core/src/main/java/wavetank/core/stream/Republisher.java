@@ -18,7 +18,7 @@ final class Republisher {
     private final StreamStore store;
 
     /** Of the configuration that was in force last. */
-    private @Nullable Republish known;
+    private @Nullable Republish cachedConfig;
 
     private @Nullable SubjectMapping mapping;
 
@@ -28,8 +28,8 @@ final class Republisher {
         this.store = store;
     }
 
-    /** {@code lastOfSubject}: the sequence before it under its subject, or 0. */
-    void stored(StoredMessage message, long lastOfSubject, WallClock clock) {
+    /** {@code previousSubjectSeq}: the sequence before it under its subject, or 0. */
+    void onStored(StoredMessage message, long previousSubjectSeq, WallClock clock) {
         Republish republish = store.config().republish();
         if (republish == null || !Subjects.matches(republish.src(), message.subject())) {
             return;
@@ -39,7 +39,7 @@ final class Republisher {
                 .with("Nats-Subject", message.subject())
                 .with("Nats-Sequence", Long.toString(message.seq()))
                 .with("Nats-Time-Stamp", ApiTime.format(clock.instant(message.timeMicros())))
-                .with("Nats-Last-Sequence", Long.toString(lastOfSubject));
+                .with("Nats-Last-Sequence", Long.toString(previousSubjectSeq));
         Payload payload = message.payload();
         if (republish.headersOnly()) {
             headers = headers.with("Nats-Msg-Size", Integer.toString(payload.size()));
@@ -49,12 +49,12 @@ final class Republisher {
     }
 
     private SubjectMapping mapping(Republish republish) {
-        SubjectMapping last = mapping;
-        if (last != null && republish.equals(known)) {
-            return last;
+        SubjectMapping cached = mapping;
+        if (cached != null && republish.equals(cachedConfig)) {
+            return cached;
         }
         SubjectMapping next = new SubjectMapping(new SubjectTransform(republish.src(), republish.dest()));
-        known = republish;
+        cachedConfig = republish;
         mapping = next;
         return next;
     }

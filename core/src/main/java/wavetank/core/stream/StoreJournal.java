@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import wavetank.core.raft.SyncSchedule;
 import wavetank.core.raft.SyncTimer;
-import wavetank.core.raft.SyncTimes;
-import wavetank.core.raft.Unsynced;
+import wavetank.core.raft.UnsyncedWritePolicy;
 
 /**
  * What of the changes to a store a crash takes: the last few are in the process's buffer, more in the operating system's page cache, the
@@ -63,13 +63,13 @@ final class StoreJournal {
         }
 
         /** Whether a message appended now continues it. */
-        private boolean takesAppended(long seq) {
+        private boolean canAppend(long seq) {
             boolean fits = replaced.isEmpty() || !endsWithAppended();
             return fits && appended > 0 && appendedFrom + appended == seq;
         }
 
         /** Whether that message, removed now, continues it. */
-        private boolean takesRemoved(long seq) {
+        private boolean canRemove(long seq) {
             return replaced.size() + 1 == appended && appendedFrom + appended - 1 != seq;
         }
 
@@ -100,7 +100,7 @@ final class StoreJournal {
     private final SyncTimer syncs = new SyncTimer();
 
     /** Changes there have been: in all, on the disk, in the page cache or on the disk. */
-    private long made;
+    private long totalChanges;
 
     private long durable;
     private long written;
@@ -117,12 +117,12 @@ final class StoreJournal {
     // ---- what happens to the store
 
     /** A message is about to be appended. {@code buffered}: it goes to the buffer first. */
-    void appending(StreamStore store, StoredMessage message, int bytes, boolean buffered) {
-        if (!begins(buffered, bytes)) {
+    void recordAppend(StreamStore store, StoredMessage message, int bytes, boolean buffered) {
+        if (!beginChange(buffered, bytes)) {
             return;
         }
         Change last = changes.peekLast();
-        if (last != null && last.takesAppended(message.seq())) {
+        if (last != null && last.canAppend(message.seq())) {
             last.appended++;
             return;
         }
@@ -133,12 +133,12 @@ final class StoreJournal {
     }
 
     /** A message is about to be removed. */
-    void removing(StreamStore store, StoredMessage message, boolean buffered) {
-        if (!begins(buffered, 0)) {
+    void recordRemove(StreamStore store, StoredMessage message, boolean buffered) {
+        if (!beginChange(buffered, 0)) {
             return;
         }
         Change last = changes.peekLast();
-        if (last != null && last.takesRemoved(message.seq())) {
+        if (last != null && last.canRemove(message.seq())) {
             last.replace(message);
         } else {
             changes.add(new Change(store.firstSeq(), store.lastSeq(), store.lastTimeMicros(), message));
@@ -146,24 +146,24 @@ final class StoreJournal {
     }
 
     /** The store's first or last sequence is about to change without a message. */
-    void moving(StreamStore store, boolean buffered) {
-        if (begins(buffered, 0)) {
+    void recordSequenceChange(StreamStore store, boolean buffered) {
+        if (beginChange(buffered, 0)) {
             changes.add(new Change(store.firstSeq(), store.lastSeq(), store.lastTimeMicros(), null));
         }
     }
 
     /** Whether the change has to be kept: with each write synced, none has. */
-    private boolean begins(boolean buffered, int bytes) {
+    private boolean beginChange(boolean buffered, int bytes) {
         boolean synced = syncs.syncsEveryWrite();
-        if (synced && made == durable && !syncs.isLosing()) {
+        if (synced && totalChanges == durable && !syncs.losesNextSync()) {
             return false;
         }
-        settle();
-        if (synced && !syncs.isLosing()) {
-            survived(); // with this write, what an earlier sync has left in the disk's cache gets there
+        advanceToNow();
+        if (synced && !syncs.losesNextSync()) {
+            markAllDurable(); // with this write, what an earlier sync has left in the disk's cache gets there
             return false;
         }
-        made++;
+        totalChanges++;
         if (!buffered || synced) {
             flush();
             return true;
@@ -179,61 +179,61 @@ final class StoreJournal {
     }
 
     /** What was due until now has been done: written out of the buffer, synced. */
-    private void settle() {
+    private void advanceToNow() {
         long now = clock.getAsLong();
         if (bufferedSince >= 0 && now >= bufferedSince + FLUSH_MICROS) {
             flush();
         }
-        if (syncs.hasFired(now, made > durable)) {
+        if (syncs.poll(now, totalChanges > durable)) {
             flush();
-            durable = made;
+            durable = totalChanges;
             changes.clear();
         }
     }
 
     /** The buffer is written (NATS {@code flushAllPending}); that does not make it durable. */
     void flush() {
-        written = made;
+        written = totalChanges;
         bufferedSince = -1;
         bufferedBytes = 0;
     }
 
     /** From now on the store is synced then. */
-    void syncedBy(SyncTimes times) {
-        settle();
+    void setSyncTimes(SyncSchedule times) {
+        advanceToNow();
         syncs.set(clock.getAsLong(), times);
     }
 
     /** See {@link SyncTimer#loseNext}. */
     void loseSyncs(int count) {
-        settle();
+        advanceToNow();
         syncs.loseNext(count);
     }
 
-    void freezeSyncs() {
-        settle();
-        syncs.freeze();
+    void pauseSyncs() {
+        advanceToNow();
+        syncs.pause();
     }
 
-    void thawSyncs() {
-        syncs.thaw(clock.getAsLong());
+    void resumeSyncs() {
+        syncs.resume(clock.getAsLong());
     }
 
     // ---- what crashes take
 
     /** The process was killed: changes to be undone, the last ones, because they were in its buffer. */
-    long takenByKill() {
-        settle();
-        return made - written;
+    long changesLostOnKill() {
+        advanceToNow();
+        return totalChanges - written;
     }
 
-    /** The power has failed: changes to be undone. {@code draw}: random bits, for the modes that keep some. */
-    long takenByPowerFailure(Unsynced mode, long draw) {
-        settle();
+    /** The power has failed: changes to be undone. {@code randomBits}: random bits, for the modes that keep some. */
+    long changesLostOnPowerFailure(UnsyncedWritePolicy mode, long randomBits) {
+        advanceToNow();
         long pages = written - durable;
-        long kept = mode.keeps(pages, draw);
-        long readable = mode == Unsynced.TORN ? Math.max(0, kept - 1) : kept;
-        return made - durable - readable;
+        long kept = mode.survivingWrites(pages, randomBits);
+        long readable = mode == UnsyncedWritePolicy.TORN ? Math.max(0, kept - 1) : kept;
+        return totalChanges - durable - readable;
     }
 
     /** The last change that is left, or null. */
@@ -243,23 +243,23 @@ final class StoreJournal {
     }
 
     /** The last change of {@link #last} is undone. */
-    void undone() {
+    void popUndone() {
         Change last = changes.getLast();
-        made--;
-        written = Math.min(written, made);
+        totalChanges--;
+        written = Math.min(written, totalChanges);
         if (last.size() > 1) {
             last.dropLast();
         } else {
             changes.removeLast();
         }
-        if (made == written) {
+        if (totalChanges == written) {
             flush();
         }
     }
 
     /** All that is left has survived a crash. */
-    void survived() {
-        durable = made;
+    void markAllDurable() {
+        durable = totalChanges;
         flush();
         changes.clear();
     }

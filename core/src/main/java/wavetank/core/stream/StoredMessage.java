@@ -15,8 +15,8 @@ public record StoredMessage(long seq, String subject, Headers headers, Payload p
         return size(storage, subject, headers, payload);
     }
 
-    StoredMessage under(String otherSubject) {
-        return otherSubject.equals(subject) ? this : new StoredMessage(seq, otherSubject, headers, payload, timeMicros);
+    StoredMessage withSubject(String newSubject) {
+        return newSubject.equals(subject) ? this : new StoredMessage(seq, newSubject, headers, payload, timeMicros);
     }
 
     static int size(Storage storage, String subject, Headers headers, Payload payload) {

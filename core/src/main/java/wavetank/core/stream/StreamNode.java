@@ -6,42 +6,42 @@ import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.Retention;
+import wavetank.core.api.ServerContext;
 import wavetank.core.api.StreamConfig;
 import wavetank.core.api.StreamState;
 import wavetank.core.api.SubjectMapping;
-import wavetank.core.api.Surroundings;
 import wavetank.core.raft.Entry;
 import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.Operation;
-import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftSnapshot;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
+import wavetank.core.raft.StateMachine;
 
 /**
  * One replica of a stream (NATS {@code stream}, {@code monitorStream}). With a RAFT node: follower until told to lead, then takes what is
  * published, proposes it, and stores and acknowledges it when it is committed. Without one (R1): leads from the start and stores
  * at once.
  */
-public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Batches.Taker {
-    private final Surroundings env;
+public final class StreamNode implements StateMachine, StreamCatchupReceiver.Replica, BatchPublishHandler.Proposer {
+    private final ServerContext env;
     private final String account;
     private final StreamListener listener;
     private final StreamStore store;
-    private final Dedup dedup = new Dedup();
-    private final Counters counters;
-    private final PublishCheck check;
-    private final Removals removals;
-    private final Batches batches;
-    private final Schedules schedules;
-    private final CatchupReceiver catchup;
-    private final CatchupSender catchups;
-    private final Expiry expiry;
-    private final SnapshotDuty snapshots;
-    private final Reads reads = new Reads();
+    private final DuplicateWindow duplicates = new DuplicateWindow();
+    private final CounterHandler counters;
+    private final PublishValidator validator;
+    private final RemovalHandler removals;
+    private final BatchPublishHandler batches;
+    private final MessageScheduler messageScheduler;
+    private final StreamCatchupReceiver catchupReceiver;
+    private final StreamCatchupSender catchupSender;
+    private final MessageExpirer expirer;
+    private final StreamSnapshotPolicy snapshots;
+    private final StreamReadBarrier reads = new StreamReadBarrier();
     private final Republisher republisher;
-    private final Traces traces;
+    private final PublishTracer tracer;
     private StreamConfig config;
     private SubjectMapping mapping;
     private @Nullable RaftMember member;
@@ -57,13 +57,13 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
     private boolean stopped;
 
     /** Out of step with its group: it applies nothing more and waits to be replaced (NATS {@code monitorStream} has returned). */
-    private boolean broken;
+    private boolean outOfSync;
 
-    /** It is {@link #broken} for good. */
+    /** It is {@link #outOfSync} for good. */
     private boolean halted;
 
     public StreamNode(
-            Surroundings env,
+            ServerContext env,
             String account,
             StreamConfig config,
             StreamStore store,
@@ -74,23 +74,23 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
         this.config = config;
         this.store = store;
         this.listener = listener;
-        this.counters = new Counters(store);
-        this.check = new PublishCheck(env, store, dedup, counters);
-        this.removals = new Removals(env, this, listener, check);
-        this.batches =
-                new Batches(env, check, counters, (id, reason) -> listener.batchAbandoned(this, id, reason), this);
-        this.schedules = new Schedules(env, store, due -> propose(due, Inbox.NONE));
-        this.catchup = new CatchupReceiver(env, this, channel);
-        this.catchups = new CatchupSender(env, store, channel);
+        this.counters = new CounterHandler(store);
+        this.validator = new PublishValidator(env, store, duplicates, counters);
+        this.removals = new RemovalHandler(env, this, listener, validator);
+        this.batches = new BatchPublishHandler(
+                env, validator, counters, (id, reason) -> listener.onBatchAbandoned(this, id, reason), this);
+        this.messageScheduler = new MessageScheduler(env, store, scheduled -> propose(scheduled, Inbox.NONE));
+        this.catchupReceiver = new StreamCatchupReceiver(env, this, channel);
+        this.catchupSender = new StreamCatchupSender(env, store, channel);
         this.mapping = SubjectMapping.of(config.subjectTransform());
         this.republisher = new Republisher(env.outbox(), account, store);
-        this.traces = new Traces(env, account, check);
-        this.expiry = new Expiry(env, store, () -> listener.removed(this), this::mark);
-        this.snapshots = new SnapshotDuty(env, this);
-        dedup.update(config);
-        dedup.recall(store, env.wallMicros());
-        store.watch(message -> listener.removed(this, message));
-        expiry.arm();
+        this.tracer = new PublishTracer(env, account, validator);
+        this.expirer = new MessageExpirer(env, store, () -> listener.onRemoved(this), this::proposeDeleteMarker);
+        this.snapshots = new StreamSnapshotPolicy(env, this);
+        duplicates.update(config);
+        duplicates.rebuild(store, env.wallMicros());
+        store.setRemovalListener(message -> listener.onRemoved(this, message));
+        expirer.arm();
     }
 
     // ---- life
@@ -99,14 +99,14 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
     public void attach(RaftMember newMember) {
         member = newMember;
         leader = false;
-        snapshots.begin(newMember);
+        snapshots.start(newMember);
     }
 
     /** It is alone: leads without asking anybody. */
-    public void leadAlone() {
+    public void leadUnreplicated() {
         member = null;
-        check.forgetInflight();
-        takeOffice(0);
+        validator.clearInflight();
+        becomeLeader(0);
     }
 
     /** Takes a changed configuration. */
@@ -114,20 +114,20 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
         config = newConfig;
         mapping = SubjectMapping.of(newConfig.subjectTransform());
         store.update(newConfig);
-        dedup.update(newConfig);
+        duplicates.update(newConfig);
         batches.update(newConfig);
-        expiry.arm();
-        listener.removed(this);
+        expirer.arm();
+        listener.onRemoved(this);
     }
 
     /** Ends this replica's work; the store stays as it is. */
     public void stop() {
         stopped = true;
         leader = false;
-        expiry.stop();
-        catchup.stop();
-        catchups.stop();
-        schedules.stop();
+        expirer.stop();
+        catchupReceiver.stop();
+        catchupSender.stop();
+        messageScheduler.stop();
     }
 
     // ---- what there is to see
@@ -171,7 +171,7 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
 
     /** Whether messages here are about to go because of their age. */
     public boolean isExpiring() {
-        return expiry.isDue();
+        return expirer.isDue();
     }
 
     /** Whether it applies nothing any more, whatever is committed. */
@@ -180,18 +180,18 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
     }
 
     /** Whether it still applies what that group commits. */
-    boolean isPartOf(RaftMember raft) {
-        return !stopped && !broken && member == raft;
+    boolean isApplyingFor(RaftMember raft) {
+        return !stopped && !outOfSync && member == raft;
     }
 
     /** Whether messages of a snapshot are still missing here. */
     public boolean isCatchingUp() {
-        return catchup.isActive();
+        return catchupReceiver.isActive();
     }
 
     /** Messages that the leader's catch-up of that peer has still to send; 0 when there is none. */
     public long catchupLag(int peer) {
-        return catchups.lag(peer);
+        return catchupSender.lag(peer);
     }
 
     public StreamState state(boolean withDeleted, String subjectsFilter) {
@@ -201,34 +201,35 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
     // ---- publishing
 
     /** A message has arrived. Anybody but the leader drops it without a word. */
-    public void onPublish(Publish published) {
-        if (!leader || stopped || broken) {
+    public void onPublish(PublishRequest request) {
+        if (!leader || stopped || outOfSync) {
             return;
         }
-        Publish publish = published.under(mapping.map(published.subject()));
+        PublishRequest publish = request.withSubject(mapping.map(request.subject()));
         Inbox reply = config.noAck() ? Inbox.NONE : publish.reply();
-        if (publish.isOnlyTraced()) {
-            traces.show(config, publish, reply, nextSeq() - 1, isKept(publish.subject()));
+        if (publish.isTraceOnly()) {
+            tracer.traceOnly(config, publish, reply, nextSeq() - 1, isRetained(publish.subject()));
             return;
         }
-        ApiError full = noRoom(publish);
-        if (full == null && Batches.isPart(publish)) {
-            batches.take(config, publish, reply, nextSeq(), clseq);
+        ApiError limitError = checkResourceLimits(publish);
+        if (limitError == null && BatchPublishHandler.isBatchMessage(publish)) {
+            batches.onPublish(config, publish, reply, nextSeq(), clseq);
             return;
         }
-        ApiResponse answer = full == null ? answer(publish) : new ApiResponse.PubFailed(config.name(), full);
-        if (answer == null) {
-            accepted(publish, reply);
+        ApiResponse response =
+                limitError == null ? validate(publish) : new ApiResponse.PubFailed(config.name(), limitError);
+        if (response == null) {
+            proposeAccepted(publish, reply);
         } else {
-            env.outbox().reply(reply, answer);
-            traces.answered(config, publish, answer, member == null);
+            env.outbox().reply(reply, response);
+            tracer.onNotProposed(config, publish, response, member == null);
         }
     }
 
-    private @Nullable ApiResponse answer(Publish publish) {
+    private @Nullable ApiResponse validate(PublishRequest publish) {
         return member == null
-                ? check.answerAlone(config, publish, nextSeq() - 1, isKept(publish.subject()))
-                : check.answer(config, publish, nextSeq() - 1);
+                ? validator.validateUnreplicated(config, publish, nextSeq() - 1, isRetained(publish.subject()))
+                : validator.validate(config, publish, nextSeq() - 1);
     }
 
     /** The sequence that the next message gets, if none that is under way fails. */
@@ -238,25 +239,25 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
     }
 
     @Override
-    public void accepted(Publish publish, Inbox reply) {
-        propose(counters.counted(config, Schedules.prepared(publish)), reply);
+    public void proposeAccepted(PublishRequest publish, Inbox reply) {
+        propose(counters.applyIncrement(config, MessageScheduler.withImplicitRollup(publish)), reply);
     }
 
-    private void propose(Publish publish, Inbox reply) {
+    private void propose(PublishRequest publish, Inbox reply) {
         StoredMessage message =
                 new StoredMessage(nextSeq(), publish.subject(), publish.headers(), publish.payload(), env.wallMicros());
         StreamOp.Message op = new StreamOp.Message(message, reply, clseq);
-        traces.taken(publish, op);
+        tracer.onProposed(publish, op);
         if (propose(op) && member != null) {
-            check.proposed(config, op);
+            validator.onProposed(config, op);
         }
     }
 
     @Override
-    public void accepted(StreamOp.Batch batch) {
+    public void proposeAccepted(StreamOp.Batch batch) {
         if (submit(batch) && member != null) {
             clseq += batch.messages().size();
-            batch.messages().forEach(op -> check.proposed(config, op));
+            batch.messages().forEach(op -> validator.onProposed(config, op));
         }
     }
 
@@ -265,9 +266,9 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
         if (raft == null) {
             boolean isWritable = listener.isWritable(this);
             if (isWritable) {
-                store(op);
+                storeMessage(op);
             } else {
-                counters.forgetInflight();
+                counters.clearInflight();
             }
             return isWritable;
         }
@@ -279,27 +280,28 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
     // ---- copying
 
     /** Takes over a message of a source; why it cannot, or null. */
-    public @Nullable ApiError copy(Publish copied) {
-        Publish publish = copied.under(mapping.map(copied.subject()));
-        if (check.storedAs(publish) > 0) {
+    public @Nullable ApiError appendSourced(PublishRequest sourced) {
+        PublishRequest publish = sourced.withSubject(mapping.map(sourced.subject()));
+        if (validator.findDuplicate(publish) > 0) {
             return null;
         }
-        ApiError full = noRoom(publish);
-        ApiError refusal = full == null ? check.copyRefusal(config, publish) : full;
-        if (refusal == null) {
-            propose(counters.counted(config, publish), Inbox.NONE);
+        ApiError limitError = checkResourceLimits(publish);
+        ApiError error = limitError == null ? validator.validateSourced(config, publish) : limitError;
+        if (error == null) {
+            propose(counters.applyIncrement(config, publish), Inbox.NONE);
         }
-        return refusal;
+        return error;
     }
 
     /** Takes over a message of the stream that it mirrors, with its sequence and time; false if it has no room for it. */
-    public boolean mirror(StoredMessage message) {
+    public boolean appendMirrored(StoredMessage message) {
         skipTo(message.seq() - 1);
         if (message.seq() != nextSeq()) {
             return true;
         }
-        StoredMessage own = message.under(mapping.map(message.subject()));
-        return (member != null || !check.isUnfit(config, own)) && propose(new StreamOp.Message(own, Inbox.NONE, clseq));
+        StoredMessage mapped = message.withSubject(mapping.map(message.subject()));
+        return (member != null || !validator.exceedsLimits(config, mapped))
+                && propose(new StreamOp.Message(mapped, Inbox.NONE, clseq));
     }
 
     /** Goes on behind that sequence: the stream that it mirrors has nothing up to there. */
@@ -311,26 +313,26 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
     }
 
     /** Whether all that it has taken is stored. */
-    public boolean isSettled() {
+    public boolean hasAppliedAllProposals() {
         return nextSeq() == store.lastSeq() + 1;
     }
 
     /** A sealed stream says first that it is sealed. */
-    private @Nullable ApiError noRoom(Publish publish) {
+    private @Nullable ApiError checkResourceLimits(PublishRequest publish) {
         if (config.sealed()) {
             return null;
         }
-        if (!listener.hasRoom(this)) {
+        if (!listener.checkStorageAvailable(this)) {
             return ApiErrors.INSUFFICIENT_RESOURCES;
         }
         long size = StoredMessage.size(config.storage(), publish.subject(), publish.headers(), publish.payload());
-        return listener.isAccountFull(this, size) ? ApiErrors.ACCOUNT_RESOURCES_EXCEEDED : null;
+        return listener.exceedsAccountLimit(this, size) ? ApiErrors.ACCOUNT_RESOURCES_EXCEEDED : null;
     }
 
     /** Nothing is left of a subject but the word that it has ended. */
-    private void mark(String subject) {
+    private void proposeDeleteMarker(String subject) {
         if (leader) {
-            propose(Expiry.marker(config, subject), Inbox.NONE);
+            propose(MessageExpirer.deleteMarker(config, subject), Inbox.NONE);
         }
     }
 
@@ -342,8 +344,8 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
     /** Deletes one message; answers when it has been applied. */
     public void deleteMessage(long seq, boolean noErase, Inbox reply) {
         RaftMember raft = member;
-        if (raft != null && seq > store.lastSeq() && raft.view().profile().refusesVainDeletes()) {
-            env.outbox().reply(reply, removals.notDeleted(seq));
+        if (raft != null && seq > store.lastSeq() && raft.view().profile().rejectsNoOpDeletes()) {
+            env.outbox().reply(reply, removals.deleteFailure(seq));
         } else {
             submit(new StreamOp.DeleteMessage(seq, noErase, reply));
         }
@@ -359,15 +361,15 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
     }
 
     /** Looks something up for others: at once, or as soon as it may. */
-    public void read(Runnable answer) {
-        reads.read(member, leader, term, answer);
+    public void read(Runnable callback) {
+        reads.read(member, leader, term, callback);
     }
 
     // ---- applying
 
     @Override
     public void apply(long now, long index, EntryBatch entries) {
-        for (int i = 0; i < entries.entryCount() && !broken; i++) {
+        for (int i = 0; i < entries.entryCount() && !outOfSync; i++) {
             Entry entry = entries.entry(i);
             if (entry instanceof Operation operation) {
                 applyOp((StreamOp) operation);
@@ -379,14 +381,14 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
             }
         }
         RaftMember raft = member;
-        if (!broken && raft != null) {
+        if (!outOfSync && raft != null) {
             snapshots.takeIfLarge(raft);
         }
     }
 
     @Override
     public void applySnapshot(long now, RaftSnapshot snapshot) {
-        if (!broken) {
+        if (!outOfSync) {
             restore((StreamSnapshot) snapshot.state(), snapshot.index());
         }
     }
@@ -402,8 +404,8 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
             removals.apply(delete);
         } else if (op instanceof StreamOp.Skip skip) {
             store.skipTo(skip.to());
-        } else if (op instanceof StreamOp.Confirm confirm) {
-            reads.confirmed(confirm);
+        } else if (op instanceof StreamOp.ReadBarrier confirm) {
+            reads.onConfirmed(confirm);
         } else {
             throw new AssertionError(op);
         }
@@ -411,7 +413,7 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
 
     /** NATS {@code applyStreamMsgOp}, {@code processJetStreamMsg}: stored already, out of step, refused, or stored. */
     private void applyMessage(StreamOp.Message op) {
-        check.applied(config, op);
+        validator.onApplied(config, op);
         long last = store.lastSeq();
         if (op.lseq() - clfs < last) {
             return;
@@ -420,77 +422,77 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
             if (store.messages() == 0 && last == 0) {
                 store.compact(op.lseq() - clfs + 1);
             } else {
-                answer(op, new ApiResponse.PubFailed(config.name(), ApiErrors.STREAM_SEQUENCE_NOT_MATCH));
-                broken = true;
-                listener.resetNeeded(this, "last sequence mismatch", false);
+                respond(op, new ApiResponse.PubFailed(config.name(), ApiErrors.STREAM_SEQUENCE_NOT_MATCH));
+                outOfSync = true;
+                listener.onResetNeeded(this, "last sequence mismatch", false);
                 return;
             }
         }
-        store(op);
+        storeMessage(op);
     }
 
-    private void store(StreamOp.Message op) {
-        counters.settled(op.subject());
-        ApiError refusal = member == null || config.mirror() != null ? null : check.lastIdRefusal(op.headers());
-        if (refusal != null) {
+    private void storeMessage(StreamOp.Message op) {
+        counters.onApplied(op.subject());
+        ApiError error = member == null || config.mirror() != null ? null : validator.checkExpectedLastId(op.headers());
+        if (error != null) {
             clfs++;
-            traces.refused(config, op, dedup.last());
-            answer(op, new ApiResponse.PubFailed(config.name(), refusal));
+            tracer.onRejectedAtApply(config, op, duplicates.lastMessageId());
+            respond(op, new ApiResponse.PubFailed(config.name(), error));
             return;
         }
-        boolean isKept = isKept(op.subject());
-        traces.stored(config, op, isKept);
-        if (!isKept) {
+        boolean isRetained = isRetained(op.subject());
+        tracer.onStored(config, op, isRetained);
+        if (!isRetained) {
             store.skip(op.timeMicros());
             removals.rollUp(op, store.lastSeq());
-            dedup.stored(op.headers().get(PublishCheck.MSG_ID), store.lastSeq(), op.timeMicros());
-            batches.stored(config, op, store.lastSeq(), leader, answers());
+            duplicates.record(op.headers().get(PublishValidator.MSG_ID), store.lastSeq(), op.timeMicros());
+            batches.onStored(config, op, store.lastSeq(), leader, isResponder());
             return;
         }
-        StoredMessage message = MessageTtl.kept(config, op.storedAs(store.lastSeq() + 1));
-        long lastOfSubject = config.republish() == null ? 0 : store.lastSeqOf(message.subject());
-        keep(message);
+        StoredMessage message = MessageTtl.withMinimumTtl(config, op.withSequence(store.lastSeq() + 1));
+        long previousSubjectSeq = config.republish() == null ? 0 : store.lastSeqOf(message.subject());
+        append(message);
         removals.rollUp(op, message.seq());
-        batches.stored(config, op, message.seq(), leader, answers());
-        listener.stored(this, message);
-        if (config.republish() != null && answers()) {
-            republisher.stored(message, lastOfSubject, env.clock());
+        batches.onStored(config, op, message.seq(), leader, isResponder());
+        listener.onStored(this, message);
+        if (config.republish() != null && isResponder()) {
+            republisher.onStored(message, previousSubjectSeq, env.clock());
         }
-        expiry.stored(message);
+        expirer.onStored(message);
     }
 
     /** NATS {@code setWriteErr}: this replica applies nothing any more, and does not know whether it leads. */
     @Override
     public void halt(String reason) {
-        broken = true;
+        outOfSync = true;
         halted = true;
-        listener.halted(this, reason);
-        member().stepDown(RaftView.NOBODY, -1L);
+        listener.onHalted(this, reason);
+        member().stepDown(RaftView.NO_PEER, -1L);
         member().setObserver(true);
     }
 
-    private void keep(StoredMessage message) {
+    private void append(StoredMessage message) {
         store.append(message);
-        dedup.stored(message.headers().get(PublishCheck.MSG_ID), message.seq(), message.timeMicros());
-        String done = schedules.stored(message);
-        if (!done.isEmpty()) {
-            removals.drop(done, message.seq());
+        duplicates.record(message.headers().get(PublishValidator.MSG_ID), message.seq(), message.timeMicros());
+        String finishedSchedule = messageScheduler.onStored(message);
+        if (!finishedSchedule.isEmpty()) {
+            removals.purgeSubject(finishedSchedule, message.seq());
         }
     }
 
     /** Whether a message of that subject stays, if only for a while; of others an interest stream keeps nothing but the sequence. */
-    private boolean isKept(String subject) {
+    private boolean isRetained(String subject) {
         return config.retention() != Retention.INTEREST || listener.hasInterest(this, subject);
     }
 
-    private void answer(StreamOp.Message op, ApiResponse response) {
-        if (answers()) {
+    private void respond(StreamOp.Message op, ApiResponse response) {
+        if (isResponder()) {
             env.outbox().reply(op.reply(), response);
         }
     }
 
     /** A RAFT leader answers also before it is announced, for entries of its predecessor. */
-    boolean answers() {
+    boolean isResponder() {
         RaftMember raft = member;
         return raft == null || raft.view().role() == Role.LEADER;
     }
@@ -506,74 +508,74 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
         for (long seq : snapshot.deleted()) {
             store.remove(seq);
         }
-        listener.removed(this);
+        listener.onRemoved(this);
         if (store.lastSeq() >= snapshot.lastSeq() || member == null) {
             return;
         }
         member().pauseApply();
-        catchup.start(snapshot.lastSeq(), index);
+        catchupReceiver.start(snapshot.lastSeq(), index);
     }
 
     @Override
-    public boolean take(StoredMessage message) {
-        boolean hasRoom = listener.hasRoom(this);
-        if (hasRoom) {
-            keep(message);
-            expiry.stored(message);
-            listener.stored(this, message);
+    public boolean storeCatchupMessage(StoredMessage message) {
+        boolean hasCapacity = listener.checkStorageAvailable(this);
+        if (hasCapacity) {
+            append(message);
+            expirer.onStored(message);
+            listener.onStored(this, message);
         }
-        return hasRoom;
+        return hasCapacity;
     }
 
     @Override
-    public void caughtUp() {
+    public void onCatchupCompleted() {
         member().resumeApply();
     }
 
     @Override
-    public void gaveUp(String reason) {
+    public void onCatchupFailed(String reason) {
         if (member().drainAndReplaySnapshot()) {
             member().resumeApply();
         } else {
-            listener.resetNeeded(this, reason, false);
+            listener.onResetNeeded(this, reason, false);
         }
     }
 
     /** Something about copying messages has come from another member. */
     public void onSync(int peer, StreamSync message) {
         if (!stopped && member != null) {
-            catchups.onSync(peer, message, leader ? member : null);
-            catchup.onSync(message);
+            catchupSender.onSync(peer, message, leader ? member : null);
+            catchupReceiver.onSync(message);
         }
     }
 
     /** Sends the state to new members: the group has just grown from one. */
-    public void sendState() {
+    public void sendSnapshot() {
         member().sendSnapshot(store.snapshot(clfs));
     }
 
     // ---- leadership
 
     @Override
-    public void leadership(long now, boolean leads, long newTerm) {
+    public void onLeadershipChange(long now, boolean isLeader, long newTerm) {
         if (halted) {
             return;
         }
-        check.forgetInflight();
-        traces.forget();
+        validator.clearInflight();
+        tracer.clear();
         clseq = 0;
-        if (leads) {
-            takeOffice(newTerm);
+        if (isLeader) {
+            becomeLeader(newTerm);
         } else {
             leader = false;
-            catchups.stop();
-            listener.leaderChanged(this, false);
+            catchupSender.stop();
+            listener.onLeaderChanged(this, false);
         }
-        batches.leadership(leads);
-        schedules.leadership();
+        batches.onLeadershipChange(isLeader);
+        messageScheduler.onLeadershipChange();
     }
 
-    private void takeOffice(long newTerm) {
+    private void becomeLeader(long newTerm) {
         leader = true;
         term = newTerm;
         clseq = 0;
@@ -581,16 +583,16 @@ public final class StreamNode implements RaftDriver, CatchupReceiver.Replica, Ba
         if (raft != null) {
             snapshots.takeIfNeeded(raft);
         }
-        listener.leaderChanged(this, true);
+        listener.onLeaderChanged(this, true);
     }
 
     @Override
-    public void recovered(long now) {
-        listener.recovered(this);
+    public void onRecovered(long now) {
+        listener.onRecovered(this);
     }
 
     @Override
-    public void closed(long now) {
-        listener.closed(this);
+    public void onClosed(long now) {
+        listener.onClosed(this);
     }
 }

@@ -15,8 +15,8 @@ public sealed interface StreamOp extends Operation {
      * @param lseq last sequence before it, failed operations counted, as the leader sees it
      */
     record Message(StoredMessage message, Inbox reply, long lseq) implements StreamOp {
-        private static final int FIXED = 28;
-        private static final int INBOX = 22;
+        private static final int FIXED_BYTES = 28;
+        private static final int INBOX_BYTES = 22;
 
         public String subject() {
             return message.subject();
@@ -36,7 +36,7 @@ public sealed interface StreamOp extends Operation {
         }
 
         /** What a replica stores under that sequence: mostly one object for all of them. */
-        StoredMessage storedAs(long seq) {
+        StoredMessage withSequence(long seq) {
             return message.seq() == seq
                     ? message
                     : new StoredMessage(seq, subject(), headers(), payload(), timeMicros());
@@ -44,9 +44,9 @@ public sealed interface StreamOp extends Operation {
 
         @Override
         public int size() {
-            return FIXED
+            return FIXED_BYTES
                     + subject().length()
-                    + (reply.isNone() ? 0 : INBOX)
+                    + (reply.isNone() ? 0 : INBOX_BYTES)
                     + headers().size()
                     + payload().size();
         }
@@ -61,8 +61,8 @@ public sealed interface StreamOp extends Operation {
         @Override
         public int size() {
             int size = 0;
-            for (Message each : messages) {
-                size += each.size();
+            for (Message message : messages) {
+                size += message.size();
             }
             return size;
         }
@@ -84,7 +84,7 @@ public sealed interface StreamOp extends Operation {
     }
 
     /** A leader asks whether it leads still, before it looks something up for others: yes, if it is committed. It changes nothing. */
-    record Confirm(long term, long number) implements StreamOp {
+    record ReadBarrier(long term, long readId) implements StreamOp {
         @Override
         public int size() {
             return 20;

@@ -15,8 +15,8 @@ import wavetank.core.api.StreamState;
 import wavetank.core.api.Subjects;
 import wavetank.core.kernel.Micros;
 import wavetank.core.kernel.WallClock;
-import wavetank.core.raft.SyncTimes;
-import wavetank.core.raft.Unsynced;
+import wavetank.core.raft.SyncSchedule;
+import wavetank.core.raft.UnsyncedWritePolicy;
 
 /** The messages of one replica, in order of sequence, kept within the limits of the configuration. */
 public final class StreamStore {
@@ -24,7 +24,7 @@ public final class StreamStore {
     private static final class SubjectState {
         long messages;
         long lastSeq;
-        long from;
+        long firstSeqHint;
     }
 
     /** Messages from a backup may be older than the epoch of the run, with times below 0. */
@@ -44,12 +44,12 @@ public final class StreamStore {
     private long bytes;
 
     /** Where its bytes are counted together with others'. */
-    private @Nullable StoredBytes total;
+    private @Nullable StorageUsage usage;
 
     private long lastTimeMicros = NO_TIME;
 
     /** Who is told of single messages that go. */
-    private Consumer<StoredMessage> watcher = message -> {};
+    private Consumer<StoredMessage> removalListener = message -> {};
 
     /** What crashes would take; null for a store in memory. */
     private @Nullable StoreJournal journal;
@@ -65,13 +65,13 @@ public final class StreamStore {
     }
 
     /** From now on crashes take what is not written or synced. {@code clock}: virtual µs. */
-    public void keepOnDisk(LongSupplier clock) {
+    public void enableJournal(LongSupplier clock) {
         journal = new StoreJournal(clock);
     }
 
     /** From now on that one is told of each message that is removed by itself, not of those that go with many others. */
-    void watch(Consumer<StoredMessage> newWatcher) {
-        watcher = newWatcher;
+    void setRemovalListener(Consumer<StoredMessage> listener) {
+        removalListener = listener;
     }
 
     public StreamConfig config() {
@@ -87,7 +87,7 @@ public final class StreamStore {
         if (max > 0 && (before <= 0 || max < before)) {
             for (long seq = firstSeq; messages > 0 && seq <= lastSeq; seq++) {
                 StoredMessage message = get(seq);
-                if (message != null && messagesOf(message.subject()) > max) {
+                if (message != null && messageCount(message.subject()) > max) {
                     remove(seq);
                 }
             }
@@ -117,13 +117,13 @@ public final class StreamStore {
     }
 
     /** From now on its bytes are part of that sum, and of no other; null: of none. */
-    public void countIn(@Nullable StoredBytes sum) {
-        if (total != null) {
-            total.add(-bytes);
+    public void setUsageTracker(@Nullable StorageUsage tracker) {
+        if (usage != null) {
+            usage.add(-bytes);
         }
-        total = sum;
-        if (sum != null) {
-            sum.add(bytes);
+        usage = tracker;
+        if (tracker != null) {
+            tracker.add(bytes);
         }
     }
 
@@ -139,8 +139,8 @@ public final class StreamStore {
     }
 
     /** Takes over what a backup holds, which ends at {@code last}; that was stored at {@code timeMicros}. */
-    public void fill(List<StoredMessage> all, long last, long timeMicros) {
-        all.forEach(this::append);
+    public void restore(List<StoredMessage> restored, long last, long timeMicros) {
+        restored.forEach(this::append);
         if (last > lastSeq) {
             skipTo(last);
             lastTimeMicros = timeMicros;
@@ -153,8 +153,8 @@ public final class StreamStore {
         if (seq <= lastSeq) {
             return;
         }
-        moving();
-        ensureRoom(seq);
+        recordSequenceChange();
+        ensureCapacity(seq);
         lastSeq = seq;
         if (messages == 0) {
             firstSeq = seq + 1;
@@ -174,17 +174,17 @@ public final class StreamStore {
             return false;
         }
         remove(message);
-        watcher.accept(message);
+        removalListener.accept(message);
         return true;
     }
 
     private void remove(StoredMessage message) {
         long seq = message.seq();
         if (journal != null) {
-            journal.removing(this, message, isBuffered());
+            journal.recordRemove(this, message, isBuffered());
         }
         ring[slot(seq)] = null;
-        forget(message);
+        subtractFromTotals(message);
         if (seq == firstSeq) {
             advanceFirst();
         }
@@ -200,14 +200,14 @@ public final class StreamStore {
             skipTo(seq - 1);
         }
         if (messages == 0) {
-            moving();
+            recordSequenceChange();
             firstSeq = Math.max(seq, lastSeq + 1);
         }
         return before - messages;
     }
 
     /** Removes messages under {@code filter} (empty: all) below {@code below}, but keeps the newest {@code keep}. */
-    public Purged purge(String filter, long below, long keep) {
+    public PurgeResult purge(String filter, long below, long keep) {
         long matching = keep > 0 ? count(filter, firstSeq, below) : 0;
         long limit = keep > 0 ? matching - keep : Long.MAX_VALUE;
         long purged = 0;
@@ -220,7 +220,7 @@ public final class StreamStore {
                 last = message;
             }
         }
-        return new Purged(purged, purged == 1 ? last : null);
+        return new PurgeResult(purged, purged == 1 ? last : null);
     }
 
     /** The message of that sequence, or null. */
@@ -245,7 +245,7 @@ public final class StreamStore {
         if (messages == 0 || from > lastSeq) {
             return 0;
         }
-        if (filters.isEmpty() && deleted() == 0) {
+        if (filters.isEmpty() && deletedCount() == 0) {
             return lastSeq - from + 1;
         }
         long count = 0;
@@ -265,7 +265,7 @@ public final class StreamStore {
     }
 
     /** How many subjects its messages have. */
-    int subjects() {
+    int subjectCount() {
         return subjects.size();
     }
 
@@ -291,7 +291,7 @@ public final class StreamStore {
         StoredMessage first = messages == 0 ? null : get(firstSeq);
         Instant firstTs = first == null ? ApiTime.ZERO : clock.instant(first.timeMicros());
         Instant lastTs = lastTimeMicros == NO_TIME ? ApiTime.ZERO : clock.instant(lastTimeMicros);
-        List<Long> told = withDeleted ? toldAsDeleted() : List.of();
+        List<Long> deletedSeqs = withDeleted ? reportedDeletedSequences() : List.of();
         return new StreamState(
                 messages,
                 bytes,
@@ -301,19 +301,19 @@ public final class StreamStore {
                 lastTs,
                 subjects.size(),
                 new MessageSearch(this, clock).countBySubject(subjectsFilter),
-                withDeleted ? told.size() : (int) deleted(),
-                told,
+                withDeleted ? deletedSeqs.size() : (int) deletedCount(),
+                deletedSeqs,
                 null,
                 0);
     }
 
     /** What files say: before the first message, that 0 is deleted (NATS {@code fileStore.State}). */
-    private List<Long> toldAsDeleted() {
+    private List<Long> reportedDeletedSequences() {
         return firstSeq == 0 && config.storage() == Storage.FILE ? List.of(0L) : deletedSequences();
     }
 
     private List<Long> deletedSequences() {
-        if (deleted() == 0) {
+        if (deletedCount() == 0) {
             return List.of();
         }
         List<Long> missing = new ArrayList<>();
@@ -325,29 +325,29 @@ public final class StreamStore {
         return missing;
     }
 
-    private long deleted() {
+    private long deletedCount() {
         return messages == 0 ? 0 : lastSeq - firstSeq + 1 - messages;
     }
 
-    long messagesOf(String subject) {
+    long messageCount(String subject) {
         SubjectState state = subjects.get(subject);
         return state == null ? 0 : state.messages;
     }
 
     /** Bytes of the oldest message of that subject; 0: there is none. */
-    int firstSizeOf(String subject) {
+    int firstMessageSize(String subject) {
         SubjectState state = subjects.get(subject);
-        return state == null ? 0 : firstOf(subject, state).size(config.storage());
+        return state == null ? 0 : firstMessage(subject, state).size(config.storage());
     }
 
-    private StoredMessage firstOf(String subject, SubjectState state) {
-        long seq = state.messages == 1 ? state.lastSeq : Math.max(state.from, firstSeq);
+    private StoredMessage firstMessage(String subject, SubjectState state) {
+        long seq = state.messages == 1 ? state.lastSeq : Math.max(state.firstSeqHint, firstSeq);
         StoredMessage message = get(seq);
         while (message == null || !message.subject().equals(subject)) {
             assert seq < lastSeq : subject;
             message = get(++seq);
         }
-        state.from = seq;
+        state.firstSeqHint = seq;
         return message;
     }
 
@@ -364,38 +364,38 @@ public final class StreamStore {
 
     private void put(StoredMessage message) {
         if (journal != null) {
-            journal.appending(this, message, message.size(config.storage()), isBuffered());
+            journal.recordAppend(this, message, message.size(config.storage()), isBuffered());
         }
-        ensureRoom(message.seq());
+        ensureCapacity(message.seq());
         lastSeq = message.seq();
         ring[slot(lastSeq)] = message;
         lastTimeMicros = message.timeMicros();
         if (messages == 0) {
             firstSeq = lastSeq;
         }
-        account(message);
+        addToTotals(message);
     }
 
-    private void account(StoredMessage message) {
+    private void addToTotals(StoredMessage message) {
         messages++;
-        grow(message.size(config.storage()));
+        addBytes(message.size(config.storage()));
         SubjectState state = subjects.computeIfAbsent(message.subject(), s -> new SubjectState());
-        state.from = state.messages == 0 ? message.seq() : Math.min(state.from, message.seq());
+        state.firstSeqHint = state.messages == 0 ? message.seq() : Math.min(state.firstSeqHint, message.seq());
         state.messages++;
         state.lastSeq = Math.max(state.lastSeq, message.seq());
     }
 
-    private void grow(long by) {
-        bytes += by;
-        StoredBytes sum = total;
-        if (sum != null) {
-            sum.add(by);
+    private void addBytes(long delta) {
+        bytes += delta;
+        StorageUsage tracker = usage;
+        if (tracker != null) {
+            tracker.add(delta);
         }
     }
 
-    private void forget(StoredMessage message) {
+    private void subtractFromTotals(StoredMessage message) {
         messages--;
-        grow(-message.size(config.storage()));
+        addBytes(-message.size(config.storage()));
         SubjectState state = subjects.get(message.subject());
         assert state != null : message;
         if (--state.messages == 0) {
@@ -403,14 +403,14 @@ public final class StreamStore {
         } else if (state.lastSeq == message.seq()) {
             state.lastSeq = lastSeqBefore(message);
         } else if (state.messages == 1) {
-            state.from = state.lastSeq;
+            state.firstSeqHint = state.lastSeq;
         }
     }
 
-    private long lastSeqBefore(StoredMessage gone) {
-        for (long seq = gone.seq() - 1; seq >= firstSeq; seq--) {
+    private long lastSeqBefore(StoredMessage removed) {
+        for (long seq = removed.seq() - 1; seq >= firstSeq; seq--) {
             StoredMessage message = get(seq);
-            if (message != null && message.subject().equals(gone.subject())) {
+            if (message != null && message.subject().equals(removed.subject())) {
                 return seq;
             }
         }
@@ -441,7 +441,7 @@ public final class StreamStore {
         }
         SubjectState state = subjects.get(subject);
         while (state != null && state.messages > max) {
-            remove(firstOf(subject, state).seq());
+            remove(firstMessage(subject, state).seq());
         }
     }
 
@@ -452,9 +452,9 @@ public final class StreamStore {
         return config.numReplicas() > 1;
     }
 
-    private void moving() {
+    private void recordSequenceChange() {
         if (journal != null) {
-            journal.moving(this, isBuffered());
+            journal.recordSequenceChange(this, isBuffered());
         }
     }
 
@@ -466,9 +466,9 @@ public final class StreamStore {
     }
 
     /** From now on what is written is synced then. */
-    public void syncedBy(SyncTimes times) {
+    public void setSyncTimes(SyncSchedule times) {
         if (journal != null) {
-            journal.syncedBy(times);
+            journal.setSyncTimes(times);
         }
     }
 
@@ -480,76 +480,76 @@ public final class StreamStore {
     }
 
     /** The process that syncs is paused. */
-    public void freezeSyncs() {
+    public void pauseSyncs() {
         if (journal != null) {
-            journal.freezeSyncs();
+            journal.pauseSyncs();
         }
     }
 
     /** It goes on: a sync that was due meanwhile is made now. */
-    public void thawSyncs() {
+    public void resumeSyncs() {
         if (journal != null) {
-            journal.thawSyncs();
+            journal.resumeSyncs();
         }
     }
 
     /** The process was killed: what was in its buffer is lost. */
-    public void processKilled() {
+    public void onProcessKilled() {
         if (journal != null) {
-            undo(journal, journal.takenByKill());
+            undo(journal, journal.changesLostOnKill());
         }
     }
 
     /**
-     * The power has failed, after the process has ended. {@code draw}: random bits, for the modes that keep some of what is not synced.
+     * The power has failed, after the process has ended. {@code randomBits}: random bits, for the modes that keep some of what is not synced.
      *
      * @return whether something is lost
      */
-    public boolean powerOff(Unsynced mode, long draw) {
+    public boolean powerOff(UnsyncedWritePolicy mode, long randomBits) {
         if (journal == null) {
             return false;
         }
-        long taken = journal.takenByPowerFailure(mode, draw);
-        undo(journal, taken);
-        journal.survived();
-        return taken > 0;
+        long lostChanges = journal.changesLostOnPowerFailure(mode, randomBits);
+        undo(journal, lostChanges);
+        journal.markAllDurable();
+        return lostChanges > 0;
     }
 
     /** What lies from {@code from} to {@code to} cannot be read any more; if that is the end, the stream ends before it. Returns how many. */
-    long lose(long from, long to) {
-        boolean isEnd = to == lastSeq;
+    long dropCorruptRange(long from, long to) {
+        boolean isTail = to == lastSeq;
         long before = messages;
         for (long seq = to; seq >= from; seq--) {
             StoredMessage message = get(seq);
             if (message != null) {
                 ring[slot(seq)] = null;
-                forget(message);
+                subtractFromTotals(message);
             }
-            lastSeq = isEnd ? seq - 1 : lastSeq;
+            lastSeq = isTail ? seq - 1 : lastSeq;
         }
         advanceFirst();
         if (journal != null) {
-            journal.survived();
+            journal.markAllDurable();
         }
         return before - messages;
     }
 
-    private void undo(StoreJournal undoing, long changes) {
-        for (long left = changes; left > 0; left--) {
-            StoreJournal.Change change = undoing.last();
-            assert change != null : left;
+    private void undo(StoreJournal source, long changes) {
+        for (long remaining = changes; remaining > 0; remaining--) {
+            StoreJournal.Change change = source.last();
+            assert change != null : remaining;
             undoLast(change);
-            undoing.undone();
+            source.popUndone();
         }
     }
 
     private void undoLast(StoreJournal.Change change) {
         StoredMessage removed = change.lastRemoved();
         if (removed != null) {
-            putBack(removed);
+            undoRemove(removed);
             firstSeq = Math.min(firstSeq, removed.seq());
         } else if (change.endsWithAppended()) {
-            takeBackLast();
+            undoAppend();
         }
         if (change.size() == 1) {
             firstSeq = change.firstSeq;
@@ -568,28 +568,28 @@ public final class StreamStore {
         return message;
     }
 
-    private void takeBackLast() {
+    private void undoAppend() {
         StoredMessage message = messageAt(lastSeq);
         ring[slot(lastSeq)] = null;
-        forget(message);
+        subtractFromTotals(message);
         lastSeq--;
     }
 
-    private void putBack(StoredMessage message) {
+    private void undoRemove(StoredMessage message) {
         long seq = message.seq();
         if (messages == 0) {
             base = seq;
         }
-        resize(Math.min(base, seq));
+        extendDownTo(Math.min(base, seq));
         ring[slot(seq)] = message;
-        account(message);
+        addToTotals(message);
     }
 
     private int slot(long seq) {
         return (int) (seq & (ring.length - 1));
     }
 
-    private void ensureRoom(long seq) {
+    private void ensureCapacity(long seq) {
         if (messages == 0) {
             base = seq;
         }
@@ -599,7 +599,7 @@ public final class StreamStore {
     }
 
     /** Makes room down to {@code from}. */
-    private void resize(long from) {
+    private void extendDownTo(long from) {
         if (Math.max(lastSeq, base) - from >= ring.length) {
             rebuild(from, Math.max(lastSeq, base));
         }

@@ -13,36 +13,36 @@ import net.jqwik.api.constraints.Size;
 
 final class SubjectTreeTest {
     @Property(tries = 300)
-    void findsWhatASubjectFallsUnder(
+    void findsPatternsThatMatchSubject(
             @ForAll("patterns") @Size(max = 40) List<String> patterns,
-            @ForAll("patterns") @Size(max = 20) List<String> gone,
+            @ForAll("patterns") @Size(max = 20) List<String> removed,
             @ForAll("subjects") String subject) {
         SubjectTree<String> tree = new SubjectTree<>();
-        List<String> left = new ArrayList<>(patterns);
+        List<String> remaining = new ArrayList<>(patterns);
         patterns.forEach(pattern -> tree.add(pattern, pattern));
-        for (String pattern : gone) {
+        for (String pattern : removed) {
             tree.remove(pattern, pattern);
-            left.remove(pattern);
+            remaining.remove(pattern);
         }
         List<String> found = new ArrayList<>();
         tree.match(subject, found::add);
         assertThat(found)
-                .containsExactlyInAnyOrderElementsOf(left.stream()
+                .containsExactlyInAnyOrderElementsOf(remaining.stream()
                         .filter(pattern -> Subjects.matches(pattern, subject))
                         .toList());
     }
 
     @Property(tries = 300)
-    void findsWhatOverlaps(
+    void findsOverlappingPatterns(
             @ForAll("patterns") @Size(max = 40) List<String> patterns,
-            @ForAll("patterns") @Size(min = 1, max = 1) List<String> asked) {
+            @ForAll("patterns") @Size(min = 1, max = 1) List<String> query) {
         SubjectTree<String> tree = new SubjectTree<>();
         patterns.forEach(pattern -> tree.add(pattern, pattern));
         List<String> found = new ArrayList<>();
-        tree.overlap(asked.get(0), found::add);
+        tree.overlap(query.get(0), found::add);
         assertThat(found)
                 .containsExactlyInAnyOrderElementsOf(patterns.stream()
-                        .filter(pattern -> Subjects.overlap(pattern, asked.get(0)))
+                        .filter(pattern -> Subjects.overlap(pattern, query.get(0)))
                         .toList());
     }
 

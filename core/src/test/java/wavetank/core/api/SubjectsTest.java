@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class SubjectsTest {
     @Test
-    void aPatternCoversAnotherIfAllOfItsSubjectsAreItsOwn() {
+    void patternCoversAnotherWhenItMatchesAllOfItsSubjects() {
         assertThat(Subjects.covers("a.>", "a.*")).isTrue();
         assertThat(Subjects.covers("a.*", "a.b")).isTrue();
         assertThat(Subjects.covers("a.*", "a.*")).isTrue();

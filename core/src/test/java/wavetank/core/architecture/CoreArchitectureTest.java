@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import wavetank.architecture.Determinism;
-import wavetank.architecture.Packages;
+import wavetank.architecture.DeterminismRules;
+import wavetank.architecture.PackageRules;
 
 final class CoreArchitectureTest {
     private static final JavaClasses CORE = new ClassFileImporter()
@@ -40,48 +40,48 @@ final class CoreArchitectureTest {
         return layers;
     }
 
-    private static void allow(SortedMap<String, List<String>> layers, String part, String... others) {
+    private static void allow(SortedMap<String, List<String>> layers, String layer, String... others) {
         layers.put(
-                "wavetank.core." + part,
+                "wavetank.core." + layer,
                 Stream.of(others).map(other -> "wavetank.core." + other).toList());
     }
 
     static Stream<ArchRule> rules() {
         return Stream.of(
-                Determinism.noGeneratorOfItsOwn(),
-                Determinism.noWallClock(),
-                Determinism.noThreads(),
-                Determinism.noSockets(),
-                Determinism.noInputOrOutput(),
-                Determinism.noConsole(),
-                Determinism.noHashOrder(),
-                Determinism.noLocaleOfTheMachine(),
-                Packages.layers(LAYERS));
+                DeterminismRules.noRandomGenerator(),
+                DeterminismRules.noWallClock(),
+                DeterminismRules.noThreads(),
+                DeterminismRules.noSockets(),
+                DeterminismRules.noInputOrOutput(),
+                DeterminismRules.noConsole(),
+                DeterminismRules.noHashOrder(),
+                DeterminismRules.noDefaultLocale(),
+                PackageRules.layers(LAYERS));
     }
 
-    static Stream<Arguments> offenders() {
+    static Stream<Arguments> violators() {
         return Stream.of(
-                Arguments.of(Determinism.noGeneratorOfItsOwn(), Offenders.Gambler.class),
-                Arguments.of(Determinism.noWallClock(), Offenders.ClockWatcher.class),
-                Arguments.of(Determinism.noWallClock(), Offenders.Stopwatch.class),
-                Arguments.of(Determinism.noThreads(), Offenders.Spawner.class),
-                Arguments.of(Determinism.noThreads(), Offenders.Guard.class),
-                Arguments.of(Determinism.noSockets(), Offenders.Caller.class),
-                Arguments.of(Determinism.noInputOrOutput(), Offenders.Librarian.class),
-                Arguments.of(Determinism.noInputOrOutput(), Offenders.Talker.class),
-                Arguments.of(Determinism.noConsole(), Offenders.Talker.class),
-                Arguments.of(Determinism.noHashOrder(), Offenders.HashWalker.class),
-                Arguments.of(Determinism.noHashOrder(), Offenders.HiddenHashWalker.class),
-                Arguments.of(Determinism.noHashOrder(), Offenders.ImmutableWalker.class),
-                Arguments.of(Determinism.noHashOrder(), Offenders.FastHashWalker.class),
-                Arguments.of(Determinism.noHashOrder(), Offenders.AddressReader.class),
-                Arguments.of(Determinism.noLocaleOfTheMachine(), Offenders.Local.class),
-                Arguments.of(Determinism.noLocaleOfTheMachine(), Offenders.LocalCase.class),
-                Arguments.of(Packages.layers(withOffenders()), Offenders.Climber.class));
+                Arguments.of(DeterminismRules.noRandomGenerator(), CoreRuleViolators.UsesRandom.class),
+                Arguments.of(DeterminismRules.noWallClock(), CoreRuleViolators.ReadsInstantNow.class),
+                Arguments.of(DeterminismRules.noWallClock(), CoreRuleViolators.ReadsSystemTime.class),
+                Arguments.of(DeterminismRules.noThreads(), CoreRuleViolators.StartsThread.class),
+                Arguments.of(DeterminismRules.noThreads(), CoreRuleViolators.UsesSynchronized.class),
+                Arguments.of(DeterminismRules.noSockets(), CoreRuleViolators.UsesNetwork.class),
+                Arguments.of(DeterminismRules.noInputOrOutput(), CoreRuleViolators.ReadsFile.class),
+                Arguments.of(DeterminismRules.noInputOrOutput(), CoreRuleViolators.PrintsToConsole.class),
+                Arguments.of(DeterminismRules.noConsole(), CoreRuleViolators.PrintsToConsole.class),
+                Arguments.of(DeterminismRules.noHashOrder(), CoreRuleViolators.IteratesHashMap.class),
+                Arguments.of(DeterminismRules.noHashOrder(), CoreRuleViolators.IteratesHashMapAsMap.class),
+                Arguments.of(DeterminismRules.noHashOrder(), CoreRuleViolators.IteratesImmutableSet.class),
+                Arguments.of(DeterminismRules.noHashOrder(), CoreRuleViolators.IteratesFastutilMap.class),
+                Arguments.of(DeterminismRules.noHashOrder(), CoreRuleViolators.UsesIdentityHash.class),
+                Arguments.of(DeterminismRules.noDefaultLocale(), CoreRuleViolators.FormatsWithDefaultLocale.class),
+                Arguments.of(DeterminismRules.noDefaultLocale(), CoreRuleViolators.LowercasesWithDefaultLocale.class),
+                Arguments.of(PackageRules.layers(layersWithViolators()), CoreRuleViolators.UsesHigherLayer.class));
     }
 
     /** As if the offenders were the kernel, which may know nobody. */
-    private static SortedMap<String, List<String>> withOffenders() {
+    private static SortedMap<String, List<String>> layersWithViolators() {
         SortedMap<String, List<String>> layers = new TreeMap<>(LAYERS);
         layers.put("wavetank.core.architecture", List.of());
         return layers;
@@ -89,46 +89,46 @@ final class CoreArchitectureTest {
 
     @ParameterizedTest
     @MethodSource("rules")
-    void coreKeepsTheRule(ArchRule rule) {
+    void coreSatisfiesRule(ArchRule rule) {
         rule.check(CORE);
     }
 
     @ParameterizedTest
-    @MethodSource("offenders")
-    void theRuleCatchesAClassThatBreaksIt(ArchRule rule, Class<?> offender) {
-        JavaClasses offenders = new ClassFileImporter().importClasses(offender);
-        assertThatThrownBy(() -> rule.check(offenders))
+    @MethodSource("violators")
+    void ruleDetectsViolation(ArchRule rule, Class<?> violator) {
+        JavaClasses imported = new ClassFileImporter().importClasses(violator);
+        assertThatThrownBy(() -> rule.check(imported))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining(offender.getSimpleName());
+                .hasMessageContaining(violator.getSimpleName());
     }
 
     @Test
-    void orderedTablesMayBeWalked() {
-        JavaClasses orderly = new ClassFileImporter().importClasses(Offenders.OrderedWalker.class);
-        Determinism.noHashOrder().check(orderly);
+    void orderedMapsMayBeIterated() {
+        JavaClasses imported = new ClassFileImporter().importClasses(CoreRuleViolators.IteratesOrderedMaps.class);
+        DeterminismRules.noHashOrder().check(imported);
     }
 
     @Test
-    void everyPackageIsPartOfTheTable() {
+    void everyPackageBelongsToALayer() {
         assertThat(CORE.stream()
                         .map(type -> type.getPackageName())
                         .filter(name -> !name.equals("wavetank.core"))
                         .distinct())
-                .allSatisfy(name -> assertThat(LAYERS.keySet()).anyMatch(part -> isWithin(name, part)));
+                .allSatisfy(name -> assertThat(LAYERS.keySet()).anyMatch(layer -> isWithin(name, layer)));
     }
 
-    private static boolean isWithin(String name, String part) {
-        return name.equals(part) || name.startsWith(part + ".");
+    private static boolean isWithin(String name, String layer) {
+        return name.equals(layer) || name.startsWith(layer + ".");
     }
 
     @Test
     void everyPackageIsNullMarked() {
-        assertThat(Packages.unmarked(CORE)).isEmpty();
+        assertThat(PackageRules.unmarked(CORE)).isEmpty();
     }
 
     @Test
-    void aPackageWithoutInfoIsNoticed() {
+    void detectsMissingPackageInfo() {
         JavaClasses others = new ClassFileImporter().importClasses(ArchRule.class);
-        assertThat(Packages.unmarked(others)).containsExactly("com.tngtech.archunit.lang");
+        assertThat(PackageRules.unmarked(others)).containsExactly("com.tngtech.archunit.lang");
     }
 }

@@ -25,63 +25,63 @@ final class ConsumerStateTest {
 
     private void deliver(AckPolicy policy, long... sequences) {
         for (long seq : sequences) {
-            state.delivered(new ConsumerOp.Delivered(seq, seq, 1, 0), config(policy, NO_LIMIT), 0);
+            state.applyDelivered(new ConsumerOp.Delivered(seq, seq, 1, 0), config(policy, NO_LIMIT), 0);
         }
     }
 
     private void acknowledge(AckPolicy policy, long seq) {
-        state.acknowledged(new ConsumerOp.Ack(seq, seq), policy, 0);
+        state.applyAck(new ConsumerOp.Ack(seq, seq), policy, 0);
     }
 
-    private List<Long> neededOfFive(AckPolicy policy) {
+    private List<Long> neededAmongFirstFive(AckPolicy policy) {
         return LongStream.rangeClosed(1, 5)
-                .filter(seq -> state.needs(seq, policy))
+                .filter(seq -> state.needsAck(seq, policy))
                 .boxed()
                 .toList();
     }
 
     @Test
     void newConsumerNeedsAll() {
-        assertThat(neededOfFive(AckPolicy.EXPLICIT)).containsExactly(1L, 2L, 3L, 4L, 5L);
+        assertThat(neededAmongFirstFive(AckPolicy.EXPLICIT)).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
     @Test
     void messagesBeforeItsStartAreNotNeeded() {
         state.skipTo(4, AckPolicy.EXPLICIT);
-        assertThat(neededOfFive(AckPolicy.EXPLICIT)).containsExactly(4L, 5L);
+        assertThat(neededAmongFirstFive(AckPolicy.EXPLICIT)).containsExactly(4L, 5L);
     }
 
     @Test
     void acknowledgedMessageAboveTheFloorIsNotNeeded() {
         deliver(AckPolicy.EXPLICIT, 1, 2, 3);
         acknowledge(AckPolicy.EXPLICIT, 2);
-        assertThat(neededOfFive(AckPolicy.EXPLICIT)).containsExactly(1L, 3L, 4L, 5L);
+        assertThat(neededAmongFirstFive(AckPolicy.EXPLICIT)).containsExactly(1L, 3L, 4L, 5L);
     }
 
     @Test
-    void acknowledgmentOfAllCoversThoseBefore() {
+    void ackAllCoversEarlierMessages() {
         deliver(AckPolicy.ALL, 1, 2, 3);
         acknowledge(AckPolicy.ALL, 2);
-        assertThat(neededOfFive(AckPolicy.ALL)).containsExactly(3L, 4L, 5L);
+        assertThat(neededAmongFirstFive(AckPolicy.ALL)).containsExactly(3L, 4L, 5L);
     }
 
     @Test
-    void withoutAcknowledgmentsADeliveryIsEnough() {
+    void ackNoneReleasesMessageOnDelivery() {
         deliver(AckPolicy.NONE, 1, 2);
-        assertThat(neededOfFive(AckPolicy.NONE)).containsExactly(3L, 4L, 5L);
+        assertThat(neededAmongFirstFive(AckPolicy.NONE)).containsExactly(3L, 4L, 5L);
     }
 
     @Test
-    void messageThatIsGivenUpIsOpenNoMoreButHoldsTheFloorAndStaysInTheStream() {
+    void messagePastMaxDeliverIsNotPendingButHoldsFloorAndIsStillNeeded() {
         deliver(AckPolicy.EXPLICIT, 1, 2);
-        state.delivered(new ConsumerOp.Delivered(1, 1, 2, 0), config(AckPolicy.EXPLICIT, 1), 0);
+        state.applyDelivered(new ConsumerOp.Delivered(1, 1, 2, 0), config(AckPolicy.EXPLICIT, 1), 0);
         assertThat(state.pending()).containsOnlyKeys(2L);
         assertThat(state.floorStream()).isZero();
-        assertThat(neededOfFive(AckPolicy.EXPLICIT)).containsExactly(1L, 2L, 3L, 4L, 5L);
+        assertThat(neededAmongFirstFive(AckPolicy.EXPLICIT)).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
     @Test
-    void floorRisesToTheNextOpenMessage() {
+    void floorAdvancesToNextPendingMessage() {
         deliver(AckPolicy.EXPLICIT, 1, 2, 3, 4);
         acknowledge(AckPolicy.EXPLICIT, 2);
         assertThat(state.floorStream()).isZero();
@@ -90,39 +90,39 @@ final class ConsumerStateTest {
     }
 
     @Test
-    void snapshotIsTakenOverUnlessItIsOlder() {
+    void restoresSnapshotUnlessItIsOlder() {
         deliver(AckPolicy.EXPLICIT, 1);
         ConsumerSnapshot old = state.snapshot();
         deliver(AckPolicy.EXPLICIT, 2);
-        ConsumerSnapshot young = state.snapshot();
+        ConsumerSnapshot newer = state.snapshot();
         state.restore(old);
-        assertThat(state.snapshot()).isEqualTo(young);
+        assertThat(state.snapshot()).isEqualTo(newer);
         ConsumerState other = new ConsumerState();
-        other.restore(young);
-        assertThat(other.snapshot()).isEqualTo(young);
+        other.restore(newer);
+        assertThat(other.snapshot()).isEqualTo(newer);
     }
 
     @ParameterizedTest
     @CsvSource({"99999, true, 1", "100000, false, 3"})
-    void killedProcessLeavesWhatWasWrittenInTheLastTenthOfASecond(long killedAt, boolean loses, long delivered) {
-        state.change(0, () -> deliver(AckPolicy.EXPLICIT, 1));
-        state.change(40_000, () -> deliver(AckPolicy.EXPLICIT, 2));
-        state.change(80_000, () -> deliver(AckPolicy.EXPLICIT, 3));
-        assertThat(state.processKilled(killedAt)).isEqualTo(loses);
+    void killLosesChangesSinceLastFlush(long killedAt, boolean loses, long delivered) {
+        state.mutate(0, () -> deliver(AckPolicy.EXPLICIT, 1));
+        state.mutate(40_000, () -> deliver(AckPolicy.EXPLICIT, 2));
+        state.mutate(80_000, () -> deliver(AckPolicy.EXPLICIT, 3));
+        assertThat(state.onProcessKilled(killedAt)).isEqualTo(loses);
         assertThat(state.deliveredStream()).isEqualTo(delivered);
     }
 
     /** As a server does it whose stream has lost its end (NATS {@code reconcileStateWithStream}); five are given out, two acknowledged. */
     @ParameterizedTest
     @CsvSource({"5, 5, 5, 2, 3", "4, 4, 4, 2, 2", "2, 2, 2, 2, 0", "1, 1, 5, 1, 0", "0, 0, 5, 0, 0"})
-    void isTakenBackToTheEndOfItsStream(long end, long stream, long consumer, long floor, int open) {
+    void truncatesToEndOfStream(long end, long stream, long consumer, long floor, int pendingCount) {
         deliver(AckPolicy.EXPLICIT, 1, 2, 3, 4, 5);
         acknowledge(AckPolicy.EXPLICIT, 1);
         acknowledge(AckPolicy.EXPLICIT, 2);
-        state.takeBackTo(end);
+        state.truncateTo(end);
         assertThat(state.deliveredStream()).isEqualTo(stream);
         assertThat(state.deliveredConsumer()).isEqualTo(consumer);
         assertThat(state.floorStream()).isEqualTo(floor);
-        assertThat(state.pending()).hasSize(open);
+        assertThat(state.pending()).hasSize(pendingCount);
     }
 }

@@ -19,7 +19,7 @@ class NameHashTest {
         "nats-2, cnrtt3eg",
         "S-2, z3WIzPtj"
     })
-    void idsAreThoseOfRealServers(String name, String id) {
+    void matchesPeerIdsOfRealServers(String name, String id) {
         assertThat(NameHash.of(name)).isEqualTo(id);
     }
 }

@@ -21,28 +21,28 @@ class MetaStateTest {
         return new ClientInfo(account, "app", "C1", List.of());
     }
 
-    private void stream(String account, String name) {
+    private void putStream(String account, String name) {
         StreamConfig.Builder config = StreamConfig.builder();
         config.name = name;
         state.put(new StreamAssignment(client(account), Instant.EPOCH, config.build(), GROUP, "", Inbox.NONE));
     }
 
-    private void consumer(String account, String stream, String name) {
+    private void putConsumer(String account, String stream, String name) {
         state.put(new ConsumerAssignment(
                 client(account), Instant.EPOCH, name, stream, ConsumerConfig.NONE, GROUP, Inbox.NONE, false));
     }
 
     @Test
-    void aSnapshotIsInOrderAndAsLargeAsOneOfAStateThatNeverHadMore() {
-        stream("B", "LAST");
-        stream("A", "SECOND");
-        stream("A", "FIRST");
-        stream("A", "GONE");
-        stream("A", "FIRST");
-        consumer("A", "GONE", "WITH_IT");
-        consumer("A", "FIRST", "ALONE_GONE");
-        consumer("A", "FIRST", "WORK");
-        consumer("A", "FIRST", "WORK");
+    void snapshotIsSortedAndItsSizeExcludesRemovedAssets() {
+        putStream("B", "LAST");
+        putStream("A", "SECOND");
+        putStream("A", "FIRST");
+        putStream("A", "GONE");
+        putStream("A", "FIRST");
+        putConsumer("A", "GONE", "WITH_IT");
+        putConsumer("A", "FIRST", "ALONE_GONE");
+        putConsumer("A", "FIRST", "WORK");
+        putConsumer("A", "FIRST", "WORK");
         state.removeConsumer("A", "FIRST", "ALONE_GONE");
         state.removeStream("A", "GONE");
         MetaSnapshot snapshot = state.snapshot();

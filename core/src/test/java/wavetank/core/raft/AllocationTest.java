@@ -11,16 +11,16 @@ import wavetank.core.kernel.RandomSource;
 /** What nodes send each other all day allocates nothing: entries, heartbeats, their answers, votes. */
 class AllocationTest {
     private static final int NODES = 3;
-    private static final EntryBatch BATCH = Op.batch("same");
+    private static final EntryBatch BATCH = TestOperation.batch("same");
 
     /** Hands each effect at once, in one re-used cell an effect, to whom it concerns; counts them. */
-    private static final class Loop {
+    private static final class TestGroup {
         private final RaftNode[] nodes = new RaftNode[NODES];
         private final Mailbox[] mailboxes = new Mailbox[NODES];
         private long now;
         private long events;
 
-        Loop() {
+        TestGroup() {
             for (int i = 0; i < NODES; i++) {
                 RaftOptions options =
                         new RaftOptions(0, i, RaftProfile.V2_14_5, RaftTimings.PRODUCTION, true, false, false);
@@ -39,13 +39,13 @@ class AllocationTest {
                         busy = true;
                         events++;
                         nodes[i].step(now, mailboxes[i].take(), mailboxes[i]);
-                        settle(nodes[i], mailboxes[i]);
+                        applyCommitted(nodes[i], mailboxes[i]);
                     }
                 }
             }
         }
 
-        private void settle(RaftNode node, RaftEffects out) {
+        private void applyCommitted(RaftNode node, RaftEffects out) {
             while (node.nextToApply() <= node.commit()) {
                 node.applied(now, node.nextToApply(), out);
             }
@@ -55,7 +55,7 @@ class AllocationTest {
             now = nodes[i].deadline();
             events++;
             nodes[i].tick(now, mailboxes[i]);
-            settle(nodes[i], mailboxes[i]);
+            applyCommitted(nodes[i], mailboxes[i]);
             deliver();
         }
 
@@ -87,69 +87,69 @@ class AllocationTest {
     }
 
     private static final class Mailbox implements RaftEffects {
-        private static final int CELLS = 64;
-        private final Loop loop;
+        private static final int CAPACITY = 64;
+        private final TestGroup loop;
         private final int self;
-        private final Message[] cells = new Message[CELLS];
+        private final Message[] messages = new Message[CAPACITY];
         private int next;
         private int unread;
 
-        Mailbox(Loop loop, int self) {
+        Mailbox(TestGroup loop, int self) {
             this.loop = loop;
             this.self = self;
-            for (int i = 0; i < CELLS; i++) {
-                cells[i] = new Message();
+            for (int i = 0; i < CAPACITY; i++) {
+                messages[i] = new Message();
             }
         }
 
         private Message take() {
-            Message m = cells[(next - unread + CELLS) % CELLS];
+            Message message = messages[(next - unread + CAPACITY) % CAPACITY];
             unread--;
-            return m;
+            return message;
         }
 
-        private Message cell(int to, byte kind) {
+        private Message enqueue(int to, byte kind) {
             Mailbox box = loop.mailboxes[to];
-            assert box.unread < CELLS : box.unread;
-            Message m = box.cells[box.next];
-            box.next = (box.next + 1) % CELLS;
+            assert box.unread < CAPACITY : box.unread;
+            Message message = box.messages[box.next];
+            box.next = (box.next + 1) % CAPACITY;
             box.unread++;
-            m.clear();
-            m.kind = kind;
-            m.from = (byte) self;
-            return m;
+            message.clear();
+            message.kind = kind;
+            message.from = (byte) self;
+            return message;
         }
 
         @Override
         public void voteRequest(long term, long lastTerm, long lastIndex) {
             for (int to = 0; to < NODES; to++) {
                 if (to != self) {
-                    Message m = cell(to, Message.VOTE_REQUEST);
-                    m.term = term;
-                    m.prevTerm = lastTerm;
-                    m.prevIndex = lastIndex;
+                    Message message = enqueue(to, Message.VOTE_REQUEST);
+                    message.term = term;
+                    message.prevTerm = lastTerm;
+                    message.prevIndex = lastIndex;
                 }
             }
         }
 
         @Override
         public void voteResponse(int to, long term, boolean granted, boolean empty) {
-            Message m = cell(to, Message.VOTE_RESPONSE);
-            m.term = term;
-            m.success = granted;
-            m.empty = empty;
+            Message message = enqueue(to, Message.VOTE_RESPONSE);
+            message.term = term;
+            message.success = granted;
+            message.empty = empty;
         }
 
         @Override
         public void appendEntry(long term, long commit, long prevTerm, long prevIndex, EntryBatch entries) {
             for (int to = 0; to < NODES; to++) {
                 if (to != self) {
-                    Message m = cell(to, Message.APPEND_ENTRY);
-                    m.term = term;
-                    m.commit = commit;
-                    m.prevTerm = prevTerm;
-                    m.prevIndex = prevIndex;
-                    m.entries = entries;
+                    Message message = enqueue(to, Message.APPEND_ENTRY);
+                    message.term = term;
+                    message.commit = commit;
+                    message.prevTerm = prevTerm;
+                    message.prevIndex = prevIndex;
+                    message.entries = entries;
                 }
             }
         }
@@ -169,11 +169,11 @@ class AllocationTest {
 
         @Override
         public void appendResponse(int to, long term, long index, boolean success, long inbox) {
-            Message m = cell(to, Message.APPEND_RESPONSE);
-            m.term = term;
-            m.index = index;
-            m.success = success;
-            m.inbox = inbox;
+            Message message = enqueue(to, Message.APPEND_RESPONSE);
+            message.term = term;
+            message.index = index;
+            message.success = success;
+            message.inbox = inbox;
         }
 
         @Override
@@ -204,10 +204,10 @@ class AllocationTest {
         public void snapshotReceived(long index) {}
 
         @Override
-        public void leadership(boolean leader, long term) {}
+        public void leadershipChanged(boolean leader, long term) {}
 
         @Override
-        public void catchingUp(boolean active) {}
+        public void catchupChanged(boolean active) {}
 
         @Override
         public void closed() {}
@@ -218,7 +218,7 @@ class AllocationTest {
 
     @Test
     void entriesHeartbeatsAndElectionsAllocateNothing() {
-        Loop loop = new Loop();
+        TestGroup loop = new TestGroup();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         loop.tick(0);
         int leader = 0;

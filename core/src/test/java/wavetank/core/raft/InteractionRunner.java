@@ -6,24 +6,27 @@ import java.util.List;
 
 /**
  * Plays an interaction file: blocks of commands, a line {@code ----}, what they print, an empty line. Lines that begin with {@code #}
- * between blocks tell the story. What may be commanded is said in {@link GroupVerbs}, {@link LinkVerbs}, {@link DiskVerbs} and
- * {@link ViewVerbs}.
+ * between blocks tell the story. What may be commanded is said in {@link GroupScriptCommands}, {@link NetworkScriptCommands}, {@link DiskScriptCommands} and
+ * {@link InspectionScriptCommands}.
  */
 final class InteractionRunner {
     private static final String SEPARATOR = "----";
 
-    private final Stage stage = new Stage();
-    private final List<Verbs> verbs =
-            List.of(new GroupVerbs(stage), new LinkVerbs(stage), new DiskVerbs(stage), new ViewVerbs(stage));
+    private final InteractionContext context = new InteractionContext();
+    private final List<CommandSet> commandSets = List.of(
+            new GroupScriptCommands(context),
+            new NetworkScriptCommands(context),
+            new DiskScriptCommands(context),
+            new InspectionScriptCommands(context));
 
     /** Commands of one kind. */
-    interface Verbs {
+    interface CommandSet {
         /** Carries the command out; false if it is none of these. */
-        boolean carryOut(String verb, List<String> words);
+        boolean execute(String name, List<String> args);
     }
 
     /** The file as it should read. */
-    String play(String file) {
+    String run(String file) {
         StringBuilder result = new StringBuilder();
         List<String> block = new ArrayList<>();
         boolean output = false;
@@ -31,7 +34,7 @@ final class InteractionRunner {
             if (output) {
                 output = !line.isEmpty();
             } else if (line.equals(SEPARATOR)) {
-                result.append(SEPARATOR).append('\n').append(outcome(block)).append('\n');
+                result.append(SEPARATOR).append('\n').append(runBlock(block)).append('\n');
                 block.clear();
                 output = true;
             } else {
@@ -44,20 +47,20 @@ final class InteractionRunner {
         return result.toString().stripTrailing() + "\n";
     }
 
-    private String outcome(List<String> commands) {
+    private String runBlock(List<String> commands) {
         for (String command : commands) {
-            carryOut(command);
+            execute(command);
         }
-        List<String> lines = stage.takePrinted();
+        List<String> lines = context.takePrinted();
         return lines.isEmpty() ? "ok\n" : String.join("\n", lines) + "\n";
     }
 
-    private void carryOut(String command) {
+    private void execute(String command) {
         List<String> words = Arrays.asList(command.split(" +"));
-        List<String> rest = words.subList(1, words.size());
-        if (verbs.stream().noneMatch(kind -> kind.carryOut(words.get(0), rest))) {
+        List<String> args = words.subList(1, words.size());
+        if (commandSets.stream().noneMatch(commandSet -> commandSet.execute(words.get(0), args))) {
             throw new IllegalArgumentException(command);
         }
-        stage.printTrace();
+        context.printTrace();
     }
 }

@@ -15,7 +15,7 @@ class InteractionsTest {
     private static final Path FILES = Path.of("src/test/interactions");
 
     @TestFactory
-    Stream<DynamicTest> filesSayWhatHappens() throws IOException {
+    Stream<DynamicTest> scriptsProduceExpectedOutput() throws IOException {
         return files().stream()
                 .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> check(file)));
     }
@@ -28,7 +28,7 @@ class InteractionsTest {
 
     private static void check(Path file) throws IOException {
         String expected = Files.readString(file);
-        String actual = new InteractionRunner().play(expected);
+        String actual = new InteractionRunner().run(expected);
         if (Boolean.getBoolean("golden.rewrite")) {
             Files.writeString(file, actual);
         } else {

@@ -7,28 +7,28 @@ import org.junit.jupiter.api.Test;
 
 class MessageTest {
     private static final List<RaftMessage> ALL = List.of(
-            new RaftMessage.AppendEntry(2, 4, 3, 2, 1, Op.batch("a")),
-            new RaftMessage.CatchupEntry(2, 77, 4, 3, 2, 1, Op.batch("a"), 9),
+            new RaftMessage.AppendEntry(2, 4, 3, 2, 1, TestOperation.batch("a")),
+            new RaftMessage.CatchupEntry(2, 77, 4, 3, 2, 1, TestOperation.batch("a"), 9),
             new RaftMessage.AppendResponse(2, 4, 3, false, 77),
             new RaftMessage.VoteRequest(2, 4, 3, 2),
             new RaftMessage.VoteResponse(2, 4, true, true),
-            new RaftMessage.Proposal(2, Op.batch("a")),
+            new RaftMessage.Proposal(2, TestOperation.batch("a")),
             new RaftMessage.RemovePeer(2, 5));
 
     @Test
-    void everyKindSurvivesTheWayThroughACell() {
+    void everyKindRoundTripsThroughPooledMessage() {
         for (RaftMessage message : ALL) {
-            assertThat(Cells.of(message).toMessage()).isEqualTo(message);
+            assertThat(PooledMessages.of(message).toMessage()).isEqualTo(message);
         }
         assertThat(ALL).hasSameSizeAs(RaftMessage.class.getPermittedSubclasses());
     }
 
     @Test
-    void clearedCellSaysNothingButItsKindAndAddress() {
+    void clearResetsAllFieldsExceptKindAndAddress() {
         for (RaftMessage message : ALL) {
-            Message cell = Cells.of(message);
-            cell.clear();
-            assertThat(cell)
+            Message pooled = PooledMessages.of(message);
+            pooled.clear();
+            assertThat(pooled)
                     .usingRecursiveComparison()
                     .ignoringFields("kind", "group", "from", "to", "connection")
                     .isEqualTo(new Message());
@@ -36,24 +36,27 @@ class MessageTest {
     }
 
     @Test
-    void sizesAreThoseOfTheWire() {
+    void encodedSizesMatchNatsWireFormat() {
         EntryBatch peerState = EntryBatch.of(new Entry.PeerState(0b111, 3));
-        assertThat(Cells.of(new RaftMessage.AppendEntry(0, 1, 0, 0, 0, EntryBatch.EMPTY))
+        assertThat(PooledMessages.of(new RaftMessage.AppendEntry(0, 1, 0, 0, 0, EntryBatch.EMPTY))
                         .encodedSize())
                 .isEqualTo(43);
-        assertThat(Cells.of(new RaftMessage.AppendEntry(0, 1, 0, 0, 0, peerState))
+        assertThat(PooledMessages.of(new RaftMessage.AppendEntry(0, 1, 0, 0, 0, peerState))
                         .encodedSize())
                 .isEqualTo(82);
-        assertThat(Cells.of(new RaftMessage.CatchupEntry(0, 7, 1, 0, 0, 0, peerState, 300))
+        assertThat(PooledMessages.of(new RaftMessage.CatchupEntry(0, 7, 1, 0, 0, 0, peerState, 300))
                         .encodedSize())
                 .isEqualTo(83);
-        assertThat(Cells.of(new RaftMessage.AppendResponse(0, 1, 0, true, 0)).encodedSize())
+        assertThat(PooledMessages.of(new RaftMessage.AppendResponse(0, 1, 0, true, 0))
+                        .encodedSize())
                 .isEqualTo(25);
-        assertThat(Cells.of(new RaftMessage.VoteRequest(0, 1, 0, 0)).encodedSize())
+        assertThat(PooledMessages.of(new RaftMessage.VoteRequest(0, 1, 0, 0)).encodedSize())
                 .isEqualTo(32);
-        assertThat(Cells.of(new RaftMessage.VoteResponse(0, 1, true, false)).encodedSize())
+        assertThat(PooledMessages.of(new RaftMessage.VoteResponse(0, 1, true, false))
+                        .encodedSize())
                 .isEqualTo(17);
-        assertThat(Cells.of(new RaftMessage.Proposal(0, Op.batch("abc"))).encodedSize())
+        assertThat(PooledMessages.of(new RaftMessage.Proposal(0, TestOperation.batch("abc")))
+                        .encodedSize())
                 .isEqualTo(3);
     }
 }

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Micros;
-import wavetank.core.kernel.Purpose;
 import wavetank.core.kernel.RandomSource;
+import wavetank.core.kernel.RandomStream;
 
 /**
  * A few members of one group over a small network: virtual time, delays, crashes, freezes, cut links, loss. What is committed is applied
@@ -22,18 +22,18 @@ final class RaftHarness {
     private static final int GROUP = 0;
 
     /** What has been sent and has not arrived. */
-    private record Flight(long time, long sequence, Message message) implements Comparable<Flight> {
+    private record PendingDelivery(long time, long sequence, Message message) implements Comparable<PendingDelivery> {
         @Override
-        public int compareTo(Flight that) {
-            return time != that.time ? Long.compare(time, that.time) : Long.compare(sequence, that.sequence);
+        public int compareTo(PendingDelivery other) {
+            return time != other.time ? Long.compare(time, other.time) : Long.compare(sequence, other.sequence);
         }
     }
 
     /** A server: its disk outlives its node. */
     final class Server {
         final int id;
-        final RaftStorage disk;
-        final Chain chain = new Chain();
+        final RaftStorage storage;
+        final HashChain chain = new HashChain();
         private final Sink sink;
         private final Deque<Message> backlog = new ArrayDeque<>();
 
@@ -43,25 +43,25 @@ final class RaftHarness {
         boolean frozen;
 
         /** It is killed as soon as it has next written term and vote. */
-        boolean diesOnWrite;
+        boolean crashAfterVoteWrite;
 
         /** It is killed when it comes for that time to a point just before or just after it writes something; 0 = never. */
-        int diesIn;
+        int crashCountdown;
 
         /** The layer above goes no further than that. */
-        private long appliesUpTo = Long.MAX_VALUE;
+        private long applyLimit = Long.MAX_VALUE;
 
         private boolean hasNewSnapshot;
 
         /** The last index handed to the layer above. */
-        private long handedUp;
+        private long lastApplied;
 
         /** When what this turn sends leaves the server: later than now if it had to sync a file first. */
         private long departure;
 
-        Server(int id, RaftStorage disk) {
+        Server(int id, RaftStorage storage) {
             this.id = id;
-            this.disk = disk;
+            this.storage = storage;
             this.sink = new Sink(this);
         }
 
@@ -69,12 +69,12 @@ final class RaftHarness {
             return node != null;
         }
 
-        RaftNode running() {
-            RaftNode present = node;
-            if (present == null) {
+        RaftNode runningNode() {
+            RaftNode current = node;
+            if (current == null) {
                 throw new AssertionError(name(id) + " is down");
             }
-            return present;
+            return current;
         }
     }
 
@@ -85,15 +85,15 @@ final class RaftHarness {
     final List<Server> servers = new ArrayList<>();
 
     /** The members the group began with; spares are nothing until they are added. */
-    final long firstPeers;
+    final long initialPeers;
 
-    final SafetyChecker checker = new SafetyChecker(this);
+    final HarnessSafetyChecker checker = new HarnessSafetyChecker(this);
     final List<String> trace = new ArrayList<>();
-    private final PriorityQueue<Flight> queue = new PriorityQueue<>();
-    final Links links;
+    private final PriorityQueue<PendingDelivery> queue = new PriorityQueue<>();
+    final HarnessLinks links;
 
     /** Which messages are shown in the trace, when they are sent. */
-    Predicate<Message> shown = message -> false;
+    Predicate<Message> traceFilter = message -> false;
 
     private final long[][] lastArrival;
     long now;
@@ -109,18 +109,18 @@ final class RaftHarness {
     boolean scaleUp;
     boolean tracing;
     private long sequence;
-    private long lost;
+    private long lossDraws;
 
     RaftHarness(long seed, int members, int clusterSize, boolean membersKnown, int spares, RaftTimings timings) {
         this.seed = seed;
         this.random = new RandomSource(seed);
         this.timings = timings;
         int count = members + spares;
-        links = new Links(count);
+        links = new HarnessLinks(count);
         lastArrival = new long[count][count];
-        firstPeers = (1L << members) - 1;
+        initialPeers = (1L << members) - 1;
         for (int i = 0; i < count; i++) {
-            long known = membersKnown ? firstPeers : 1L << i;
+            long known = membersKnown ? initialPeers : 1L << i;
             servers.add(
                     new Server(i, i >= members ? RaftStorage.missing() : RaftStorage.bootstrap(known, clusterSize)));
         }
@@ -131,7 +131,7 @@ final class RaftHarness {
     }
 
     static String name(int peer) {
-        return peer == RaftView.NOBODY ? "-" : "n" + (peer + 1);
+        return peer == RaftView.NO_PEER ? "-" : "n" + (peer + 1);
     }
 
     Server server(int id) {
@@ -139,30 +139,30 @@ final class RaftHarness {
     }
 
     RaftNode node(int id) {
-        return server(id).running();
+        return server(id).runningNode();
     }
 
     // ---- life and death
 
     void start(int id) {
         Server server = server(id);
-        if (server.isUp() || server.disk.isEmpty()) {
+        if (server.isUp() || server.storage.isEmpty()) {
             return;
         }
         RaftOptions options = new RaftOptions(GROUP, id, profile, timings, recovering, scaleUp, false);
-        RaftNode node = new RaftNode(options, server.disk, random);
+        RaftNode node = new RaftNode(options, server.storage, random);
         server.node = node;
         server.chain.clear();
-        server.handedUp = 0;
+        server.lastApplied = 0;
         server.hasNewSnapshot = false;
-        say(server, "starts");
-        turn(server, () -> node.start(now, server.sink));
+        trace(server, "starts");
+        runStep(server, () -> node.start(now, server.sink));
     }
 
     /** A server that was never in the group is given the peer set that it is to be part of, as the layer above does, and started. */
-    void introduce(int id, long peers) {
-        if (server(id).disk.isEmpty()) {
-            server(id).disk.rebootstrap(peers, Long.bitCount(peers));
+    void join(int id, long peers) {
+        if (server(id).storage.isEmpty()) {
+            server(id).storage.rebootstrap(peers, Long.bitCount(peers));
         }
         start(id);
     }
@@ -175,11 +175,11 @@ final class RaftHarness {
         Server server = server(id);
         server.node = null;
         server.frozen = false;
-        server.diesOnWrite = false;
-        server.diesIn = 0;
+        server.crashAfterVoteWrite = false;
+        server.crashCountdown = 0;
         server.backlog.clear();
-        say(server, "is killed");
-        checker.forget(id);
+        trace(server, "is killed");
+        checker.onKilled(id);
     }
 
     void freeze(int id) {
@@ -202,9 +202,9 @@ final class RaftHarness {
     /** The layer above applies up to that index and no further. */
     void applyUpTo(int id, long index) {
         Server server = server(id);
-        server.appliesUpTo = index;
+        server.applyLimit = index;
         if (index > 0 && server.isUp()) {
-            turn(server, () -> {});
+            runStep(server, () -> {});
         }
     }
 
@@ -216,8 +216,8 @@ final class RaftHarness {
     }
 
     /** What was kept back on that way arrives now. */
-    void deliverKept(int from, int to) {
-        for (Message message : links.takeKept(from, to)) {
+    void deliverHeld(int from, int to) {
+        for (Message message : links.takeHeld(from, to)) {
             if (server(to).isUp()) {
                 deliver(server(to), message);
             }
@@ -230,27 +230,28 @@ final class RaftHarness {
         if (links.isCut(from.id, to) || isLost(from.id, to)) {
             return;
         }
-        boolean kept = links.keepsBack(message);
-        if (shown.test(message)) {
-            say(from, "to " + name(to) + ": " + MessageWords.write(message) + (kept ? " (kept back)" : ""));
+        boolean held = links.tryHold(message);
+        if (traceFilter.test(message)) {
+            trace(from, "to " + name(to) + ": " + MessageSyntax.format(message) + (held ? " (kept back)" : ""));
         }
-        if (kept) {
+        if (held) {
             return;
         }
-        long delay = minLatency + random.below(maxLatency - minLatency, Purpose.LATENCY, from.id, to, from.departure);
+        long delay =
+                minLatency + random.below(maxLatency - minLatency, RandomStream.LATENCY, from.id, to, from.departure);
         long arrival = Math.max(from.departure + delay, lastArrival[from.id][to]);
         lastArrival[from.id][to] = arrival;
-        queue.add(new Flight(arrival, sequence++, message));
+        queue.add(new PendingDelivery(arrival, sequence++, message));
     }
 
     private boolean isLost(int from, int to) {
-        return loss > 0 && random.unit(Purpose.NEMESIS, from, to, lost++) < loss;
+        return loss > 0 && random.unit(RandomStream.NEMESIS, from, to, lossDraws++) < loss;
     }
 
-    private void broadcast(Server from, Supplier<Message> cell) {
+    private void broadcast(Server from, Supplier<Message> factory) {
         for (Server other : servers) {
             if (other != from && other.isUp()) {
-                send(from, other.id, cell.get());
+                send(from, other.id, factory.get());
             }
         }
     }
@@ -277,30 +278,30 @@ final class RaftHarness {
     }
 
     private long nextTime() {
-        Flight flight = queue.peek();
-        long next = flight == null ? Micros.NEVER : flight.time;
+        PendingDelivery delivery = queue.peek();
+        long next = delivery == null ? Micros.NEVER : delivery.time;
         for (Server server : servers) {
             if (server.isUp() && !server.frozen) {
-                next = Math.min(next, server.running().deadline());
+                next = Math.min(next, server.runningNode().deadline());
             }
         }
         return Math.max(next, now);
     }
 
     private void step() {
-        Flight flight = queue.peek();
-        if (flight != null && flight.time <= now) {
+        PendingDelivery delivery = queue.peek();
+        if (delivery != null && delivery.time <= now) {
             queue.remove();
-            Server to = server(flight.message.to);
-            if (!links.isCut(flight.message.from, to.id) && to.isUp()) {
-                deliver(to, flight.message);
+            Server to = server(delivery.message.to);
+            if (!links.isCut(delivery.message.from, to.id) && to.isUp()) {
+                deliver(to, delivery.message);
             }
             return;
         }
         for (Server server : servers) {
-            if (server.isUp() && !server.frozen && server.running().deadline() <= now) {
-                RaftNode node = server.running();
-                turn(server, () -> node.tick(now, server.sink));
+            if (server.isUp() && !server.frozen && server.runningNode().deadline() <= now) {
+                RaftNode node = server.runningNode();
+                runStep(server, () -> node.tick(now, server.sink));
                 return;
             }
         }
@@ -311,29 +312,29 @@ final class RaftHarness {
             to.backlog.add(message);
             return;
         }
-        RaftNode node = to.running();
-        turn(to, () -> node.step(now, message, to.sink));
+        RaftNode node = to.runningNode();
+        runStep(to, () -> node.step(now, message, to.sink));
     }
 
     /** One turn of a server, and what it leads to in the same instant. */
-    void turn(Server server, Runnable action) {
+    void runStep(Server server, Runnable action) {
         try {
-            turnAlive(server, action);
+            runStepOrCrash(server, action);
         } catch (KilledException killed) {
             kill(server.id);
         }
     }
 
-    private void turnAlive(Server server, Runnable action) {
-        RaftNode node = server.running();
+    private void runStepOrCrash(Server server, Runnable action) {
+        RaftNode node = server.runningNode();
         Role before = node.role();
         server.departure = now;
         action.run();
         node.flush(now, server.sink);
-        settle(server, node);
+        applyAndSnapshot(server, node);
         node.flush(now, server.sink);
         if (node.role() != before) {
-            say(server, "is " + node.role().name().toLowerCase(java.util.Locale.ROOT) + " in term " + node.term());
+            trace(server, "is " + node.role().name().toLowerCase(java.util.Locale.ROOT) + " in term " + node.term());
         }
         checker.check(server);
     }
@@ -341,31 +342,31 @@ final class RaftHarness {
     /** A server dies in the middle of a turn. */
     private static final class KilledException extends RuntimeException {}
 
-    private void settle(Server server, RaftNode node) {
+    private void applyAndSnapshot(Server server, RaftNode node) {
         assert node.invariant();
         if (node.role() == Role.CLOSED) {
             return;
         }
-        handUp(server, node);
+        applyCommitted(server, node);
         if (snapshotEvery > 0 && node.applied() - node.snapshotIndex() >= snapshotEvery) {
             node.snapshot(now, server.chain.state(), false, server.sink);
         }
     }
 
     /** A snapshot that has come, then what is committed, each entry once: but again from a snapshot that is replayed. */
-    private void handUp(Server server, RaftNode node) {
-        if (server.hasNewSnapshot && node.snapshotIndex() <= server.appliesUpTo) {
+    private void applyCommitted(Server server, RaftNode node) {
+        if (server.hasNewSnapshot && node.snapshotIndex() <= server.applyLimit) {
             server.hasNewSnapshot = false;
             RaftSnapshot snapshot = node.snapshot();
-            server.chain.restore((Chain.State) snapshot.state());
-            server.handedUp = snapshot.index();
-            checker.applied(server, snapshot.index());
+            server.chain.restore((HashChain.State) snapshot.state());
+            server.lastApplied = snapshot.index();
+            checker.onApplied(server, snapshot.index());
             node.applied(now, snapshot.index(), server.sink);
         }
-        while (!server.hasNewSnapshot && server.handedUp < Math.min(node.commit(), server.appliesUpTo)) {
-            long index = ++server.handedUp;
+        while (!server.hasNewSnapshot && server.lastApplied < Math.min(node.commit(), server.applyLimit)) {
+            long index = ++server.lastApplied;
             server.chain.apply(index, node.termAt(index), node.entriesAt(index));
-            checker.applied(server, index);
+            checker.onApplied(server, index);
             node.applied(now, index, server.sink);
         }
     }
@@ -375,17 +376,17 @@ final class RaftHarness {
     /** Proposes through that server: itself if it leads, else forwarded. */
     void propose(int id, String... names) {
         Server server = server(id);
-        RaftNode node = server.running();
-        turn(server, () -> {
+        RaftNode node = server.runningNode();
+        runStep(server, () -> {
             for (String name : names) {
-                node.forward(now, new Op(name), server.sink);
+                node.forward(now, new TestOperation(name), server.sink);
             }
         });
     }
 
     void call(int id, Consumer<RaftNode> action) {
         Server server = server(id);
-        turn(server, () -> action.accept(server.running()));
+        runStep(server, () -> action.accept(server.runningNode()));
     }
 
     RaftEffects sink(int id) {
@@ -394,20 +395,20 @@ final class RaftHarness {
 
     /** The announced leader of the highest term, or nobody. */
     int leader() {
-        int leader = RaftView.NOBODY;
+        int leader = RaftView.NO_PEER;
         for (Server server : servers) {
-            if (server.isUp() && server.running().isLeader()) {
-                boolean newer = leader == RaftView.NOBODY
-                        || node(leader).term() < server.running().term();
+            if (server.isUp() && server.runningNode().isLeader()) {
+                boolean newer = leader == RaftView.NO_PEER
+                        || node(leader).term() < server.runningNode().term();
                 leader = newer ? server.id : leader;
             }
         }
         return leader;
     }
 
-    void say(Server server, String what) {
+    void trace(Server server, String text) {
         if (tracing) {
-            trace.add(seconds(now) + " " + name(server.id) + " " + what);
+            trace.add(seconds(now) + " " + name(server.id) + " " + text);
         }
     }
 
@@ -427,25 +428,25 @@ final class RaftHarness {
 
         @Override
         public void voteRequest(long term, long lastTerm, long lastIndex) {
-            say(server, "asks for votes in term " + term);
+            trace(server, "asks for votes in term " + term);
             broadcast(server, () -> {
-                Message m = new Message();
-                m.kind = Message.VOTE_REQUEST;
-                m.term = term;
-                m.prevTerm = lastTerm;
-                m.prevIndex = lastIndex;
-                return m;
+                Message message = new Message();
+                message.kind = Message.VOTE_REQUEST;
+                message.term = term;
+                message.prevTerm = lastTerm;
+                message.prevIndex = lastIndex;
+                return message;
             });
         }
 
         @Override
         public void voteResponse(int to, long term, boolean granted, boolean empty) {
-            Message m = new Message();
-            m.kind = Message.VOTE_RESPONSE;
-            m.term = term;
-            m.success = granted;
-            m.empty = empty;
-            send(server, to, m);
+            Message message = new Message();
+            message.kind = Message.VOTE_RESPONSE;
+            message.term = term;
+            message.success = granted;
+            message.empty = empty;
+            send(server, to, message);
         }
 
         @Override
@@ -454,14 +455,14 @@ final class RaftHarness {
         }
 
         private Message entry(byte kind, long term, long commit, long prevTerm, long prevIndex, EntryBatch entries) {
-            Message m = new Message();
-            m.kind = kind;
-            m.term = term;
-            m.commit = commit;
-            m.prevTerm = prevTerm;
-            m.prevIndex = prevIndex;
-            m.entries = entries;
-            return m;
+            Message message = new Message();
+            message.kind = kind;
+            message.term = term;
+            message.commit = commit;
+            message.prevTerm = prevTerm;
+            message.prevIndex = prevIndex;
+            message.entries = entries;
+            return message;
         }
 
         @Override
@@ -474,56 +475,56 @@ final class RaftHarness {
                 long prevIndex,
                 EntryBatch entries,
                 long leaderTerm) {
-            Message m = entry(Message.CATCHUP_ENTRY, term, commit, prevTerm, prevIndex, entries);
-            m.inbox = inbox;
-            m.leaderTerm = leaderTerm;
-            send(server, to, m);
+            Message message = entry(Message.CATCHUP_ENTRY, term, commit, prevTerm, prevIndex, entries);
+            message.inbox = inbox;
+            message.leaderTerm = leaderTerm;
+            send(server, to, message);
         }
 
         @Override
         public void appendResponse(int to, long term, long index, boolean success, long inbox) {
             if (inbox != 0) {
-                say(server, "asks " + name(to) + " to be caught up from " + term + ":" + index);
+                trace(server, "asks " + name(to) + " to be caught up from " + term + ":" + index);
             }
-            Message m = new Message();
-            m.kind = Message.APPEND_RESPONSE;
-            m.term = term;
-            m.index = index;
-            m.success = success;
-            m.inbox = inbox;
-            send(server, to, m);
+            Message message = new Message();
+            message.kind = Message.APPEND_RESPONSE;
+            message.term = term;
+            message.index = index;
+            message.success = success;
+            message.inbox = inbox;
+            send(server, to, message);
         }
 
         @Override
         public void forwardProposal(EntryBatch entries) {
             int leader = leader();
-            if (leader != RaftView.NOBODY) {
-                Message m = new Message();
-                m.kind = Message.PROPOSAL;
-                m.entries = entries;
-                send(server, leader, m);
+            if (leader != RaftView.NO_PEER) {
+                Message message = new Message();
+                message.kind = Message.PROPOSAL;
+                message.entries = entries;
+                send(server, leader, message);
             }
         }
 
         @Override
         public void forwardRemovePeer(int peer) {
             int leader = leader();
-            if (leader != RaftView.NOBODY) {
-                Message m = new Message();
-                m.kind = Message.REMOVE_PEER;
-                m.index = peer;
-                send(server, leader, m);
+            if (leader != RaftView.NO_PEER) {
+                Message message = new Message();
+                message.kind = Message.REMOVE_PEER;
+                message.index = peer;
+                send(server, leader, message);
             }
         }
 
         @Override
-        public void writing(Write what) {
-            mayDie();
+        public void beforeWrite(WriteKind text) {
+            crashIfDue();
         }
 
-        private void mayDie() {
-            if (server.diesIn > 0 && --server.diesIn == 0) {
-                say(server, "dies while it writes");
+        private void crashIfDue() {
+            if (server.crashCountdown > 0 && --server.crashCountdown == 0) {
+                trace(server, "dies while it writes");
                 throw new KilledException();
             }
         }
@@ -531,67 +532,69 @@ final class RaftHarness {
         @Override
         public void persistedVote() {
             server.departure += fsync;
-            if (server.diesOnWrite) {
+            if (server.crashAfterVoteWrite) {
                 throw new KilledException();
             }
-            mayDie();
+            crashIfDue();
         }
 
         @Override
         public void persistedPeers() {
-            say(server, "has peers " + Words.names(server.disk.peers) + " of " + server.disk.clusterSize);
+            trace(
+                    server,
+                    "has peers " + RaftTestFormat.names(server.storage.peers) + " of " + server.storage.clusterSize);
         }
 
         @Override
         public void stored(long index, int bytes) {
-            checker.stored(server, index);
-            mayDie();
+            checker.onStored(server, index);
+            crashIfDue();
         }
 
         @Override
         public void truncated(long index) {
-            say(server, "cuts its log to " + index);
-            checker.truncated(server, index);
-            server.handedUp = Math.min(server.handedUp, index);
+            trace(server, "cuts its log to " + index);
+            checker.onTruncated(server, index);
+            server.lastApplied = Math.min(server.lastApplied, index);
         }
 
         @Override
         public void persistedSnapshot(long index) {
-            say(server, "has a snapshot at " + index);
-            mayDie();
+            trace(server, "has a snapshot at " + index);
+            crashIfDue();
         }
 
         @Override
         public void committed(long commit) {
-            checker.committed(server);
+            checker.onCommitted(server);
         }
 
         @Override
         public void snapshotReceived(long index) {
-            say(server, "goes on from the snapshot at " + index);
+            trace(server, "goes on from the snapshot at " + index);
             server.hasNewSnapshot = true;
         }
 
         @Override
-        public void leadership(boolean leader, long term) {
+        public void leadershipChanged(boolean leader, long term) {
             if (leader) {
-                say(server, "leads in term " + term);
+                trace(server, "leads in term " + term);
             }
         }
 
         @Override
-        public void catchingUp(boolean active) {
-            say(server, active ? "is being caught up" : "is no longer being caught up");
+        public void catchupChanged(boolean active) {
+            trace(server, active ? "is being caught up" : "is no longer being caught up");
         }
 
         @Override
         public void closed() {
-            say(server, "closes");
+            trace(server, "closes");
         }
 
         @Override
         public void log(LogLevel level, String line) {
-            say(server, level + " " + line);
+            trace(server, level + " " + line);
         }
     }
 }

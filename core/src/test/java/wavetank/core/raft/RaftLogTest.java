@@ -14,15 +14,15 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 class RaftLogTest {
-    private record Kept(long term, long prevTerm, long commit, EntryBatch entries) {}
+    private record ModelEntry(long term, long prevTerm, long commit, EntryBatch entries) {}
 
     /** Appends so many entries, a new term now and then, commit so far behind (or ahead); or cuts off or compacts at a fraction of the log. */
-    record Edit(int kind, int amount, boolean newTerm, int behind) {}
+    record Edit(int kind, int amount, boolean newTerm, int commitLag) {}
 
     @Property(tries = 300)
-    void logIsWhatAListOfItsEntriesWouldBe(@ForAll("edits") List<Edit> edits) {
+    void logMatchesListModel(@ForAll("edits") List<Edit> edits) {
         RaftLog log = new RaftLog();
-        TreeMap<Long, Kept> model = new TreeMap<>();
+        TreeMap<Long, ModelEntry> model = new TreeMap<>();
         long term = 1;
         long lastTerm = 0;
         long last = 0;
@@ -30,17 +30,17 @@ class RaftLogTest {
             if (edit.kind < 3) {
                 term += edit.newTerm ? 1 : 0;
                 for (int i = 0; i < edit.amount; i++) {
-                    EntryBatch batch = Op.batch("e" + last);
-                    long commit = Math.max(0, last - edit.behind);
+                    EntryBatch batch = TestOperation.batch("e" + last);
+                    long commit = Math.max(0, last - edit.commitLag);
                     log.append(term, commit, lastTerm, last, batch);
                     last++;
-                    model.put(last, new Kept(term, lastTerm, commit, batch));
+                    model.put(last, new ModelEntry(term, lastTerm, commit, batch));
                     lastTerm = term;
                 }
             } else {
                 long at = log.first() - 1 + (log.last() - log.first() + 1) * edit.amount / 64;
                 if (edit.kind == 3) {
-                    lastTerm = termOfLast(model, at, lastTerm);
+                    lastTerm = lastTermAfterTruncation(model, at, lastTerm);
                     log.truncateAfter(at);
                     model.tailMap(at, false).clear();
                     last = at;
@@ -54,24 +54,25 @@ class RaftLogTest {
     }
 
     /** The term that the last entry has once all above {@code at} is gone. */
-    private static long termOfLast(NavigableMap<Long, Kept> model, long at, long otherwise) {
-        Kept kept = model.get(at);
-        if (kept != null) {
-            return kept.term;
+    private static long lastTermAfterTruncation(NavigableMap<Long, ModelEntry> model, long at, long fallback) {
+        ModelEntry expected = model.get(at);
+        if (expected != null) {
+            return expected.term;
         }
-        return model.isEmpty() ? otherwise : model.firstEntry().getValue().prevTerm;
+        return model.isEmpty() ? fallback : model.firstEntry().getValue().prevTerm;
     }
 
-    private static void compare(RaftLog log, NavigableMap<Long, Kept> model, long last) {
+    private static void compare(RaftLog log, NavigableMap<Long, ModelEntry> model, long last) {
         assertThat(log.last()).isEqualTo(last);
         assertThat(log.first()).isEqualTo(model.isEmpty() ? last + 1 : model.firstKey());
         long bytes = 0;
         for (var entry : model.entrySet()) {
             long index = entry.getKey();
-            Kept kept = entry.getValue();
-            assertThat(new Kept(log.termAt(index), log.prevTermAt(index), log.commitAt(index), log.entriesAt(index)))
-                    .isEqualTo(kept);
-            bytes += RaftLog.FILE_RECORD + kept.entries.encodedSize();
+            ModelEntry expected = entry.getValue();
+            assertThat(new ModelEntry(
+                            log.termAt(index), log.prevTermAt(index), log.commitAt(index), log.entriesAt(index)))
+                    .isEqualTo(expected);
+            bytes += RaftLog.FILE_RECORD_OVERHEAD + expected.entries.encodedSize();
         }
         assertThat(log.bytes()).isEqualTo(bytes);
         assertThat(log.termAt(log.first() - 1)).isZero();
@@ -91,19 +92,19 @@ class RaftLogTest {
     }
 
     @Test
-    void logThatIsCompactedBeyondItsEndGoesOnFromThere() {
+    void compactionBeyondEndRestartsLogAtThatIndex() {
         RaftLog log = new RaftLog();
-        log.append(1, 0, 0, 0, Op.batch("a"));
+        log.append(1, 0, 0, 0, TestOperation.batch("a"));
         log.compactTo(9);
         assertThat(log.isEmpty()).isTrue();
-        log.append(3, 9, 2, 9, Op.batch("b"));
+        log.append(3, 9, 2, 9, TestOperation.batch("b"));
         assertThat(log.first()).isEqualTo(10);
         assertThat(log.prevTermAt(10)).isEqualTo(2);
     }
 
     @Test
     void acknowledgementsAreKeptForEachIndexWhileTheWindowGrows() {
-        Acks acks = new Acks();
+        AckTracker acks = new AckTracker();
         for (long index = 11; index <= 500; index++) {
             acks.add(index, (int) (index % 5), 10);
         }

@@ -47,47 +47,47 @@ class RaftPropertiesTest {
     record Step(Kind kind, int a, int b, int millis) {}
 
     @Property(tries = 120, shrinking = ShrinkingMode.BOUNDED)
-    void noInvariantBreaksWhileTheMembershipStays(
-            @ForAll("sizes") int size, @ForAll("seeds") long seed, @ForAll("quietPlans") List<Step> plan) {
-        assertThat(play(size, seed, plan).checker.knownGap).isEmpty();
+    void invariantsHoldWithFixedMembership(
+            @ForAll("sizes") int size, @ForAll("seeds") long seed, @ForAll("fixedMembershipPlans") List<Step> plan) {
+        assertThat(run(size, seed, plan).checker.knownDefect).isEmpty();
     }
 
     @Property(tries = 120, shrinking = ShrinkingMode.BOUNDED)
-    void noInvariantBreaksUnlessByAKnownGap(
+    void invariantsHoldExceptForKnownDefects(
             @ForAll("sizes") int size, @ForAll("seeds") long seed, @ForAll("plans") List<Step> plan) {
-        play(size, seed, plan);
+        run(size, seed, plan);
     }
 
     @Property(tries = 1_200, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void noInvariantBreaksWhileTheMembershipStaysInALongCampaign(
-            @ForAll("sizes") int size, @ForAll("seeds") long seed, @ForAll("quietPlans") List<Step> plan) {
-        assertThat(play(size, seed, plan).checker.knownGap).isEmpty();
+    void invariantsHoldWithFixedMembershipInLongRuns(
+            @ForAll("sizes") int size, @ForAll("seeds") long seed, @ForAll("fixedMembershipPlans") List<Step> plan) {
+        assertThat(run(size, seed, plan).checker.knownDefect).isEmpty();
     }
 
     @Property(tries = 1_200, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void noInvariantBreaksUnlessByAKnownGapInALongCampaign(
+    void invariantsHoldExceptForKnownDefectsInLongRuns(
             @ForAll("sizes") int size, @ForAll("seeds") long seed, @ForAll("longPlans") List<Step> plan) {
-        String gap = play(size, seed, plan).checker.knownGap;
-        Statistics.collect(gap);
+        String defect = run(size, seed, plan).checker.knownDefect;
+        Statistics.collect(defect);
         Statistics.coverage(coverage -> coverage.check("").percentage(part -> part > 50));
     }
 
     @Property(tries = 40, shrinking = ShrinkingMode.BOUNDED)
     void groupConvergesOnceItIsHealed(
-            @ForAll("sizes") int size, @ForAll("seeds") long seed, @ForAll("quietPlans") List<Step> plan) {
-        RaftHarness harness = play(size, seed, plan);
+            @ForAll("sizes") int size, @ForAll("seeds") long seed, @ForAll("fixedMembershipPlans") List<Step> plan) {
+        RaftHarness harness = run(size, seed, plan);
         for (int id = 0; id < size; id++) {
             recover(harness, id);
         }
         harness.heal();
         harness.run(90 * Micros.SECOND);
         int leader = harness.leader();
-        assertThat(leader).isNotEqualTo(RaftView.NOBODY);
+        assertThat(leader).isNotEqualTo(RaftView.NO_PEER);
         harness.propose(leader, "last");
         harness.run(5 * Micros.SECOND);
-        List<Chain.State> chains = new ArrayList<>();
+        List<HashChain.State> chains = new ArrayList<>();
         for (int id = 0; id < size; id++) {
             chains.add(harness.server(id).chain.state());
         }
@@ -97,13 +97,13 @@ class RaftPropertiesTest {
 
     private static void recover(RaftHarness harness, int id) {
         harness.thaw(id);
-        harness.server(id).diesIn = 0;
+        harness.server(id).crashCountdown = 0;
         harness.start(id);
         harness.holdApplies(id, false);
         harness.call(id, node -> node.resumeApply(harness.now, harness.sink(id)));
     }
 
-    private static RaftHarness play(int size, long seed, List<Step> plan) {
+    private static RaftHarness run(int size, long seed, List<Step> plan) {
         int spares = 2;
         RaftHarness harness = new RaftHarness(seed, size, size, true, spares, RaftTimings.PRODUCTION);
         harness.recovering = true;
@@ -116,26 +116,26 @@ class RaftPropertiesTest {
         }
         harness.run(5 * Micros.SECOND);
         for (Step step : plan) {
-            if (!harness.checker.knownGap.isEmpty()) {
+            if (!harness.checker.knownDefect.isEmpty()) {
                 break;
             }
-            harness.say(harness.server(0), "---- " + step);
-            carryOut(harness, step);
+            harness.trace(harness.server(0), "---- " + step);
+            execute(harness, step);
             harness.run(step.millis * Micros.MILLISECOND);
         }
         return harness;
     }
 
-    private static void carryOut(RaftHarness harness, Step step) {
+    private static void execute(RaftHarness harness, Step step) {
         int count = harness.servers.size();
         int a = step.a % count;
         int b = step.b % count;
         boolean up = harness.server(a).isUp();
         int leader = harness.leader();
-        boolean led = leader != RaftView.NOBODY && !harness.server(leader).frozen;
+        boolean hasLeader = leader != RaftView.NO_PEER && !harness.server(leader).frozen;
         switch (step.kind) {
             case KILL -> harness.kill(a);
-            case KILL_WHILE_WRITING -> harness.server(a).diesIn = 1 + step.b % 9;
+            case KILL_WHILE_WRITING -> harness.server(a).crashCountdown = 1 + step.b % 9;
             case START -> harness.start(a);
             case START_ALL -> harness.startAll();
             case FREEZE -> harness.freeze(a);
@@ -146,53 +146,54 @@ class RaftPropertiesTest {
             case LOSE_MESSAGES -> harness.loss = step.b / 200.0;
             case PROPOSE -> propose(harness, a, step.b);
             case STEP_DOWN -> {
-                if (led) {
-                    harness.call(leader, n -> n.stepDown(harness.now, a, -1L, harness.sink(leader)));
+                if (hasLeader) {
+                    harness.call(leader, node -> node.stepDown(harness.now, a, -1L, harness.sink(leader)));
                 }
             }
             case SNAPSHOT -> {
                 if (up) {
                     harness.call(
                             a,
-                            n -> n.snapshot(harness.now, harness.server(a).chain.state(), true, harness.sink(a)));
+                            node -> node.snapshot(
+                                    harness.now, harness.server(a).chain.state(), true, harness.sink(a)));
                 }
             }
             case HOLD_APPLIES -> harness.holdApplies(a, true);
             case RELEASE_APPLIES -> harness.holdApplies(a, false);
             case PAUSE -> {
                 if (up) {
-                    harness.call(a, n -> n.pauseApply(harness.now, harness.sink(a)));
+                    harness.call(a, node -> node.pauseApply(harness.now, harness.sink(a)));
                 }
             }
             case RESUME -> {
                 if (up) {
-                    harness.call(a, n -> n.resumeApply(harness.now, harness.sink(a)));
+                    harness.call(a, node -> node.resumeApply(harness.now, harness.sink(a)));
                 }
             }
             case ADD -> {
-                if (led) {
-                    harness.introduce(a, harness.node(leader).peers() | Membership.bit(a));
-                    harness.call(leader, n -> n.proposeAddPeer(harness.now, a, harness.sink(leader)));
+                if (hasLeader) {
+                    harness.join(a, harness.node(leader).peers() | Membership.bit(a));
+                    harness.call(leader, node -> node.proposeAddPeer(harness.now, a, harness.sink(leader)));
                 }
             }
             case REMOVE -> {
-                if (led) {
-                    harness.call(leader, n -> n.proposeRemovePeer(harness.now, a, harness.sink(leader)));
+                if (hasLeader) {
+                    harness.call(leader, node -> node.proposeRemovePeer(harness.now, a, harness.sink(leader)));
                 }
             }
             default -> throw new AssertionError(step);
         }
     }
 
-    private static void propose(RaftHarness harness, int through, int count) {
-        if (!harness.server(through).isUp() || harness.server(through).frozen) {
+    private static void propose(RaftHarness harness, int proposer, int count) {
+        if (!harness.server(proposer).isUp() || harness.server(proposer).frozen) {
             return;
         }
         String[] names = new String[count % 8 + 1];
         for (int i = 0; i < names.length; i++) {
             names[i] = "op" + harness.now + "." + i;
         }
-        harness.propose(through, names);
+        harness.propose(proposer, names);
     }
 
     @Provide
@@ -217,7 +218,7 @@ class RaftPropertiesTest {
 
     /** Without changes of the membership, after which who has to agree is another question. */
     @Provide
-    Arbitrary<List<Step>> quietPlans() {
+    Arbitrary<List<Step>> fixedMembershipPlans() {
         return steps(Arbitraries.of(Kind.class).filter(kind -> kind != Kind.ADD && kind != Kind.REMOVE))
                 .list()
                 .ofMinSize(5)

@@ -17,13 +17,13 @@ class RaftStorageTest {
     private RaftStorage storage = RaftStorage.bootstrap(0b111, 3);
 
     private void append(long now, long term) {
-        storage.settle(now);
+        storage.syncIfDue(now);
         long last = storage.log.last();
-        storage.log.append(term, 0, storage.log.termAt(last), last, Op.batch("e" + term + "." + (last + 1)));
+        storage.log.append(term, 0, storage.log.termAt(last), last, TestOperation.batch("e" + term + "." + (last + 1)));
     }
 
     private void truncate(long now, long index) {
-        storage.settle(now);
+        storage.syncIfDue(now);
         storage.log.truncateAfter(index);
     }
 
@@ -36,34 +36,34 @@ class RaftStorageTest {
     }
 
     @Test
-    void losesWhatCameAfterTheLastSync() {
-        storage.syncedBy(0, new SyncTimes(10 * SECOND, 2 * MINUTE));
+    void losesEntriesWrittenAfterLastSync() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
         append(9 * SECOND, 1);
         append(11 * SECOND, 1);
-        assertThat(storage.powerOff(12 * SECOND, Unsynced.LOSE, 0)).isEqualTo(1);
+        assertThat(storage.powerOff(12 * SECOND, UnsyncedWritePolicy.LOSE, 0)).isEqualTo(1);
         assertThat(storage.lastIndex()).isEqualTo(1);
     }
 
     @Test
     void losesNothingRightAfterASync() {
-        storage.syncedBy(0, new SyncTimes(10 * SECOND, 2 * MINUTE));
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
         append(9 * SECOND, 1);
         append(11 * SECOND, 1);
-        assertThat(storage.powerOff(130 * SECOND, Unsynced.LOSE, 0)).isZero();
+        assertThat(storage.powerOff(130 * SECOND, UnsyncedWritePolicy.LOSE, 0)).isZero();
         assertThat(storage.lastIndex()).isEqualTo(2);
     }
 
     @Test
     void losesNothingIfEachWriteIsSynced() {
-        storage.syncedBy(0, SyncTimes.ALWAYS);
+        storage.setSyncSchedule(0, SyncSchedule.ALWAYS);
         append(1, 1);
         append(1, 1);
-        assertThat(storage.powerOff(1, Unsynced.LOSE, 0)).isZero();
+        assertThat(storage.powerOff(1, UnsyncedWritePolicy.LOSE, 0)).isZero();
     }
 
     /** Two changes in flight may leave nobody (a gap of 2.14.5): that set is on disk like any other. */
     @Test
-    void peerSetWithoutPeersIsNotAMissingOne() {
+    void emptyPeerSetDiffersFromMissingPeerFile() {
         assertThat(RaftStorage.bootstrap(0, 0).isEmpty()).isFalse();
         storage.wipe();
         assertThat(storage.isEmpty()).isTrue();
@@ -71,33 +71,33 @@ class RaftStorageTest {
 
     @Test
     void syncsNothingWhileNoProcessRuns() {
-        storage.syncedBy(0, new SyncTimes(10 * SECOND, 2 * MINUTE));
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
         append(9 * SECOND, 1);
-        storage.syncedBy(9 * SECOND, SyncTimes.NONE);
-        assertThat(storage.powerOff(MINUTE, Unsynced.LOSE, 0)).isEqualTo(1);
+        storage.setSyncSchedule(9 * SECOND, SyncSchedule.NONE);
+        assertThat(storage.powerOff(MINUTE, UnsyncedWritePolicy.LOSE, 0)).isEqualTo(1);
     }
 
     @Test
-    void syncsAfterAPauseWhatWasDueInIt() {
-        storage.syncedBy(0, new SyncTimes(10 * SECOND, 2 * MINUTE));
+    void runsOverdueSyncOnResume() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
         append(9 * SECOND, 1);
-        storage.freezeSyncs(9 * SECOND);
-        assertThat(storage.unsynced(20 * SECOND)).isEqualTo(1);
+        storage.pauseSyncs(9 * SECOND);
+        assertThat(storage.unsyncedCount(20 * SECOND)).isEqualTo(1);
 
-        storage.thawSyncs(30 * SECOND);
+        storage.resumeSyncs(30 * SECOND);
         append(31 * SECOND, 1);
-        assertThat(storage.unsynced(31 * SECOND)).isEqualTo(1);
-        assertThat(storage.unsynced(150 * SECOND)).isZero();
+        assertThat(storage.unsyncedCount(31 * SECOND)).isEqualTo(1);
+        assertThat(storage.unsyncedCount(150 * SECOND)).isZero();
     }
 
     @Test
-    void keepsItsPhaseOverAPauseInWhichNothingWasDue() {
-        storage.syncedBy(0, new SyncTimes(10 * SECOND, 2 * MINUTE));
+    void keepsSyncPhaseAcrossShortPause() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
         append(SECOND, 1);
-        storage.freezeSyncs(SECOND);
-        storage.thawSyncs(2 * SECOND);
-        assertThat(storage.unsynced(9 * SECOND)).isEqualTo(1);
-        assertThat(storage.unsynced(10 * SECOND)).isZero();
+        storage.pauseSyncs(SECOND);
+        storage.resumeSyncs(2 * SECOND);
+        assertThat(storage.unsyncedCount(9 * SECOND)).isEqualTo(1);
+        assertThat(storage.unsyncedCount(10 * SECOND)).isZero();
     }
 
     @Test
@@ -105,43 +105,44 @@ class RaftStorageTest {
         append(1, 1);
         storage.term = 7;
         storage.vote = 2;
-        storage.powerOff(2, Unsynced.LOSE, 0);
+        storage.powerOff(2, UnsyncedWritePolicy.LOSE, 0);
         assertThat(storage.lastIndex()).isZero();
         assertThat(List.of(storage.term(), (long) storage.vote())).containsExactly(7L, 2L);
     }
 
     @Test
-    void aTornEntryIsCutOffWhenTheNodeStarts() {
-        Given given = new Given().log(1, 1, 1, 1);
-        given.disk.powerOff(1, Unsynced.TORN, -1L);
-        assertThat(given.disk.lastIndex()).isEqualTo(3);
-        given.started();
-        assertThat(given.node().lastIndex()).isEqualTo(2);
+    void tornEntryIsTruncatedOnStart() {
+        NodeFixture fixture = new NodeFixture().log(1, 1, 1, 1);
+        fixture.storage.powerOff(1, UnsyncedWritePolicy.TORN, -1L);
+        assertThat(fixture.storage.lastIndex()).isEqualTo(3);
+        fixture.started();
+        assertThat(fixture.node().lastIndex()).isEqualTo(2);
     }
 
     @Test
     void onlyAnUnsyncedEntryIsTorn() {
         append(1, 1);
         append(1, 1);
-        storage.log.synced();
+        storage.log.markSynced();
         truncate(2, 1);
-        assertThat(storage.powerOff(3, Unsynced.TORN, -1L)).isZero();
+        assertThat(storage.powerOff(3, UnsyncedWritePolicy.TORN, -1L)).isZero();
         assertThat(storage.firstUnreadable()).isZero();
         assertThat(storage.lastIndex()).isEqualTo(1);
     }
 
     @Test
     void theFirstSyncComesInTheSecondHalfOfTheInterval() {
-        assertThat(SyncTimes.every(2 * MINUTE, 0, 0).after(0)).isEqualTo(MINUTE);
-        assertThat(SyncTimes.every(2 * MINUTE, 0, 0.5).after(0)).isEqualTo(90 * SECOND);
-        assertThat(SyncTimes.every(2 * MINUTE, 0, 0.5).after(90 * SECOND)).isEqualTo(210 * SECOND);
+        assertThat(SyncSchedule.every(2 * MINUTE, 0, 0).nextAfter(0)).isEqualTo(MINUTE);
+        assertThat(SyncSchedule.every(2 * MINUTE, 0, 0.5).nextAfter(0)).isEqualTo(90 * SECOND);
+        assertThat(SyncSchedule.every(2 * MINUTE, 0, 0.5).nextAfter(90 * SECOND))
+                .isEqualTo(210 * SECOND);
     }
 
     /** Each number is a step: 0 syncs, 1 to 4 cut off so many entries, others append. */
     @Property(tries = 500)
-    void whatWasThereAtTheLastSyncComesBack(@ForAll @Size(max = 60) List<@IntRange(min = 0, max = 12) Integer> steps) {
+    void powerFailureRestoresStateOfLastSync(@ForAll @Size(max = 60) List<@IntRange(min = 0, max = 12) Integer> steps) {
         storage = RaftStorage.bootstrap(0b111, 3);
-        storage.syncedBy(0, new SyncTimes(100, 100));
+        storage.setSyncSchedule(0, new SyncSchedule(100, 100));
         List<String> atLastSync = entries();
         long now = 0;
         long term = 1;
@@ -156,23 +157,24 @@ class RaftStorageTest {
                 append(now, term);
             }
         }
-        storage.powerOff(now, Unsynced.LOSE, 0);
+        storage.powerOff(now, UnsyncedWritePolicy.LOSE, 0);
         assertThat(entries()).isEqualTo(atLastSync);
     }
 
     /** A reset, a snapshot of the leader, and a reset again, all between two syncs. */
     @Test
-    void whatAResetCutOffDoesNotComeBackElsewhere() {
+    void entriesRemovedByResetAreRestoredAtOriginalIndexes() {
         append(1, 1);
         append(1, 1);
-        storage.log.synced();
+        storage.log.markSynced();
         truncate(2, 0);
         storage.log.compactTo(200);
-        storage.log.append(2, 200, 2, 200, Op.batch("e2.201"));
+        storage.log.append(2, 200, 2, 200, TestOperation.batch("e2.201"));
         truncate(3, 0);
         append(4, 3);
-        storage.powerOff(5, Unsynced.LOSE, 0);
-        assertThat(entries()).containsExactly("1:1:" + Op.batch("e1.1"), "2:1:" + Op.batch("e1.2"));
+        storage.powerOff(5, UnsyncedWritePolicy.LOSE, 0);
+        assertThat(entries())
+                .containsExactly("1:1:" + TestOperation.batch("e1.1"), "2:1:" + TestOperation.batch("e1.2"));
     }
 
     /**
@@ -180,12 +182,12 @@ class RaftStorageTest {
      * the leader, others append.
      */
     @Property(tries = 1000)
-    void nothingComesBackThatWasNotWrittenThere(
+    void powerFailureNeverMovesEntriesToOtherIndexes(
             @ForAll @Size(max = 60) List<@IntRange(min = 0, max = 16) Integer> steps,
-            @ForAll Unsynced mode,
-            @ForAll long draw) {
+            @ForAll UnsyncedWritePolicy mode,
+            @ForAll long randomBits) {
         storage = RaftStorage.bootstrap(0b111, 3);
-        storage.syncedBy(0, new SyncTimes(100, 100));
+        storage.setSyncSchedule(0, new SyncSchedule(100, 100));
         long now = 0;
         long term = 1;
         for (int step : steps) {
@@ -203,19 +205,20 @@ class RaftStorageTest {
                 append(now, term);
             }
         }
-        long pending = storage.unsynced(now);
-        long lost = storage.powerOff(now, mode, draw);
-        assertThat(lost).isBetween(0L, mode == Unsynced.KEEP ? 0L : pending);
+        long pending = storage.unsyncedCount(now);
+        long lost = storage.powerOff(now, mode, randomBits);
+        assertThat(lost).isBetween(0L, mode == UnsyncedWritePolicy.KEEP ? 0L : pending);
         for (long index = storage.log.first(); index <= storage.log.last(); index++) {
-            assertThat(storage.log.entriesAt(index)).isEqualTo(Op.batch("e" + storage.log.termAt(index) + "." + index));
+            assertThat(storage.log.entriesAt(index))
+                    .isEqualTo(TestOperation.batch("e" + storage.log.termAt(index) + "." + index));
         }
-        assertThat(storage.unsynced(now)).isZero();
+        assertThat(storage.unsyncedCount(now)).isZero();
     }
 
     /** A cut that has not reached the disk is over when a snapshot stands for all that came after it. */
     @Test
-    void whatWasCutOffDoesNotComeBackBehindASnapshot() {
-        storage.syncedBy(0, new SyncTimes(10 * SECOND, 2 * MINUTE));
+    void truncatedEntriesAreNotRestoredAfterSnapshot() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
         for (int i = 0; i < 10; i++) {
             append(9 * SECOND, 1);
         }
@@ -223,19 +226,19 @@ class RaftStorageTest {
         append(12 * SECOND, 2);
         append(12 * SECOND, 2);
         storage.log.compactTo(9);
-        storage.powerOff(13 * SECOND, Unsynced.LOSE, 0);
+        storage.powerOff(13 * SECOND, UnsyncedWritePolicy.LOSE, 0);
         storage.log.compactTo(9); // as the next start does
         assertThat(entries()).isEmpty();
     }
 
     /** What could not be read and is lost is written anew, and can be read then. */
     @Test
-    void damageGoesWithTheEntriesThatAreLost() {
-        storage.syncedBy(0, new SyncTimes(10 * SECOND, 2 * MINUTE));
+    void losingEntriesClearsTheirCorruption() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
         append(9 * SECOND, 1);
         append(11 * SECOND, 1);
-        storage.harmLog(new Harm.FlippedBits(1, -1), () -> 0);
-        storage.powerOff(12 * SECOND, Unsynced.LOSE, 0);
+        storage.corruptLog(new FileCorruption.BitFlips(1, -1), () -> 0);
+        storage.powerOff(12 * SECOND, UnsyncedWritePolicy.LOSE, 0);
         append(13 * SECOND, 1);
         assertThat(storage.firstUnreadable()).isZero();
     }

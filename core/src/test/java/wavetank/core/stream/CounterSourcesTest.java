@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The header that says what a counter has taken over from where. */
 final class CounterSourcesTest {
     @Property(tries = 200)
-    void whatIsWrittenIsRead(
+    void roundTripsThroughHeaderText(
             @ForAll @Size(min = 1, max = 6)
                     List<
                                     @AlphaChars @Chars({'"', '\\', '{', '}', '<', '&', ':', ',', 'é'})
@@ -41,7 +41,7 @@ final class CounterSourcesTest {
                 "{\"A\":{\"b\":\"5\"}",
                 "{\"A\":{\"b\":\"5\"}},"
             })
-    void anythingElseIsBroken(String header) {
+    void rejectsMalformedHeader(String header) {
         assertThat(CounterSources.parse(header)).isNull();
     }
 }

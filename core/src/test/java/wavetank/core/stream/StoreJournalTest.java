@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.api.Headers;
 import wavetank.core.api.Payload;
 import wavetank.core.api.StreamConfig;
-import wavetank.core.raft.SyncTimes;
-import wavetank.core.raft.Unsynced;
+import wavetank.core.raft.SyncSchedule;
+import wavetank.core.raft.UnsyncedWritePolicy;
 
 /** What a crash takes from a stream's messages. Stores here are synced for the first time after five seconds. */
 class StoreJournalTest {
@@ -24,8 +24,8 @@ class StoreJournalTest {
         config.numReplicas = replicas;
         config.maxMsgs = maxMsgs;
         StreamStore store = new StreamStore(config.build());
-        store.keepOnDisk(() -> now);
-        store.syncedBy(SyncTimes.every(10 * SECOND, now, 0));
+        store.enableJournal(() -> now);
+        store.setSyncTimes(SyncSchedule.every(10 * SECOND, now, 0));
         return store;
     }
 
@@ -41,124 +41,124 @@ class StoreJournalTest {
     }
 
     @Test
-    void syncsAfterAPauseWhatWasDueInIt() {
+    void runsOverdueSyncOnResume() {
         StreamStore store = store(3, 0);
         append(store, 3);
-        store.freezeSyncs();
+        store.pauseSyncs();
         now = 20 * SECOND;
-        store.powerOff(Unsynced.LOSE, 0);
+        store.powerOff(UnsyncedWritePolicy.LOSE, 0);
         assertThat(store.messages()).isZero();
 
         StreamStore resumed = store(3, 0);
         append(resumed, 3);
-        resumed.freezeSyncs();
+        resumed.pauseSyncs();
         now = 40 * SECOND;
-        resumed.thawSyncs();
-        resumed.powerOff(Unsynced.LOSE, 0);
+        resumed.resumeSyncs();
+        resumed.powerOff(UnsyncedWritePolicy.LOSE, 0);
         assertThat(resumed.messages()).isEqualTo(3);
     }
 
     @Test
-    void killTakesWhatAReplicaHasBufferedForLessThanEightMilliseconds() {
+    void killLosesWritesBufferedForLessThanEightMilliseconds() {
         StreamStore store = store(3, 0);
         append(store, 3);
         now += 8 * MILLISECOND;
         append(store, 2);
         now += MILLISECOND;
-        store.processKilled();
+        store.onProcessKilled();
         assertThat(store.lastSeq()).isEqualTo(3);
         assertThat(store.messages()).isEqualTo(3);
     }
 
     @Test
-    void sixteenKibibytesAreWrittenAtOnce() {
+    void flushesBufferAtSixteenKibibytes() {
         StreamStore store = store(3, 0);
         append(store, 200);
-        store.processKilled();
+        store.onProcessKilled();
         assertThat(store.lastSeq()).isBetween(100L, 199L);
     }
 
     @Test
-    void killTakesNothingFromAStreamWithoutReplicas() {
-        StreamStore alone = store(1, 0);
-        append(alone, 3);
-        alone.processKilled();
-        assertThat(alone.lastSeq()).isEqualTo(3);
+    void killLosesNothingFromUnreplicatedStream() {
+        StreamStore unreplicated = store(1, 0);
+        append(unreplicated, 3);
+        unreplicated.onProcessKilled();
+        assertThat(unreplicated.lastSeq()).isEqualTo(3);
     }
 
     @Test
-    void powerFailureTakesWhatIsNotSynced() {
+    void powerFailureLosesUnsyncedWrites() {
         StreamStore store = store(3, 0);
         append(store, 3);
         now += 5 * SECOND;
         append(store, 2);
         now += SECOND;
-        store.processKilled();
-        assertThat(store.powerOff(Unsynced.LOSE, 0)).isTrue();
+        store.onProcessKilled();
+        assertThat(store.powerOff(UnsyncedWritePolicy.LOSE, 0)).isTrue();
         assertThat(store.lastSeq()).isEqualTo(3);
         assertThat(store.get(4)).isNull();
     }
 
     @Test
-    void nothingIsTakenWhenEachWriteIsSynced() {
+    void losesNothingWhenEveryWriteIsSynced() {
         StreamStore store = store(3, 0);
-        store.syncedBy(SyncTimes.ALWAYS);
+        store.setSyncTimes(SyncSchedule.ALWAYS);
         append(store, 3);
-        store.processKilled();
-        assertThat(store.powerOff(Unsynced.LOSE, 0)).isFalse();
+        store.onProcessKilled();
+        assertThat(store.powerOff(UnsyncedWritePolicy.LOSE, 0)).isFalse();
         assertThat(store.lastSeq()).isEqualTo(3);
     }
 
     @Test
-    void whatTheSystemHadWrittenIsKept() {
+    void keepModeRetainsPageCacheWrites() {
         StreamStore store = store(3, 0);
         append(store, 3);
         now += SECOND;
-        store.processKilled();
-        assertThat(store.powerOff(Unsynced.KEEP, 0)).isFalse();
+        store.onProcessKilled();
+        assertThat(store.powerOff(UnsyncedWritePolicy.KEEP, 0)).isFalse();
         assertThat(store.lastSeq()).isEqualTo(3);
     }
 
     @Property(tries = 500)
-    void storeIsAgainWhatItWasAtTheLastSync(
+    void powerFailureRevertsStoreToLastSync(
             @ForAll @Size(max = 60) int[] before,
             @ForAll @Size(max = 60) int[] after,
             @ForAll @IntRange(max = 30) int maxMsgs) {
         now = 0;
         StreamStore store = store(3, maxMsgs);
-        change(store, before);
-        StreamSnapshot then = store.snapshot(0);
+        applySteps(store, before);
+        StreamSnapshot synced = store.snapshot(0);
         long last = store.lastSeqOf("orders.1");
         now += 5 * SECOND;
-        change(store, after);
-        store.processKilled();
-        store.powerOff(Unsynced.LOSE, 0);
-        assertThat(store.snapshot(0)).isEqualTo(then);
+        applySteps(store, after);
+        store.onProcessKilled();
+        store.powerOff(UnsyncedWritePolicy.LOSE, 0);
+        assertThat(store.snapshot(0)).isEqualTo(synced);
         assertThat(store.lastSeqOf("orders.1")).isEqualTo(last);
-        change(store, after);
-        assertThat(store.lastSeq()).isGreaterThanOrEqualTo(then.lastSeq());
+        applySteps(store, after);
+        assertThat(store.lastSeq()).isGreaterThanOrEqualTo(synced.lastSeq());
     }
 
     @Property(tries = 500)
-    void killLeavesWhatWasWritten(
+    void killRevertsStoreToLastFlush(
             @ForAll @Size(max = 60) int[] before,
             @ForAll @Size(max = 60) int[] after,
             @ForAll @IntRange(max = 30) int maxMsgs) {
         now = 0;
         StreamStore store = store(3, maxMsgs);
-        change(store, before);
+        applySteps(store, before);
         store.flush();
         StreamSnapshot written = store.snapshot(0);
         long time = store.lastTimeMicros();
         long last = store.lastSeqOf("orders.1");
-        change(store, after);
-        store.processKilled();
+        applySteps(store, after);
+        store.onProcessKilled();
         assertThat(store.snapshot(0)).isEqualTo(written);
         assertThat(store.lastTimeMicros()).isEqualTo(time);
         assertThat(store.lastSeqOf("orders.1")).isEqualTo(last);
     }
 
-    private static void change(StreamStore store, int[] steps) {
+    private static void applySteps(StreamStore store, int[] steps) {
         for (int step : steps) {
             long seq = store.firstSeq() + Math.floorMod(step / 10, 20);
             switch (Math.floorMod(step, 10)) {

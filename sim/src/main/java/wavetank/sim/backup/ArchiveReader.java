@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.backup.BackupFormat;
 import wavetank.core.backup.StreamBackup;
-import wavetank.core.consumer.ConsumerFile;
 import wavetank.core.consumer.ConsumerSnapshot;
+import wavetank.core.consumer.ConsumerStateFile;
 import wavetank.core.kernel.WallClock;
 import wavetank.sim.json.BackupJson;
 import wavetank.sim.json.JsonException;
@@ -18,10 +18,10 @@ import wavetank.sim.json.JsonException;
 /** Reads what nats-server takes for a backup, and says what it says of other things. */
 final class ArchiveReader implements BackupFormat.Reader {
     private static final String NO_FILE = ": no such file or directory";
-    private static final String NO_ARCHIVE = "archive/tar: invalid tar header";
+    private static final String INVALID_TAR = "archive/tar: invalid tar header";
 
     /** Of a consumer that has been given nothing yet. */
-    private static final ConsumerSnapshot UNTOUCHED =
+    private static final ConsumerSnapshot INITIAL_CONSUMER_STATE =
             new ConsumerSnapshot(0, 0, 0, 0, Collections.emptySortedMap(), Collections.emptySortedMap());
 
     private final WallClock clock;
@@ -32,71 +32,72 @@ final class ArchiveReader implements BackupFormat.Reader {
     }
 
     @Override
-    public String take(byte[] bytes) {
-        return compressed.take(bytes);
+    public String accept(byte[] bytes) {
+        return compressed.feed(bytes);
     }
 
     @Override
-    public BackupFormat.Content end() {
-        String damage = compressed.end();
-        if (!damage.isEmpty()) {
-            return new BackupFormat.Content.Damaged(damage);
+    public BackupFormat.Content finish() {
+        String error = compressed.finish();
+        if (!error.isEmpty()) {
+            return new BackupFormat.Content.Corrupt(error);
         }
         try {
             return read(StoreDirectory.read(compressed.content()));
         } catch (IOException e) {
-            return new BackupFormat.Content.Damaged(NO_ARCHIVE);
+            return new BackupFormat.Content.Corrupt(INVALID_TAR);
         } catch (JsonException e) {
-            return new BackupFormat.Content.Damaged(String.valueOf(e.getMessage()));
+            return new BackupFormat.Content.Corrupt(String.valueOf(e.getMessage()));
         }
     }
 
     private BackupFormat.Content read(SortedMap<String, byte[]> files) {
         byte[] meta = files.get(StoreDirectory.META);
         if (meta == null) {
-            return new BackupFormat.Content.Damaged("open " + StoreDirectory.META + NO_FILE);
+            return new BackupFormat.Content.Corrupt("open " + StoreDirectory.META + NO_FILE);
         }
-        BackupJson.StreamMeta stream = BackupJson.stream(meta);
+        BackupJson.StreamMeta stream = BackupJson.readStreamMeta(meta);
         String name = stream.config().name();
-        StoredMessages.Found found = messages(name, files);
+        MessageBlockCodec.Recovered recovered = recoverMessages(name, files);
         List<StreamBackup.Consumer> consumers = new ArrayList<>();
-        for (String consumer : consumersIn(files)) {
-            String error = flaw(consumer, files);
+        for (String consumer : consumerNames(files)) {
+            String error = validateConsumer(consumer, files);
             if (!error.isEmpty()) {
-                return new BackupFormat.Content.Damaged("error restoring consumer [\"" + consumer + "\"]: " + error);
+                return new BackupFormat.Content.Corrupt("error restoring consumer [\"" + consumer + "\"]: " + error);
             }
-            consumers.add(consumer(consumer, files));
+            consumers.add(readConsumer(consumer, files));
         }
-        return new BackupFormat.Content.Whole(new StreamBackup(
+        return new BackupFormat.Content.Valid(new StreamBackup(
                 stream.config(),
                 stream.created(),
-                found.lastSeq(),
-                new StoredMessages(name, clock).micros(found.lastTimeNanos()),
-                found.messages(),
+                recovered.lastSeq(),
+                new MessageBlockCodec(name, clock).toVirtualMicros(recovered.lastTimeNanos()),
+                recovered.messages(),
                 consumers));
     }
 
-    private StoredMessages.Found messages(String stream, SortedMap<String, byte[]> files) {
+    private MessageBlockCodec.Recovered recoverMessages(String stream, SortedMap<String, byte[]> files) {
         SortedMap<Integer, byte[]> blocks = new TreeMap<>();
         files.forEach((path, file) -> {
-            String number = within(path, StoreDirectory.MESSAGES, StoreDirectory.BLOCK);
+            String number = between(path, StoreDirectory.MESSAGES, StoreDirectory.BLOCK);
             if (number.matches("[0-9]{1,9}")) {
                 blocks.put(Integer.parseInt(number), file);
             }
         });
-        byte[] known = files.get(StoreDirectory.INDEX);
-        BlockIndex index = known == null ? null : BlockIndex.read(stream, known);
-        boolean isUseful = index != null && index.isOf(blocks);
-        return new StoredMessages(stream, clock).read(blocks, isUseful ? index : null);
+        byte[] indexFile = files.get(StoreDirectory.INDEX);
+        BlockIndex index = indexFile == null ? null : BlockIndex.read(stream, indexFile);
+        boolean isIndexCurrent = index != null && index.matches(blocks);
+        return new MessageBlockCodec(stream, clock).read(blocks, isIndexCurrent ? index : null);
     }
 
     /** What lies between the two ends of a path; empty if it has others. */
-    private static String within(String path, String start, String end) {
-        boolean fits = path.startsWith(start) && path.endsWith(end) && path.length() >= start.length() + end.length();
-        return fits ? path.substring(start.length(), path.length() - end.length()) : "";
+    private static String between(String path, String prefix, String suffix) {
+        boolean matches =
+                path.startsWith(prefix) && path.endsWith(suffix) && path.length() >= prefix.length() + suffix.length();
+        return matches ? path.substring(prefix.length(), path.length() - suffix.length()) : "";
     }
 
-    private static List<String> consumersIn(SortedMap<String, byte[]> files) {
+    private static List<String> consumerNames(SortedMap<String, byte[]> files) {
         return files.keySet().stream()
                 .filter(path -> path.startsWith(StoreDirectory.CONSUMERS))
                 .map(path -> path.substring(StoreDirectory.CONSUMERS.length()).split("/", 2)[0])
@@ -104,27 +105,28 @@ final class ArchiveReader implements BackupFormat.Reader {
                 .toList();
     }
 
-    private static String flaw(String consumer, SortedMap<String, byte[]> files) {
+    private static String validateConsumer(String consumer, SortedMap<String, byte[]> files) {
         String directory = StoreDirectory.CONSUMERS + consumer + "/";
-        for (String needed : List.of(StoreDirectory.META, StoreDirectory.SUM)) {
-            if (!files.containsKey(directory + needed)) {
-                return "stat " + directory + needed + NO_FILE;
+        for (String required : List.of(StoreDirectory.META, StoreDirectory.SUM)) {
+            if (!files.containsKey(directory + required)) {
+                return "stat " + directory + required + NO_FILE;
             }
         }
         byte[] state = files.get(directory + StoreDirectory.STATE);
-        return state == null || ConsumerFile.parse(state, 0) != null ? "" : "corrupt state file";
+        return state == null || ConsumerStateFile.decode(state, 0) != null ? "" : "corrupt state file";
     }
 
-    private StreamBackup.Consumer consumer(String name, SortedMap<String, byte[]> files) {
+    private StreamBackup.Consumer readConsumer(String name, SortedMap<String, byte[]> files) {
         String directory = StoreDirectory.CONSUMERS + name + "/";
-        BackupJson.ConsumerMeta meta = BackupJson.consumer(bytes(files, directory + StoreDirectory.META));
+        BackupJson.ConsumerMeta meta = BackupJson.readConsumerMeta(requireFile(files, directory + StoreDirectory.META));
         byte[] state = files.get(directory + StoreDirectory.STATE);
         long epoch = clock.instant(0).getEpochSecond();
-        @Nullable ConsumerSnapshot known = state == null ? null : ConsumerFile.parse(state, epoch);
-        return new StreamBackup.Consumer(name, meta.config(), meta.created(), known == null ? UNTOUCHED : known);
+        @Nullable ConsumerSnapshot snapshot = state == null ? null : ConsumerStateFile.decode(state, epoch);
+        return new StreamBackup.Consumer(
+                name, meta.config(), meta.created(), snapshot == null ? INITIAL_CONSUMER_STATE : snapshot);
     }
 
-    private static byte[] bytes(SortedMap<String, byte[]> files, String path) {
+    private static byte[] requireFile(SortedMap<String, byte[]> files, String path) {
         byte[] file = files.get(path);
         assert file != null : path;
         return file;

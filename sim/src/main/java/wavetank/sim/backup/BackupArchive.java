@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import wavetank.core.backup.BackupFormat;
 import wavetank.core.backup.StreamBackup;
-import wavetank.core.consumer.ConsumerFile;
+import wavetank.core.consumer.ConsumerStateFile;
 import wavetank.core.kernel.WallClock;
 import wavetank.core.stream.StoredMessage;
 import wavetank.sim.json.BackupJson;
@@ -31,9 +31,9 @@ public final class BackupArchive implements BackupFormat {
     }
 
     /** Bytes in an archive before they were compressed, as far as it can be read. */
-    public static long uncompressed(byte[] archive) {
+    public static long uncompressedSize(byte[] archive) {
         S2Reader reader = new S2Reader();
-        reader.take(archive);
+        reader.feed(archive);
         return reader.size();
     }
 
@@ -45,23 +45,23 @@ public final class BackupArchive implements BackupFormat {
             addMeta(parts, "", stream, meta);
             addMessages(parts);
             backup.consumers().forEach(consumer -> addConsumer(parts, consumer));
-            parts.add(StoreDirectory::end);
+            parts.add(StoreDirectory::tarTrailer);
             return parts;
         }
 
         private void add(List<Supplier<byte[]>> parts, String name, Supplier<byte[]> content) {
-            parts.add(() -> StoreDirectory.part(name, content.get(), now));
+            parts.add(() -> StoreDirectory.tarEntry(name, content.get(), now));
         }
 
-        private void addMeta(List<Supplier<byte[]>> parts, String directory, String hashed, byte[] meta) {
-            String sum = HexFormat.of().formatHex(new HighwayHash(hashed).of(meta));
+        private void addMeta(List<Supplier<byte[]>> parts, String directory, String hashKey, byte[] meta) {
+            String sum = HexFormat.of().formatHex(new HighwayHash(hashKey).checksum(meta));
             add(parts, directory + StoreDirectory.META, () -> meta);
             add(parts, directory + StoreDirectory.SUM, () -> sum.getBytes(US_ASCII));
         }
 
         private void addMessages(List<Supplier<byte[]>> parts) {
-            StoredMessages store = new StoredMessages(backup.config().name(), clock);
-            List<List<StoredMessage>> files = StoredMessages.byFile(backup.messages());
+            MessageBlockCodec store = new MessageBlockCodec(backup.config().name(), clock);
+            List<List<StoredMessage>> files = MessageBlockCodec.splitIntoFiles(backup.messages());
             for (int i = 0; i < files.size(); i++) {
                 int number = i + 1;
                 List<StoredMessage> messages = files.get(i);
@@ -69,7 +69,7 @@ public final class BackupArchive implements BackupFormat {
                 add(
                         parts,
                         StoreDirectory.MESSAGES + number + StoreDirectory.BLOCK,
-                        () -> store.file(number, messages, end, backup.lastTimeMicros()));
+                        () -> store.writeFile(number, messages, end, backup.lastTimeMicros()));
             }
         }
 
@@ -79,7 +79,7 @@ public final class BackupArchive implements BackupFormat {
                     new BackupJson.ConsumerMeta(consumer.created(), consumer.name(), consumer.config()));
             addMeta(parts, directory, backup.config().name() + "/" + consumer.name(), meta);
             long epoch = clock.instant(0).getEpochSecond();
-            add(parts, directory + StoreDirectory.STATE, () -> ConsumerFile.write(consumer.state(), epoch));
+            add(parts, directory + StoreDirectory.STATE, () -> ConsumerStateFile.encode(consumer.state(), epoch));
         }
     }
 }

@@ -87,7 +87,7 @@ final class BlockFile {
             record.putInt(headers.length).put(headers);
         }
         byte[] start = Arrays.copyOfRange(record.array(), CHECKED_FROM, CHECKED_TO);
-        record.put(body).put(hash.of(start, subject, headers, body));
+        record.put(body).put(hash.checksum(start, subject, headers, body));
         file.writeBytes(record.array());
     }
 
@@ -103,29 +103,29 @@ final class BlockFile {
             }
             byte[] record = new byte[length];
             in.get(record);
-            if (!isSound(record)) {
+            if (!isValid(record)) {
                 break;
             }
-            entries.add(entry(record));
+            entries.add(parseEntry(record));
         }
         return entries;
     }
 
-    private boolean isSound(byte[] record) {
+    private boolean isValid(byte[] record) {
         int subject = HEADER + subjectLength(record);
         int rest = subject + (hasHeaders(record) ? HEADERS_LENGTH : 0);
         int end = record.length - HighwayHash.BYTES;
         if (rest > end || rest + headersLength(record) > end) {
             return false;
         }
-        byte[] expected = hash.of(
+        byte[] expected = hash.checksum(
                 Arrays.copyOfRange(record, CHECKED_FROM, CHECKED_TO),
                 Arrays.copyOfRange(record, HEADER, subject),
                 Arrays.copyOfRange(record, rest, end));
         return Arrays.equals(expected, 0, HighwayHash.BYTES, record, end, record.length);
     }
 
-    private static Entry entry(byte[] record) {
+    private static Entry parseEntry(byte[] record) {
         ByteBuffer in = ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN);
         long sequence = in.getLong(CHECKED_FROM);
         int subject = HEADER + subjectLength(record);

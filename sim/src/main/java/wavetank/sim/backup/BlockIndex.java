@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> blocks, int lastFile, long lastChecksum) {
     /** Which sequences of a file there still are: from the first to the last, without those that are deleted, counted from {@code base}. */
     record Block(long firstSeq, long lastSeq, long base, BitSet deleted) {
-        boolean has(long seq) {
+        boolean contains(long seq) {
             boolean isDeleted = seq >= base && seq - base < deleted.length() && deleted.get((int) (seq - base));
             return seq >= firstSeq && seq <= lastSeq && !isDeleted;
         }
@@ -28,7 +28,7 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
     private static final int LAST_FILE_VERSION = 4;
 
     /** Whether nothing has been written to the files since: then they say more than the index. */
-    boolean isOf(SortedMap<Integer, byte[]> files) {
+    boolean matches(SortedMap<Integer, byte[]> files) {
         byte[] last = files.get(lastFile);
         return files.keySet().equals(blocks.keySet())
                 && last != null
@@ -43,62 +43,62 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
         if (end < 2 || file[0] != MAGIC || file[1] < 1 || file[1] > LAST_FILE_VERSION) {
             return null;
         }
-        byte[] checksum = new HighwayHash(stream).of(Arrays.copyOf(file, end));
+        byte[] checksum = new HighwayHash(stream).checksum(Arrays.copyOf(file, end));
         if (!Arrays.equals(checksum, 0, checksum.length, file, end, file.length)) {
             return null;
         }
         try {
-            return new Reader(ByteBuffer.wrap(file, 2, end - 2).order(ByteOrder.LITTLE_ENDIAN), file[1]).index();
+            return new Reader(ByteBuffer.wrap(file, 2, end - 2).order(ByteOrder.LITTLE_ENDIAN), file[1]).readIndex();
         } catch (BufferUnderflowException e) {
             return null;
         }
     }
 
     private record Reader(ByteBuffer in, int version) {
-        BlockIndex index() {
-            number(); // messages
-            number(); // bytes
-            number(); // first sequence
-            signed(); // time of the first message
-            long lastSeq = number();
-            long lastTime = signed();
+        BlockIndex readIndex() {
+            readUvarint(); // messages
+            readUvarint(); // bytes
+            readUvarint(); // first sequence
+            readVarint(); // time of the first message
+            long lastSeq = readUvarint();
+            long lastTime = readVarint();
             skipSubjects();
             SortedMap<Integer, Block> blocks = new TreeMap<>();
-            for (long left = number(); left > 0; left--) {
-                blocks.put((int) number(), block());
+            for (long remaining = readUvarint(); remaining > 0; remaining--) {
+                blocks.put((int) readUvarint(), readBlock());
             }
-            int lastFile = (int) number();
+            int lastFile = (int) readUvarint();
             return new BlockIndex(lastSeq, lastTime, blocks, lastFile, in.getLong());
         }
 
         private void skipSubjects() {
-            for (long left = number(); left > 0; left--) {
-                in.get(new byte[(int) Math.min(number(), in.remaining())]);
-                long messages = number();
-                number(); // first file with any
+            for (long remaining = readUvarint(); remaining > 0; remaining--) {
+                in.get(new byte[(int) Math.min(readUvarint(), in.remaining())]);
+                long messages = readUvarint();
+                readUvarint(); // first file with any
                 if (messages > 1 || version >= LAST_FILE_VERSION) {
-                    number(); // last one
+                    readUvarint(); // last one
                 }
             }
         }
 
-        private Block block() {
-            number(); // bytes
-            long firstSeq = number();
-            signed(); // time of the first message
-            long lastSeq = number();
-            signed(); // time of the last one
-            boolean hasDeleted = number() > 0;
-            for (int since : new int[] {TTL_VERSION, SCHEDULE_VERSION}) {
-                if (version >= since) {
-                    number(); // messages that go, or come, at a time of their own
+        private Block readBlock() {
+            readUvarint(); // bytes
+            long firstSeq = readUvarint();
+            readVarint(); // time of the first message
+            long lastSeq = readUvarint();
+            readVarint(); // time of the last one
+            boolean hasDeleted = readUvarint() > 0;
+            for (int sinceVersion : new int[] {TTL_VERSION, SCHEDULE_VERSION}) {
+                if (version >= sinceVersion) {
+                    readUvarint(); // messages that go, or come, at a time of their own
                 }
             }
-            return new Block(firstSeq, lastSeq, firstSeq, hasDeleted ? deleted(firstSeq) : new BitSet());
+            return new Block(firstSeq, lastSeq, firstSeq, hasDeleted ? readDeleted(firstSeq) : new BitSet());
         }
 
         /** A tree of bit sets (NATS {@code avl.SequenceSet}), the nodes in any order. */
-        private BitSet deleted(long base) {
+        private BitSet readDeleted(long base) {
             BitSet deleted = new BitSet();
             in.get(); // magic
             int words = in.get() == 1 ? 64 : 32;
@@ -115,8 +115,8 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
         }
 
         private static void mark(BitSet deleted, long from, long bits) {
-            for (long left = bits; left != 0; left &= left - 1) {
-                long index = from + Long.numberOfTrailingZeros(left);
+            for (long remaining = bits; remaining != 0; remaining &= remaining - 1) {
+                long index = from + Long.numberOfTrailingZeros(remaining);
                 if (index >= 0 && index < Integer.MAX_VALUE) {
                     deleted.set((int) index);
                 }
@@ -124,7 +124,7 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
         }
 
         /** Seven bits a byte, the lowest first. */
-        private long number() {
+        private long readUvarint() {
             long value = 0;
             for (int shift = 0; shift < Long.SIZE; shift += 7) {
                 byte next = in.get();
@@ -137,8 +137,8 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
         }
 
         /** The sign is the lowest bit. */
-        private long signed() {
-            long value = number();
+        private long readVarint() {
+            long value = readUvarint();
             return value >>> 1 ^ -(value & 1);
         }
     }

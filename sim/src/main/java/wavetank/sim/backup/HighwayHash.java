@@ -28,9 +28,9 @@ final class HighwayHash {
     };
 
     /** Which bytes of a pair of lanes get into the first of another pair, the lowest first: 0 to 7 are of the first, 8 to 15 of the second. */
-    private static final int[] INTO_FIRST = {3, 12, 2, 5, 14, 1, 15, 0};
+    private static final int[] EVEN_LANE_BYTES = {3, 12, 2, 5, 14, 1, 15, 0};
 
-    private static final int[] INTO_SECOND = {11, 4, 10, 13, 9, 6, 8, 7};
+    private static final int[] ODD_LANE_BYTES = {11, 4, 10, 13, 9, 6, 8, 7};
 
     private final long[] key = new long[LANES];
     private final long[] v0 = new long[LANES];
@@ -55,7 +55,7 @@ final class HighwayHash {
     }
 
     /** The checksum of these parts, one after the other, as it stands in files: 8 bytes. */
-    byte[] of(byte[]... parts) {
+    byte[] checksum(byte[]... parts) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (byte[] part : parts) {
             all.writeBytes(part);
@@ -75,15 +75,15 @@ final class HighwayHash {
             update(packets.getLong(), packets.getLong(), packets.getLong(), packets.getLong());
         }
         if (packets.hasRemaining()) {
-            updateWithRest(data, packets.position());
+            updateRemainder(data, packets.position());
         }
         for (int i = 0; i < FINAL_ROUNDS; i++) {
-            update(swapped(v0[2]), swapped(v0[3]), swapped(v0[0]), swapped(v0[1]));
+            update(swapHalves(v0[2]), swapHalves(v0[3]), swapHalves(v0[0]), swapHalves(v0[1]));
         }
         return v0[0] + v1[0] + mul0[0] + mul1[0];
     }
 
-    private static long swapped(long lane) {
+    private static long swapHalves(long lane) {
         return Long.rotateLeft(lane, HALF);
     }
 
@@ -98,53 +98,53 @@ final class HighwayHash {
             v0[i] += mul1[i];
             mul1[i] ^= (v0[i] & LOW) * (v1[i] >>> HALF);
         }
-        zip(v1, v0);
-        zip(v0, v1);
+        zipperMerge(v1, v0);
+        zipperMerge(v0, v1);
     }
 
     /** Adds to each pair of lanes the other's bytes, mixed so that the best ones get where the next multiplication begins. */
-    private static void zip(long[] from, long[] to) {
+    private static void zipperMerge(long[] from, long[] to) {
         for (int i = 0; i < LANES; i += 2) {
             long even = from[i];
             long odd = from[i + 1];
-            to[i] += picked(even, odd, INTO_FIRST);
-            to[i + 1] += picked(even, odd, INTO_SECOND);
+            to[i] += selectBytes(even, odd, EVEN_LANE_BYTES);
+            to[i + 1] += selectBytes(even, odd, ODD_LANE_BYTES);
         }
     }
 
-    private static long picked(long even, long odd, int[] places) {
+    private static long selectBytes(long even, long odd, int[] byteIndexes) {
         long lane = 0;
         for (int i = 0; i < Long.BYTES; i++) {
-            long source = places[i] < Long.BYTES ? even : odd;
-            lane |= (source >>> (places[i] % Long.BYTES * Byte.SIZE) & 0xff) << (i * Byte.SIZE);
+            long source = byteIndexes[i] < Long.BYTES ? even : odd;
+            lane |= (source >>> (byteIndexes[i] % Long.BYTES * Byte.SIZE) & 0xff) << (i * Byte.SIZE);
         }
         return lane;
     }
 
     /** The last bytes, fewer than a packet, fill one in a way that says how many they are. */
-    private void updateWithRest(byte[] data, int from) {
+    private void updateRemainder(byte[] data, int from) {
         int size = data.length - from;
         for (int i = 0; i < LANES; i++) {
             v0[i] += ((long) size << HALF) + size;
-            v1[i] = halvesRotated(v1[i], size);
+            v1[i] = rotateHalves(v1[i], size);
         }
         byte[] packet = new byte[PACKET];
-        int whole = size & ~3;
+        int alignedSize = size & ~3;
         int odd = size & 3;
-        System.arraycopy(data, from, packet, 0, whole);
+        System.arraycopy(data, from, packet, 0, alignedSize);
         if (size >= PACKET / 2) {
             System.arraycopy(data, data.length - 4, packet, PACKET - 4, 4);
         } else if (odd > 0) {
-            packet[PACKET / 2] = data[from + whole];
-            packet[PACKET / 2 + 1] = data[from + whole + (odd >> 1)];
+            packet[PACKET / 2] = data[from + alignedSize];
+            packet[PACKET / 2 + 1] = data[from + alignedSize + (odd >> 1)];
             packet[PACKET / 2 + 2] = data[data.length - 1];
         }
         ByteBuffer lanes = littleEndian(packet);
         update(lanes.getLong(), lanes.getLong(), lanes.getLong(), lanes.getLong());
     }
 
-    private static long halvesRotated(long lane, int by) {
-        long high = Integer.rotateLeft((int) (lane >>> HALF), by) & LOW;
-        return high << HALF | Integer.rotateLeft((int) lane, by) & LOW;
+    private static long rotateHalves(long lane, int distance) {
+        long high = Integer.rotateLeft((int) (lane >>> HALF), distance) & LOW;
+        return high << HALF | Integer.rotateLeft((int) lane, distance) & LOW;
     }
 }

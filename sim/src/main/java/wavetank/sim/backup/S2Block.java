@@ -22,7 +22,7 @@ final class S2Block {
     private static final int[] REPEAT_BASE = {MIN_COPY, 1 << 8, 1 << 16};
 
     private final byte[] in;
-    private int at;
+    private int position;
     private byte[] out = new byte[0];
     private int filled;
     private int distance;
@@ -33,24 +33,24 @@ final class S2Block {
 
     /** What the block holds; null: it is damaged. */
     static byte @Nullable [] decode(byte[] block) {
-        S2Block reading = new S2Block(block);
+        S2Block decoder = new S2Block(block);
         try {
-            return reading.decode() ? reading.out : null;
+            return decoder.decode() ? decoder.out : null;
         } catch (IndexOutOfBoundsException e) {
             return null; // it ends within a tag
         }
     }
 
     private boolean decode() {
-        int size = size();
+        int size = readDecodedSize();
         if (size < 0 || size > MAX_SIZE) {
             return false;
         }
         out = new byte[size];
-        while (at < in.length) {
-            int tag = in[at++] & 0xff;
-            boolean isSound = (tag & 3) == 0 ? literal(tag >> 2) : copy(tag);
-            if (!isSound) {
+        while (position < in.length) {
+            int tag = in[position++] & 0xff;
+            boolean isValid = (tag & 3) == 0 ? readLiteral(tag >> 2) : readCopy(tag);
+            if (!isValid) {
                 return false;
             }
         }
@@ -58,10 +58,10 @@ final class S2Block {
     }
 
     /** Seven bits a byte, the lowest first. */
-    private int size() {
+    private int readDecodedSize() {
         int size = 0;
         for (int shift = 0; shift < Integer.SIZE; shift += 7) {
-            byte next = in[at++];
+            byte next = in[position++];
             size |= (next & 0x7f) << shift;
             if (next >= 0) {
                 return size;
@@ -70,35 +70,35 @@ final class S2Block {
         return -1;
     }
 
-    private int number(int bytes) {
+    private int readLittleEndian(int bytes) {
         int value = 0;
         for (int i = 0; i < bytes; i++) {
-            value |= (in[at++] & 0xff) << (i * Byte.SIZE);
+            value |= (in[position++] & 0xff) << (i * Byte.SIZE);
         }
         return value;
     }
 
-    private boolean literal(int code) {
-        int length = (code < LONG_LITERAL ? code : number(code - LONG_LITERAL + 1)) + 1;
-        if (length <= 0 || length > out.length - filled || length > in.length - at) {
+    private boolean readLiteral(int code) {
+        int length = (code < LONG_LITERAL ? code : readLittleEndian(code - LONG_LITERAL + 1)) + 1;
+        if (length <= 0 || length > out.length - filled || length > in.length - position) {
             return false;
         }
-        System.arraycopy(in, at, out, filled, length);
-        at += length;
+        System.arraycopy(in, position, out, filled, length);
+        position += length;
         filled += length;
         return true;
     }
 
-    private boolean copy(int tag) {
+    private boolean readCopy(int tag) {
         int length;
         if ((tag & 3) == 1) {
-            int near = (tag & 0xe0) << 3 | number(1);
+            int shortDistance = (tag & 0xe0) << 3 | readLittleEndian(1);
             int code = tag >> 2 & 7;
-            length = (near == 0 ? repeated(code) : code) + MIN_COPY;
-            distance = near == 0 ? distance : near;
+            length = (shortDistance == 0 ? readRepeatLength(code) : code) + MIN_COPY;
+            distance = shortDistance == 0 ? distance : shortDistance;
         } else {
             length = (tag >> 2) + 1;
-            distance = number((tag & 3) == 2 ? 2 : 4);
+            distance = readLittleEndian((tag & 3) == 2 ? 2 : 4);
         }
         if (distance <= 0 || distance > filled || length > out.length - filled) {
             return false;
@@ -107,8 +107,8 @@ final class S2Block {
         return true;
     }
 
-    private int repeated(int code) {
-        return code < LONG_REPEAT ? code : number(code - LONG_REPEAT + 1) + REPEAT_BASE[code - LONG_REPEAT];
+    private int readRepeatLength(int code) {
+        return code < LONG_REPEAT ? code : readLittleEndian(code - LONG_REPEAT + 1) + REPEAT_BASE[code - LONG_REPEAT];
     }
 
     /** What is copied may reach into what it becomes. */

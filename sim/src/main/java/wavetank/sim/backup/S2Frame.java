@@ -7,23 +7,23 @@ import java.util.zip.CRC32C;
  * bytes, then that. Data begin with a checksum.
  */
 final class S2Frame {
-    static final int HEADER = 4;
-    static final int CHECKSUM = 4;
+    static final int HEADER_SIZE = 4;
+    static final int CHECKSUM_SIZE = 4;
 
     static final int COMPRESSED = 0x00;
-    static final int PLAIN = 0x01;
+    static final int UNCOMPRESSED = 0x01;
 
     /** Frames up to here must be understood, those above may be left out. */
-    static final int MUST_KNOW = 0x7f;
+    static final int MAX_UNSKIPPABLE = 0x7f;
 
-    static final int BEGIN = 0xff;
+    static final int STREAM_IDENTIFIER = 0xff;
 
-    /** What a {@link #BEGIN} frame says: S2, or Snappy. */
+    /** What a {@link #STREAM_IDENTIFIER} frame says: S2, or Snappy. */
     static final String S2 = "S2sTwO";
 
     static final String SNAPPY = "sNaPpY";
 
-    private static final int ROTATED = 17;
+    private static final int MASK_ROTATION = 17;
     private static final int MASK = 0xa282ead8;
 
     private S2Frame() {}
@@ -31,6 +31,6 @@ final class S2Frame {
     static int checksum(byte[] data) {
         CRC32C crc = new CRC32C();
         crc.update(data);
-        return Integer.rotateLeft((int) crc.getValue(), ROTATED) + MASK;
+        return Integer.rotateLeft((int) crc.getValue(), MASK_ROTATION) + MASK;
     }
 }

@@ -21,30 +21,30 @@ final class S2Reader {
 
     private final List<byte[]> blocks = new ArrayList<>();
     private byte[] pending = new byte[0];
-    private boolean begun;
+    private boolean sawIdentifier;
     private String error = "";
 
-    /** Takes the next bytes; returns why some of them were not looked at any more, or empty. An error in the last of them is told by {@link #end}. */
-    String take(byte[] bytes) {
+    /** Takes the next bytes; returns why some of them were not looked at any more, or empty. An error in the last of them is told by {@link #finish}. */
+    String feed(byte[] bytes) {
         if (!error.isEmpty()) {
             return error;
         }
         byte[] all = Arrays.copyOf(pending, pending.length + bytes.length);
         System.arraycopy(bytes, 0, all, pending.length, bytes.length);
         ByteBuffer in = ByteBuffer.wrap(all).order(ByteOrder.LITTLE_ENDIAN);
-        while (error.isEmpty() && in.remaining() >= S2Frame.HEADER) {
+        while (error.isEmpty() && in.remaining() >= S2Frame.HEADER_SIZE) {
             int header = in.getInt(in.position());
             int kind = header & 0xff;
             int length = header >>> Byte.SIZE;
-            error = objection(kind, length);
-            if (error.isEmpty() && in.remaining() < S2Frame.HEADER + length) {
+            error = validateHeader(kind, length);
+            if (error.isEmpty() && in.remaining() < S2Frame.HEADER_SIZE + length) {
                 break;
             }
-            in.position(in.position() + S2Frame.HEADER);
+            in.position(in.position() + S2Frame.HEADER_SIZE);
             if (error.isEmpty()) {
                 byte[] body = new byte[length];
                 in.get(body);
-                error = frame(kind, body);
+                error = readFrame(kind, body);
             }
         }
         pending = Arrays.copyOfRange(all, in.position(), all.length);
@@ -52,28 +52,28 @@ final class S2Reader {
     }
 
     /** What is wrong with a frame before it is read. */
-    private String objection(int kind, int length) {
-        if (!begun && kind != S2Frame.BEGIN) {
+    private String validateHeader(int kind, int length) {
+        if (!sawIdentifier && kind != S2Frame.STREAM_IDENTIFIER) {
             return CORRUPT;
         }
-        if (kind == S2Frame.COMPRESSED || kind == S2Frame.PLAIN) {
-            return length < S2Frame.CHECKSUM ? CORRUPT : "";
+        if (kind == S2Frame.COMPRESSED || kind == S2Frame.UNCOMPRESSED) {
+            return length < S2Frame.CHECKSUM_SIZE ? CORRUPT : "";
         }
-        return kind <= S2Frame.MUST_KNOW ? UNSUPPORTED : "";
+        return kind <= S2Frame.MAX_UNSKIPPABLE ? UNSUPPORTED : "";
     }
 
-    private String frame(int kind, byte[] body) {
-        if (kind == S2Frame.BEGIN) {
-            begun = true;
+    private String readFrame(int kind, byte[] body) {
+        if (kind == S2Frame.STREAM_IDENTIFIER) {
+            sawIdentifier = true;
             String format = new String(body, StandardCharsets.US_ASCII);
             return format.equals(S2Frame.S2) || format.equals(S2Frame.SNAPPY) ? "" : CORRUPT;
         }
-        return kind == S2Frame.COMPRESSED || kind == S2Frame.PLAIN ? data(kind, body) : "";
+        return kind == S2Frame.COMPRESSED || kind == S2Frame.UNCOMPRESSED ? readData(kind, body) : "";
     }
 
-    private String data(int kind, byte[] body) {
-        byte[] rest = Arrays.copyOfRange(body, S2Frame.CHECKSUM, body.length);
-        byte @Nullable [] block = kind == S2Frame.PLAIN ? rest : S2Block.decode(rest);
+    private String readData(int kind, byte[] body) {
+        byte[] rest = Arrays.copyOfRange(body, S2Frame.CHECKSUM_SIZE, body.length);
+        byte @Nullable [] block = kind == S2Frame.UNCOMPRESSED ? rest : S2Block.decode(rest);
         if (block == null) {
             return CORRUPT;
         }
@@ -89,7 +89,7 @@ final class S2Reader {
     }
 
     /** That was all; returns what is wrong with it, or empty. */
-    String end() {
+    String finish() {
         return error.isEmpty() && pending.length > 0 ? CORRUPT : error;
     }
 

@@ -39,7 +39,7 @@ final class S2Writer {
 
     /** What a stream begins with. */
     static byte[] begin() {
-        return frame(S2Frame.BEGIN, S2Frame.S2.getBytes(StandardCharsets.US_ASCII));
+        return frame(S2Frame.STREAM_IDENTIFIER, S2Frame.S2.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** A frame with at most {@link #BLOCK} bytes, as they are if compression does not make them shorter. */
@@ -47,13 +47,15 @@ final class S2Writer {
         byte[] shorter = compressed(block);
         boolean helps = shorter.length < block.length;
         byte[] body = helps ? shorter : block;
-        ByteBuffer checked = ByteBuffer.allocate(S2Frame.CHECKSUM + body.length).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer checked =
+                ByteBuffer.allocate(S2Frame.CHECKSUM_SIZE + body.length).order(ByteOrder.LITTLE_ENDIAN);
         checked.putInt(S2Frame.checksum(block)).put(body);
-        return frame(helps ? S2Frame.COMPRESSED : S2Frame.PLAIN, checked.array());
+        return frame(helps ? S2Frame.COMPRESSED : S2Frame.UNCOMPRESSED, checked.array());
     }
 
     private static byte[] frame(int kind, byte[] body) {
-        ByteBuffer frame = ByteBuffer.allocate(S2Frame.HEADER + body.length).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer frame =
+                ByteBuffer.allocate(S2Frame.HEADER_SIZE + body.length).order(ByteOrder.LITTLE_ENDIAN);
         return frame.putInt(body.length << Byte.SIZE | kind).put(body).array();
     }
 

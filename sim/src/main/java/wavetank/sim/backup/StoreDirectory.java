@@ -28,9 +28,9 @@ final class StoreDirectory {
     private StoreDirectory() {}
 
     /** One file as part of an archive. */
-    static byte[] part(String name, byte[] content, Instant modified) {
+    static byte[] tarEntry(String name, byte[] content, Instant modified) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (TarArchiveOutputStream tar = archive(bytes)) {
+        try (TarArchiveOutputStream tar = openTar(bytes)) {
             TarArchiveEntry entry = new TarArchiveEntry(name);
             entry.setSize(content.length);
             entry.setMode(MODE);
@@ -47,9 +47,9 @@ final class StoreDirectory {
     }
 
     /** What stands behind the last part. */
-    static byte[] end() {
+    static byte[] tarTrailer() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (TarArchiveOutputStream tar = archive(bytes)) {
+        try (TarArchiveOutputStream tar = openTar(bytes)) {
             tar.finish();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -57,8 +57,8 @@ final class StoreDirectory {
         return bytes.toByteArray();
     }
 
-    private static TarArchiveOutputStream archive(ByteArrayOutputStream into) {
-        TarArchiveOutputStream tar = new TarArchiveOutputStream(into);
+    private static TarArchiveOutputStream openTar(ByteArrayOutputStream out) {
+        TarArchiveOutputStream tar = new TarArchiveOutputStream(out);
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
         return tar;
     }

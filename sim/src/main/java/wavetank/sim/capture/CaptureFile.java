@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import wavetank.core.api.Payload;
-import wavetank.sim.json.Captured;
-import wavetank.sim.json.CapturedReader;
+import wavetank.sim.json.CapturedResponse;
+import wavetank.sim.json.CapturedResponseReader;
 import wavetank.sim.json.JsonException;
 
 /**
@@ -15,13 +15,13 @@ import wavetank.sim.json.JsonException;
  * @param name as messages call it
  */
 public record CaptureFile(String name, Payload content) {
-    private static final Set<String> KINDS =
+    private static final Set<String> ARTIFACT_TYPES =
             new TreeSet<>(List.of("jetstream_info", "variables", "routes", "gateways", "stream_info"));
 
     /** What an archive calls the cluster of a server that is in none. */
     private static final String NO_CLUSTER = "unclustered";
 
-    static final String WANTED =
+    static final String EXPECTED_INPUT =
             "an archive of 'nats audit gather' or the output of" + " 'nats server request jetstream --all' is wanted";
 
     /** Without its folder: where somebody keeps it is nobody's business. */
@@ -29,28 +29,28 @@ public record CaptureFile(String name, Payload content) {
         return name.substring(name.lastIndexOf('/') + 1);
     }
 
-    void addTo(Sightings sightings) {
+    void addTo(CapturedResponses sightings) {
         try {
             byte[] bytes = content.toBytes();
             if (AuditArchive.isZip(bytes)) {
-                AuditArchive.pages(bytes, KINDS::contains).forEach(page -> add(page, sightings));
+                AuditArchive.artifacts(bytes, ARTIFACT_TYPES::contains).forEach(artifact -> add(artifact, sightings));
             } else if (!isJson(bytes)) {
-                throw new CaptureException("no capture: " + WANTED);
+                throw new CaptureException("no capture: " + EXPECTED_INPUT);
             } else {
-                List<Captured> answers = read("", content);
-                Sightings.Origin origin = new Sightings.Origin("", "", "");
-                answers.forEach(answer -> sightings.add(answer, origin));
+                List<CapturedResponse> responses = read("", content);
+                CapturedResponses.Origin origin = new CapturedResponses.Origin("", "", "");
+                responses.forEach(response -> sightings.add(response, origin));
             }
         } catch (CaptureException e) {
             throw new CaptureException(name + ": " + e.getMessage());
         }
     }
 
-    private void add(AuditArchive.Page page, Sightings sightings) {
-        SortedMap<String, String> tags = page.tags();
-        Sightings.Origin origin =
-                new Sightings.Origin(tags.getOrDefault("account", ""), tags.getOrDefault("server", ""), cluster(tags));
-        read(page.path() + ": ", page.json()).forEach(answer -> sightings.add(answer, origin));
+    private void add(AuditArchive.Artifact artifact, CapturedResponses responses) {
+        SortedMap<String, String> tags = artifact.readTags();
+        CapturedResponses.Origin origin = new CapturedResponses.Origin(
+                tags.getOrDefault("account", ""), tags.getOrDefault("server", ""), cluster(tags));
+        read(artifact.path() + ": ", artifact.json()).forEach(response -> responses.add(response, origin));
     }
 
     private static String cluster(SortedMap<String, String> tags) {
@@ -59,9 +59,9 @@ public record CaptureFile(String name, Payload content) {
     }
 
     /** {@code path}: what errors begin with. */
-    private static List<Captured> read(String path, Payload json) {
+    private static List<CapturedResponse> read(String path, Payload json) {
         try {
-            return CapturedReader.read(json.toBytes());
+            return CapturedResponseReader.read(json.toBytes());
         } catch (JsonException e) {
             throw new CaptureException(path + e.getMessage());
         }
@@ -69,9 +69,9 @@ public record CaptureFile(String name, Payload content) {
 
     /** Whether it begins as answers do. */
     private static boolean isJson(byte[] bytes) {
-        for (byte each : bytes) {
-            if (!Character.isWhitespace(each)) {
-                return each == '{' || each == '[';
+        for (byte b : bytes) {
+            if (!Character.isWhitespace(b)) {
+                return b == '{' || b == '[';
             }
         }
         return false;

@@ -10,8 +10,8 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.Payload;
 import wavetank.core.consumer.ConsumerNode;
 import wavetank.core.raft.EntryBatch;
-import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftView;
+import wavetank.core.raft.StateMachine;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.SimClient;
@@ -20,49 +20,49 @@ import wavetank.sim.cluster.SimServer;
 
 /** Holds the rules above RAFT against streams, consumers and assignments (rows D, C, M and H of the fault model). */
 public final class JetStreamChecker implements ClusterObserver {
-    private final Applying applying = new Applying();
-    private final StreamRules streams;
-    private final ReadRules reads;
-    private final ConsumerRules consumers;
-    private final MetaRules meta;
-    private final MemberRules members;
-    private final CommandRules commands;
+    private final ApplyTracker applyTracker = new ApplyTracker();
+    private final StreamInvariants streams;
+    private final ReadInvariants reads;
+    private final ConsumerInvariants consumers;
+    private final MetaInvariants meta;
+    private final MembershipInvariants members;
+    private final CommandInvariants commands;
 
     /** {@code raft}: knows what has happened to a group that excuses it. */
-    public JetStreamChecker(SimCluster cluster, Rules rules, RaftChecker raft, Consumer<Violation> report) {
-        AssetFindings findings = new AssetFindings(rules, raft, cluster::now, report);
-        Replicas replicas = new Replicas(cluster);
-        this.streams = new StreamRules(replicas, applying, findings);
-        this.reads = new ReadRules(replicas, streams, findings);
-        this.consumers = new ConsumerRules(replicas, streams, applying, findings);
-        this.meta = new MetaRules(replicas, new Placements(cluster), findings);
-        this.members = new MemberRules(replicas, findings);
-        this.commands = new CommandRules(findings);
+    public JetStreamChecker(SimCluster cluster, CheckerConfig config, RaftChecker raft, Consumer<Violation> sink) {
+        AssetViolationReporter reporter = new AssetViolationReporter(config, raft, cluster::now, sink);
+        ReplicaLocator replicas = new ReplicaLocator(cluster);
+        this.streams = new StreamInvariants(replicas, applyTracker, reporter);
+        this.reads = new ReadInvariants(replicas, streams, reporter);
+        this.consumers = new ConsumerInvariants(replicas, streams, applyTracker, reporter);
+        this.meta = new MetaInvariants(replicas, new PlacementChecker(cluster), reporter);
+        this.members = new MembershipInvariants(replicas, reporter);
+        this.commands = new CommandInvariants(reporter);
     }
 
     /** Some servers may be cut off for good: what they hold then is not looked at. */
-    public void leaveOut(List<SimServer> servers) {
-        members.leaveOut(servers.stream().map(SimServer::index).toList());
+    public void exclude(List<SimServer> servers) {
+        members.exclude(servers.stream().map(SimServer::index).toList());
     }
 
     /** Whether servers hold what they are assigned, and nothing else: it may take them a while. */
-    public boolean isInOrder() {
+    public boolean hasConverged() {
         return members.problems().isEmpty() && !streams.isExpiring();
     }
 
     /** To be called before somebody complains of a group that does not go on. */
-    public void noteHalted() {
-        streams.noteHalted();
+    public void waiveHaltedReplicas() {
+        streams.waiveHaltedReplicas();
     }
 
     /** Whether a replica has no message of that sequence, and neither limits, a purge, a delete nor consumers can have taken it (D2). */
-    public boolean lacks(StreamNode replica, long seq) {
-        return streams.lacks(replica, seq);
+    public boolean isMissing(StreamNode replica, long seq) {
+        return streams.isMissing(replica, seq);
     }
 
     /** Whether somebody has asked for the deletion of a stream of that name. */
-    public boolean isUnwanted(String account, String stream) {
-        return meta.isUnwanted(account, stream);
+    public boolean isDeletionRequested(String account, String stream) {
+        return meta.isDeletionRequested(account, stream);
     }
 
     /**
@@ -70,68 +70,69 @@ public final class JetStreamChecker implements ClusterObserver {
      *
      * @return how many messages there are that nobody has sent
      */
-    public long atRest() {
-        members.atRest();
-        meta.atRest();
-        consumers.atRest();
-        return streams.atRest();
+    public long checkFinalState() {
+        members.checkFinalState();
+        meta.checkFinalState();
+        consumers.checkFinalState();
+        return streams.checkFinalState();
     }
 
     @Override
-    public boolean watchesHeartbeats() {
+    public boolean observesHeartbeats() {
         return false;
     }
 
     @Override
-    public void applying(long now, String group, RaftView view, long index, EntryBatch entries, RaftDriver driver) {
-        applying.begin(view, index, entries, driver);
-        streams.applying(now, group, view, index, entries, driver);
-        consumers.applying(now, group, view, index, entries, driver);
-        meta.applying(now, group, view, index, entries, driver);
+    public void beforeApply(
+            long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {
+        applyTracker.begin(view, index, entries, stateMachine);
+        streams.beforeApply(now, group, view, index, entries, stateMachine);
+        consumers.beforeApply(now, group, view, index, entries, stateMachine);
+        meta.beforeApply(now, group, view, index, entries, stateMachine);
     }
 
     @Override
-    public void settled(long now, String group, RaftView view) {
-        meta.settled(now, group, view);
-        @Nullable RaftDriver applied = applying.end(view.self());
+    public void afterStep(long now, String group, RaftView view) {
+        meta.afterStep(now, group, view);
+        @Nullable StateMachine applied = applyTracker.end(view.self());
         if (applied instanceof StreamNode node) {
-            streams.applied(group, node);
+            streams.onApplied(group, node);
         } else if (applied instanceof ConsumerNode node) {
-            consumers.applied(group, view, node);
+            consumers.onApplied(group, view, node);
         }
     }
 
     @Override
-    public void asked(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
-        streams.asked(now, client, request, subject, headers, payload);
-        reads.asked(now, client, request, subject, headers, payload);
-        meta.asked(now, client, request, subject, headers, payload);
-        commands.asked(now, client, request, subject, headers, payload);
+    public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
+        streams.onRequest(now, client, request, subject, headers, payload);
+        reads.onRequest(now, client, request, subject, headers, payload);
+        meta.onRequest(now, client, request, subject, headers, payload);
+        commands.onRequest(now, client, request, subject, headers, payload);
     }
 
     @Override
-    public void answered(long now, SimClient client, long request, int server, ApiResponse answer) {
-        streams.answered(now, client, request, server, answer);
-        reads.answered(now, client, request, server, answer);
+    public void onResponse(long now, SimClient client, long request, int server, ApiResponse response) {
+        streams.onResponse(now, client, request, server, response);
+        reads.onResponse(now, client, request, server, response);
     }
 
     @Override
-    public void received(long now, SimClient client, long request, int server, Delivery message) {
-        reads.received(now, client, request, server, message);
+    public void onDeliveryReceived(long now, SimClient client, long request, int server, Delivery message) {
+        reads.onDeliveryReceived(now, client, request, server, message);
     }
 
     @Override
-    public void looksUp(long now, int server, Inbox to) {
-        reads.looksUp(now, server, to);
+    public void onMessageLookup(long now, int server, Inbox to) {
+        reads.onMessageLookup(now, server, to);
     }
 
     @Override
-    public void acknowledges(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
-        streams.acknowledges(now, server, account, to, ack);
+    public void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
+        streams.onPubAckSent(now, server, account, to, ack);
     }
 
     @Override
-    public void givesOut(long now, int server, String account, Delivery message) {
-        consumers.givesOut(now, server, account, message);
+    public void onDeliverySent(long now, int server, String account, Delivery message) {
+        consumers.onDeliverySent(now, server, account, message);
     }
 }

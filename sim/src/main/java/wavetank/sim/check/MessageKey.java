@@ -12,8 +12,8 @@ final class MessageKey {
 
     /** A message that counts has no payload when it is sent and the sum of its subject when it is stored; what it counts changes where it is taken over. */
     static long of(Headers headers, Payload payload) {
-        boolean counts = !headers.get("Nats-Incr").isEmpty();
-        long key = (counts ? 1 : payload.hashCode()) * FACTOR;
+        boolean isCounter = !headers.get("Nats-Incr").isEmpty();
+        long key = (isCounter ? 1 : payload.hashCode()) * FACTOR;
         key = (key ^ (key >>> 31) ^ headers.get("Nats-Msg-Id").hashCode()) * FACTOR;
         return key ^ (key >>> 29);
     }

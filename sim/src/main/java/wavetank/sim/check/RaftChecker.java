@@ -8,85 +8,85 @@ import java.util.stream.IntStream;
 import wavetank.core.raft.RaftProfile;
 import wavetank.core.raft.RaftView;
 import wavetank.sim.cluster.ClusterObserver;
-import wavetank.sim.cluster.Loss;
+import wavetank.sim.cluster.StorageLoss;
 
 /** Holds the rules of RAFT against every member of every group that moves (rows S1 to S10 and L4 of the fault model). */
 public final class RaftChecker implements ClusterObserver {
-    private final Rules rules;
-    private final Consumer<Violation> report;
+    private final CheckerConfig config;
+    private final Consumer<Violation> sink;
 
     /** Looked up by name only. */
-    private final Map<String, GroupLedger> ledgers = new HashMap<>();
+    private final Map<String, GroupChecker> groups = new HashMap<>();
 
-    public RaftChecker(Rules rules, Consumer<Violation> report) {
-        this.rules = rules;
-        this.report = report;
+    public RaftChecker(CheckerConfig config, Consumer<Violation> sink) {
+        this.config = config;
+        this.sink = sink;
     }
 
     /** All rules, at every event, over servers {@code n1}, {@code n2} and so on of the default version. */
-    public RaftChecker(int servers, Consumer<Violation> report) {
-        this(Rules.all(numbered(servers), RaftProfile.V2_14_5), report);
+    public RaftChecker(int servers, Consumer<Violation> sink) {
+        this(CheckerConfig.all(defaultServerNames(servers), RaftProfile.V2_14_5), sink);
     }
 
-    private static List<String> numbered(int servers) {
+    private static List<String> defaultServerNames(int servers) {
         return IntStream.rangeClosed(1, servers).mapToObj(i -> "n" + i).toList();
     }
 
     /** A look at each event finds nothing in one that changes nothing; of looks that are taken now and then, none may be left out. */
     @Override
-    public boolean watchesHeartbeats() {
-        return rules.every() > 1;
+    public boolean observesHeartbeats() {
+        return config.checkInterval() > 1;
     }
 
     @Override
-    public void settled(long now, String group, RaftView view) {
-        ledger(group).look(now, view);
+    public void afterStep(long now, String group, RaftView view) {
+        checkerFor(group).check(now, view);
     }
 
     @Override
-    public void leadership(long now, String group, int server, boolean leader, long term) {
+    public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
         if (leader) {
-            ledger(group).elected(now, server);
+            checkerFor(group).onLeaderElected(now, server);
         } else {
-            ledger(group).vacant(now);
+            checkerFor(group).onLeaderLost(now);
         }
     }
 
     @Override
-    public void forgotten(String group, int server) {
-        GroupLedger ledger = ledger(group);
-        ledger.forget(server);
-        if (ledger.isAbandoned()) {
-            ledgers.remove(group);
+    public void onStorageDeleted(String group, int server) {
+        GroupChecker checker = checkerFor(group);
+        checker.onStateDeleted(server);
+        if (checker.isDeleted()) {
+            groups.remove(group);
         }
     }
 
     @Override
-    public void lost(String group, int server, Loss loss) {
-        ledger(group).lose(server, loss);
+    public void onStorageLoss(String group, int server, StorageLoss loss) {
+        checkerFor(group).onDataLoss(server, loss);
     }
 
     /** The log of that stream's group has something that excuses it: the order to delete a message that was not there, or one that halts it. */
-    void logged(String group, Excuse excuse) {
-        ledger(group).logged(excuse);
+    void grantWaiver(String group, Waiver waiver) {
+        checkerFor(group).grantWaiver(waiver);
     }
 
     /** Whether what is looked at just now was read from a leader of that term: another one may lead in its place by now. */
-    void deposedRead(String group, long term, boolean isRead) {
-        ledger(group).deposedRead(term, isRead);
+    void setReadTerm(String group, long term, boolean isRead) {
+        checkerFor(group).setReadTerm(term, isRead);
     }
 
     /** What it means for that group to break that rule now. */
     public Severity severity(String group, Invariant invariant) {
-        return ledger(group).severity(invariant);
+        return checkerFor(group).severity(invariant);
     }
 
-    private GroupLedger ledger(String group) {
-        GroupLedger ledger = ledgers.get(group);
-        if (ledger == null) {
-            ledger = new GroupLedger(group, rules, report);
-            ledgers.put(group, ledger);
+    private GroupChecker checkerFor(String group) {
+        GroupChecker checker = groups.get(group);
+        if (checker == null) {
+            checker = new GroupChecker(group, config, sink);
+            groups.put(group, checker);
         }
-        return ledger;
+        return checker;
     }
 }

@@ -9,7 +9,7 @@ import it.unimi.dsi.fastutil.longs.LongArrayList;
  */
 final class RealTimeOrder {
     /** Before any operation. */
-    static final long NOTHING = Long.MIN_VALUE;
+    static final long NONE = Long.MIN_VALUE;
 
     /** Instants at which an answer raised the highest position answered, and that position; both ascend. */
     private final LongArrayList instants = new LongArrayList();
@@ -17,7 +17,7 @@ final class RealTimeOrder {
     private final LongArrayList highest = new LongArrayList();
 
     /** The highest position that had been answered when something was called at {@code instant}. */
-    long answeredBefore(long instant) {
+    long highestCompletedBefore(long instant) {
         int low = 0;
         int high = instants.size();
         while (low < high) {
@@ -28,18 +28,18 @@ final class RealTimeOrder {
                 high = middle;
             }
         }
-        return low == 0 ? NOTHING : highest.getLong(low - 1);
+        return low == 0 ? NONE : highest.getLong(low - 1);
     }
 
     /** An operation is answered; answers come in order of time. Returns whether it can have its position. */
-    boolean answered(long called, long now, long position) {
-        boolean fits = answeredBefore(called) <= position;
-        shown(now, position);
-        return fits;
+    boolean complete(long invokedAt, long now, long position) {
+        boolean isConsistent = highestCompletedBefore(invokedAt) <= position;
+        observe(now, position);
+        return isConsistent;
     }
 
     /** An answer shows that the operation of that position has happened, whoever called it. */
-    void shown(long now, long position) {
+    void observe(long now, long position) {
         int last = highest.size() - 1;
         if (last < 0 || position > highest.getLong(last)) {
             instants.add(now);

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param at the cluster's virtual time, µs
  * @param servers those concerned, the one that shows it last; empty = nobody in particular
- * @param times how often
+ * @param count how often
  */
 public record Violation(
         Invariant invariant,
@@ -15,7 +15,7 @@ public record Violation(
         long at,
         String group,
         List<Integer> servers,
-        long times,
+        long count,
         String expected,
         String actual) {
     public Violation {

@@ -10,12 +10,12 @@ import wavetank.sim.scenario.ScenarioException;
 
 @Command(description = "Check scenario files without running them.")
 final class CheckCommand implements Callable<Integer> {
-    private final Console console;
+    private final CliConsole console;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "Scenario files.")
     private List<String> files = new ArrayList<>();
 
-    CheckCommand(Console console) {
+    CheckCommand(CliConsole console) {
         this.console = console;
     }
 
@@ -27,7 +27,7 @@ final class CheckCommand implements Callable<Integer> {
                 ScenarioFiles.load(file, Optional.empty(), console);
                 console.out().accept(file + ": ok\n");
             } catch (ScenarioException | UsageException e) {
-                console.complain(String.valueOf(e.getMessage()));
+                console.printError(String.valueOf(e.getMessage()));
                 status = ExitCodes.BAD_INPUT;
             }
         }

@@ -16,7 +16,7 @@ final class CompletionCommand implements Callable<Integer> {
         zsh
     }
 
-    private final Console console;
+    private final CliConsole console;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -24,7 +24,7 @@ final class CompletionCommand implements Callable<Integer> {
     @Parameters(paramLabel = "bash|zsh", description = "The shell.")
     private Shell shell = Shell.bash;
 
-    CompletionCommand(Console console) {
+    CompletionCommand(CliConsole console) {
         this.console = console;
     }
 

@@ -9,11 +9,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.core.JsonGenerator;
-import wavetank.sim.conformance.Comparison;
 import wavetank.sim.conformance.ComparisonTable;
-import wavetank.sim.conformance.Measure;
 import wavetank.sim.conformance.Quantiles;
-import wavetank.sim.scenario.text.Suggest;
+import wavetank.sim.conformance.TimingComparison;
+import wavetank.sim.conformance.TimingMeasurement;
+import wavetank.sim.scenario.text.SpellingSuggester;
 
 @Command(
         description = "Time the simulated cluster and compare with a real one.",
@@ -26,7 +26,7 @@ import wavetank.sim.scenario.text.Suggest;
             "is named, quiet, busy or busiest: a simulated sync takes as long as there."
         })
 final class ConformanceCommand implements Callable<Integer> {
-    private final Console console;
+    private final CliConsole console;
 
     @Parameters(
             paramLabel = "NAME",
@@ -44,7 +44,7 @@ final class ConformanceCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON, an object per measure, and nothing else.")
     private boolean json;
 
-    ConformanceCommand(Console console) {
+    ConformanceCommand(CliConsole console) {
         this.console = console;
     }
 
@@ -53,69 +53,71 @@ final class ConformanceCommand implements Callable<Integer> {
         if (seeds < 1) {
             throw new UsageException("--seeds must be at least 1");
         }
-        List<Measure> chosen = chosen();
+        List<TimingMeasurement> selected = selectedMeasures();
         int status = ExitCodes.OK;
         if (!json) {
-            console.out().accept(ComparisonTable.head());
+            console.out().accept(ComparisonTable.header());
         }
-        for (Measure measure : chosen) {
-            Comparison comparison = measure.compare(times(measure));
-            console.out().accept(json ? line(comparison) : ComparisonTable.row(comparison));
+        for (TimingMeasurement measure : selected) {
+            TimingComparison comparison = measure.compare(sample(measure));
+            console.out().accept(json ? formatJson(comparison) : ComparisonTable.row(comparison));
             status = comparison.isOk() ? status : ExitCodes.FAILED;
         }
         return status;
     }
 
     /** A run knows nothing of the others, and each time goes to its seed's place: the threads do not show. */
-    private double[] times(Measure measure) {
-        return LongStream.rangeClosed(1, measure.runs(seeds))
+    private double[] sample(TimingMeasurement measure) {
+        return LongStream.rangeClosed(1, measure.runCount(seeds))
                 .parallel()
                 .mapToObj(measure::times)
                 .flatMapToDouble(DoubleStream::of)
                 .toArray();
     }
 
-    private List<Measure> chosen() {
-        List<String> known = Measure.ALL.stream().map(Measure::name).toList();
+    private List<TimingMeasurement> selectedMeasures() {
+        List<String> known =
+                TimingMeasurement.ALL.stream().map(TimingMeasurement::name).toList();
         for (String name : names) {
-            if (Measure.ALL.stream().noneMatch(measure -> isMeant(measure, name))) {
-                throw new UsageException("unknown measure '" + name + "'" + Suggest.didYouMean(name, known)
+            if (TimingMeasurement.ALL.stream().noneMatch(measure -> matches(measure, name))) {
+                throw new UsageException("unknown measure '" + name + "'" + SpellingSuggester.didYouMean(name, known)
                         + ", there are " + String.join(", ", known));
             }
         }
-        return Measure.ALL.stream()
-                .filter(measure -> names.isEmpty() || names.stream().anyMatch(name -> isMeant(measure, name)))
+        return TimingMeasurement.ALL.stream()
+                .filter(measure -> names.isEmpty() || names.stream().anyMatch(name -> matches(measure, name)))
                 .toList();
     }
 
-    private static boolean isMeant(Measure measure, String name) {
+    private static boolean matches(TimingMeasurement measure, String name) {
         return measure.name().equals(name) || measure.name().startsWith(name + "-");
     }
 
-    private static String line(Comparison comparison) {
+    private static String formatJson(TimingComparison comparison) {
         return JsonLine.of(out -> {
             out.writeStringProperty("type", "conformance");
-            out.writeStringProperty("name", comparison.measure().name());
-            out.writeStringProperty("title", comparison.measure().title());
-            out.writeStringProperty("machine", comparison.measure().machine().label());
+            out.writeStringProperty("name", comparison.measurement().name());
+            out.writeStringProperty("title", comparison.measurement().title());
+            out.writeStringProperty(
+                    "machine", comparison.measurement().machine().label());
             out.writeStringProperty("unit", "ms");
-            quantiles(out, "wavetank", comparison.simulated());
-            quantiles(out, "real", comparison.real());
+            writeQuantiles(out, "wavetank", comparison.simulated());
+            writeQuantiles(out, "real", comparison.real());
             out.writeNumberProperty("median_ratio", comparison.medianRatio());
             out.writeNumberProperty("p95_ratio", comparison.p95Ratio());
             out.writeBooleanProperty("ok", comparison.isOk());
-            out.writeStringProperty("note", comparison.measure().note());
+            out.writeStringProperty("note", comparison.measurement().note());
         });
     }
 
-    private static void quantiles(JsonGenerator out, String name, Quantiles q) {
+    private static void writeQuantiles(JsonGenerator out, String name, Quantiles q) {
         out.writeObjectPropertyStart(name);
         out.writeNumberProperty("n", q.count());
         out.writeNumberProperty("min", q.min());
-        out.writeNumberProperty("p25", q.at(0.25));
+        out.writeNumberProperty("p25", q.quantile(0.25));
         out.writeNumberProperty("median", q.median());
-        out.writeNumberProperty("p75", q.at(0.75));
-        out.writeNumberProperty("p95", q.at(0.95));
+        out.writeNumberProperty("p75", q.quantile(0.75));
+        out.writeNumberProperty("p95", q.quantile(0.95));
         out.writeNumberProperty("max", q.max());
         out.writeEndObject();
     }

@@ -6,8 +6,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import wavetank.sim.serve.ControlAnswer;
 import wavetank.sim.serve.ControlClient;
+import wavetank.sim.serve.ControlResponse;
 
 @Command(
         description = "Do something to a cluster that serve serves: faults, time, status.",
@@ -21,7 +21,7 @@ import wavetank.sim.serve.ControlClient;
             "  wavetank ctl advance 10s"
         })
 final class CtlCommand implements Callable<Integer> {
-    private final Console console;
+    private final CliConsole console;
 
     @Option(
             names = {"-s", "--server"},
@@ -32,23 +32,23 @@ final class CtlCommand implements Callable<Integer> {
     @Parameters(paramLabel = "VERB", arity = "1..*", description = "What to do, and to whom.")
     private List<String> words = new ArrayList<>();
 
-    CtlCommand(Console console) {
+    CtlCommand(CliConsole console) {
         this.console = console;
     }
 
     @Override
     public Integer call() {
-        ControlAnswer answer;
+        ControlResponse response;
         try {
-            answer = ControlClient.ask(url, String.join(" ", words));
+            response = ControlClient.send(url, String.join(" ", words));
         } catch (ControlClient.UnreachableException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
-        if (answer.isDone()) {
-            console.out().accept(answer.text() + "\n");
+        if (response.isOk()) {
+            console.out().accept(response.text() + "\n");
             return ExitCodes.OK;
         }
-        console.complain(answer.text());
+        console.printError(response.text());
         return ExitCodes.FAILED;
     }
 }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import wavetank.sim.report.Style;
-import wavetank.sim.run.Silence;
+import wavetank.sim.report.CliStyle;
+import wavetank.sim.run.NoOpOutput;
 import wavetank.sim.scenario.Scenario;
 
 @Command(
@@ -23,7 +23,7 @@ import wavetank.sim.scenario.Scenario;
         sortOptions = false)
 final class DeterminismCommand implements Callable<Integer> {
     /** Other hash codes, another language, another time zone. */
-    private static final List<String> HABITS = List.of(
+    private static final List<String> ALTERNATE_JVM_OPTIONS = List.of(
             "-XX:+UnlockExperimentalVMOptions",
             "-XX:hashCode=2",
             "-Duser.language=tr",
@@ -32,7 +32,7 @@ final class DeterminismCommand implements Callable<Integer> {
             "-XX:+UseSerialGC",
             "-XX:-UsePerfData");
 
-    private final Console console;
+    private final CliConsole console;
 
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "Scenario files, or directories of them.")
     private List<String> paths = new ArrayList<>();
@@ -43,7 +43,7 @@ final class DeterminismCommand implements Callable<Integer> {
             description = "With these seeds; default the scenario's.")
     private String seeds = "";
 
-    DeterminismCommand(Console console) {
+    DeterminismCommand(CliConsole console) {
         this.console = console;
     }
 
@@ -51,10 +51,10 @@ final class DeterminismCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         int status = ExitCodes.OK;
         for (Scenario scenario : ScenarioFiles.load(paths, Optional.empty(), console)) {
-            List<Long> all = Choices.seeds(seeds, console).orElse(scenario.seeds()).stream()
+            List<Long> seedList = OptionValues.seeds(seeds, console).orElse(scenario.seeds()).stream()
                     .boxed()
                     .toList();
-            for (long seed : all) {
+            for (long seed : seedList) {
                 status = Math.max(status, compare(scenario, seed));
             }
         }
@@ -62,38 +62,39 @@ final class DeterminismCommand implements Callable<Integer> {
     }
 
     private int compare(Scenario scenario, long seed) throws IOException, InterruptedException {
-        Path here = Files.createTempDirectory("wavetank");
+        Path tempDir = Files.createTempDirectory("wavetank");
         try {
-            Path record = here.resolve("record.ndjson");
+            Path record = tempDir.resolve("record.ndjson");
             RunRecord run = new RunRecord(
                     scenario.file(),
-                    ScenarioFiles.whole(scenario, false),
+                    ScenarioFiles.selfContainedText(scenario, false),
                     seed,
-                    Style.MODERN,
+                    CliStyle.MODERN,
                     true,
                     OptionalLong.empty());
-            try (RunFiles files = new RunFiles(here.resolve("first").toString(), record.toString(), "", "", "")) {
-                files.play(scenario, run, new Silence());
+            try (RunArtifacts files =
+                    new RunArtifacts(tempDir.resolve("first").toString(), record.toString(), "", "", "")) {
+                files.run(scenario, run, new NoOpOutput());
             }
-            replay(record, here.resolve("second"));
-            String difference = difference(here.resolve("first"), here.resolve("second"));
+            replayInChildJvm(record, tempDir.resolve("second"));
+            String difference = firstDifference(tempDir.resolve("first"), tempDir.resolve("second"));
             console.out()
                     .accept(scenario.file() + " seed " + seed + ": " + (difference.isEmpty() ? "the same" : difference)
                             + "\n");
             return difference.isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
         } finally {
             for (String name : List.of("first", "second", "record.ndjson")) {
-                Files.deleteIfExists(here.resolve(name));
+                Files.deleteIfExists(tempDir.resolve(name));
             }
-            Files.delete(here);
+            Files.delete(tempDir);
         }
     }
 
     /** In a process of its own. */
-    private static void replay(Path record, Path trace) throws IOException, InterruptedException {
+    private static void replayInChildJvm(Path record, Path trace) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(HABITS);
+        command.addAll(ALTERNATE_JVM_OPTIONS);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of("replay", record.toString(), "--trace", trace.toString()));
         Process process = new ProcessBuilder(command)
@@ -107,24 +108,25 @@ final class DeterminismCommand implements Callable<Integer> {
     }
 
     /** The first lines that differ; empty when none do. */
-    static String difference(Path first, Path second) throws IOException {
-        try (BufferedReader one = Files.newBufferedReader(first);
-                BufferedReader other = Files.newBufferedReader(second)) {
-            String a = one.readLine();
-            String b = other.readLine();
-            int number = 1;
+    static String firstDifference(Path first, Path second) throws IOException {
+        try (BufferedReader firstReader = Files.newBufferedReader(first);
+                BufferedReader secondReader = Files.newBufferedReader(second)) {
+            String a = firstReader.readLine();
+            String b = secondReader.readLine();
+            int lineNumber = 1;
             while (a != null && a.equals(b)) {
-                a = one.readLine();
-                b = other.readLine();
-                number++;
+                a = firstReader.readLine();
+                b = secondReader.readLine();
+                lineNumber++;
             }
             return a == null && b == null
                     ? ""
-                    : "not the same from line " + number + " of the trace on\n  " + text(a) + "\n  " + text(b);
+                    : "not the same from line " + lineNumber + " of the trace on\n  " + describeLine(a) + "\n  "
+                            + describeLine(b);
         }
     }
 
-    private static String text(@Nullable String line) {
+    private static String describeLine(@Nullable String line) {
         return line == null ? "nothing more" : line;
     }
 }

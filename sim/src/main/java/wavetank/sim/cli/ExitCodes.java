@@ -14,7 +14,7 @@ public final class ExitCodes {
     /** The scenario or the command line is wrong. */
     public static final int BAD_INPUT = 3;
 
-    static final String TABLE =
+    static final String HELP_TEXT =
             """
             Exit status of wavetank:
               0  all checks and expectations hold

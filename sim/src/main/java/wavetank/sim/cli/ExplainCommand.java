@@ -8,10 +8,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import wavetank.sim.explain.Explanation;
-import wavetank.sim.explain.QuestionException;
-import wavetank.sim.report.Style;
+import wavetank.sim.explain.InvalidQuestionException;
+import wavetank.sim.report.CliStyle;
+import wavetank.sim.run.NoOpOutput;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.run.Silence;
 import wavetank.sim.scenario.Scenario;
 
 @Command(
@@ -38,7 +38,7 @@ import wavetank.sim.scenario.Scenario;
             "Example: wavetank explain -f scenario.yaml --at 45s leader ORDERS"
         })
 final class ExplainCommand implements Callable<Integer> {
-    private final Console console;
+    private final CliConsole console;
 
     @Option(
             names = {"-f", "--file"},
@@ -47,7 +47,7 @@ final class ExplainCommand implements Callable<Integer> {
     private String file = "";
 
     @Mixin
-    private Stand stand = new Stand();
+    private ClusterOptions clusterOptions = new ClusterOptions();
 
     @Option(
             names = "--at",
@@ -64,23 +64,31 @@ final class ExplainCommand implements Callable<Integer> {
     @Parameters(paramLabel = "WHAT", arity = "1..*", description = "The question; see below.")
     private List<String> words = new ArrayList<>();
 
-    ExplainCommand(Console console) {
+    ExplainCommand(CliConsole console) {
         this.console = console;
     }
 
     @Override
     public Integer call() {
-        List<String> question = new ArrayList<>(words);
-        json |= question.remove("--json");
-        Scenario scenario = stand.scenario(file, console);
-        long one = Stand.seed(seed, console, scenario);
-        ScenarioRun run =
-                Stand.played(scenario, one, Style.MODERN, new Silence(), Choices.instant(at.isEmpty() ? "end" : at));
+        List<String> query = new ArrayList<>(words);
+        json |= query.remove("--json");
+        Scenario scenario = clusterOptions.loadScenario(file, console);
+        long runSeed = ClusterOptions.resolveSeed(seed, console, scenario);
+        ScenarioRun run = ClusterOptions.runUntil(
+                scenario,
+                runSeed,
+                CliStyle.MODERN,
+                new NoOpOutput(),
+                OptionValues.parseTime(at.isEmpty() ? "end" : at));
         try {
-            Explanation answer = run.explain(question);
-            console.out().accept(json ? JsonLine.of(line -> JsonTree.members(line, answer.facts())) : answer.text());
+            Explanation explanation = run.explain(query);
+            console.out()
+                    .accept(
+                            json
+                                    ? JsonLine.of(line -> JsonTreeWriter.writeFields(line, explanation.facts()))
+                                    : explanation.text());
             return ExitCodes.OK;
-        } catch (QuestionException e) {
+        } catch (InvalidQuestionException e) {
             throw new UsageException("explain: " + e.getMessage());
         }
     }

@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import wavetank.sim.cli.RunFindings.Finding;
 import wavetank.sim.cli.RunFindings.Kind;
-import wavetank.sim.scenario.Place;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.text.ShellWords;
 
 /**
@@ -31,23 +31,26 @@ final class GithubReport {
     private static final String NAME = "github";
 
     /** GitHub shows no more errors of a step. */
-    private static final int MOST_ANNOTATIONS = 10;
+    private static final int MAX_ANNOTATIONS = 10;
 
     /** GitHub's runner cuts messages at 4,096 characters. */
-    private static final int LONGEST = 4_000;
+    private static final int MAX_MESSAGE_LENGTH = 4_000;
 
-    private static final int LONGEST_TITLE = 200;
-    private static final int MOST_SEEDS = 10;
+    private static final int MAX_TITLE_LENGTH = 200;
+    private static final int MAX_LISTED_SEEDS = 10;
 
     /** The same finding of one or more runs. */
-    record Problem(Finding first, List<Long> others) {
+    record Problem(Finding first, List<Long> otherSeeds) {
         /** All that is to be said of it. */
         String text() {
-            String seeds =
-                    others.stream().limit(MOST_SEEDS).map(String::valueOf).collect(Collectors.joining(", "));
-            int more = others.size() - MOST_SEEDS;
-            String also = others.isEmpty() ? "" : "\nalso: seeds " + seeds + (more > 0 ? " and " + more + " more" : "");
-            return Ascii.truncate(first.text(), LONGEST - also.length(), "…") + also;
+            String seeds = otherSeeds.stream()
+                    .limit(MAX_LISTED_SEEDS)
+                    .map(String::valueOf)
+                    .collect(Collectors.joining(", "));
+            int more = otherSeeds.size() - MAX_LISTED_SEEDS;
+            String also =
+                    otherSeeds.isEmpty() ? "" : "\nalso: seeds " + seeds + (more > 0 ? " and " + more + " more" : "");
+            return Ascii.truncate(first.text(), MAX_MESSAGE_LENGTH - also.length(), "…") + also;
         }
     }
 
@@ -56,7 +59,7 @@ final class GithubReport {
     private final String workspace;
     private final String summary;
     private final List<RunFindings> runs = new ArrayList<>();
-    private final List<Finding> ofAll = new ArrayList<>();
+    private final List<Finding> scenarioFindings = new ArrayList<>();
 
     /**
      * A report of runs to come.
@@ -65,56 +68,57 @@ final class GithubReport {
      * @param flags that a run needs beside its scenario, its seed and its own
      * @param out where the runner looks for annotations: stdout or stderr
      */
-    GithubReport(String name, Console console, String flags, Consumer<String> out) {
+    GithubReport(String name, CliConsole console, String flags, Consumer<String> out) {
         if (!name.equals(NAME)) {
             throw new UsageException("unknown report '" + name + "', there is " + NAME);
         }
         this.flags = flags;
         this.out = out;
-        this.workspace = console.variable("GITHUB_WORKSPACE");
-        this.summary = console.variable("GITHUB_STEP_SUMMARY");
+        this.workspace = console.getenv("GITHUB_WORKSPACE");
+        this.summary = console.getenv("GITHUB_STEP_SUMMARY");
         append(""); // what cannot be written shall be known before the runs
     }
 
     /** Follows a run that has not begun. */
-    RunFindings follow(Scenario scenario, RunRecord run) {
-        RunFindings findings = new RunFindings(scenario, run, run.command() + flags);
+    RunFindings track(Scenario scenario, RunRecord run) {
+        RunFindings findings = new RunFindings(scenario, run, run.reproduceCommand() + flags);
         runs.add(findings);
         return findings;
     }
 
     /** Does something, and notes the mistake in a file that ends it. */
-    int noting(Callable<Integer> work) throws Exception {
+    int recordingErrors(Callable<Integer> work) throws Exception {
         try {
             return work.call();
         } catch (ScenarioException e) {
-            ofAll.add(new Finding(Kind.MISTAKE, e.file(), e.place(), Kind.MISTAKE.name(), e.problem()));
+            scenarioFindings.add(new Finding(Kind.MISTAKE, e.file(), e.location(), Kind.MISTAKE.name(), e.problem()));
             throw e;
         }
     }
 
     /** Something is met in too few of a scenario's runs. */
-    void unmet(Scenario scenario, SeedTally.Unmet unmet) {
-        String text = "actual: " + unmet.actual() + "\nrepeat: ./wavetank run " + ShellWords.quoted(scenario.file())
+    void addUnmet(Scenario scenario, SeedTally.UnmetQuota unmet) {
+        String text = "actual: " + unmet.actual() + "\nrepeat: ./wavetank run " + ShellWords.quote(scenario.file())
                 + " --seeds " + scenario.seeds().text() + flags;
-        ofAll.add(new Finding(Kind.UNMET, scenario.file(), unmet.place(), "UNMET " + unmet.expectation(), text));
+        scenarioFindings.add(
+                new Finding(Kind.UNMET, scenario.file(), unmet.location(), "UNMET " + unmet.expectation(), text));
     }
 
     /** Tells what has come together. */
     void write() {
         List<Problem> problems = problems();
-        problems.stream().limit(MOST_ANNOTATIONS).forEach(problem -> out.accept(annotation(problem)));
+        problems.stream().limit(MAX_ANNOTATIONS).forEach(problem -> out.accept(annotation(problem)));
         if (!summary.isEmpty() && !(runs.isEmpty() && problems.isEmpty())) {
-            append(new GithubSummary(size()).text(problems, runs));
+            append(new GithubSummary(summarySize()).render(problems, runs));
         }
     }
 
     /** The worst of each file, then the next of each: a file with many does not hide the others. */
     private List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
-        ofAll.forEach(finding -> problems.add(new Problem(finding, new ArrayList<>())));
+        scenarioFindings.forEach(finding -> problems.add(new Problem(finding, new ArrayList<>())));
         for (RunFindings run : runs) {
-            run.all().forEach(finding -> add(problems, finding, run.seed()));
+            run.findings().forEach(finding -> add(problems, finding, run.seed()));
         }
         problems.sort(Comparator.comparing(problem -> problem.first().kind()));
         Map<String, Integer> seen = new HashMap<>();
@@ -128,8 +132,8 @@ final class GithubReport {
 
     private static void add(List<Problem> problems, Finding finding, long seed) {
         for (Problem problem : problems) {
-            if (problem.first().isLike(finding)) {
-                problem.others().add(seed);
+            if (problem.first().isSameProblem(finding)) {
+                problem.otherSeeds().add(seed);
                 return;
             }
         }
@@ -140,15 +144,16 @@ final class GithubReport {
 
     private String annotation(Problem problem) {
         Finding finding = problem.first();
-        Place place = finding.place();
-        String line = place.equals(Place.NOWHERE) ? "" : ",line=" + place.line() + ",col=" + place.column();
-        String title = Ascii.truncate(finding.title(), LONGEST_TITLE, "…");
-        return "::error file=" + property(inRepository(finding.file())) + line + ",title=" + property(title) + "::"
-                + data(problem.text()) + "\n";
+        SourceLocation location = finding.location();
+        String line =
+                location.equals(SourceLocation.UNKNOWN) ? "" : ",line=" + location.line() + ",col=" + location.column();
+        String title = Ascii.truncate(finding.title(), MAX_TITLE_LENGTH, "…");
+        return "::error file=" + escapeProperty(repositoryPath(finding.file())) + line + ",title="
+                + escapeProperty(title) + "::" + escapeData(problem.text()) + "\n";
     }
 
     /** GitHub knows files by their paths from the root of the repository, wherever a step runs. */
-    private String inRepository(String file) {
+    private String repositoryPath(String file) {
         Path root = Path.of(workspace).toAbsolutePath().normalize();
         Path path = Path.of(file).toAbsolutePath().normalize();
         return workspace.isEmpty() || !path.startsWith(root)
@@ -156,22 +161,22 @@ final class GithubReport {
                 : root.relativize(path).toString();
     }
 
-    static String data(String text) {
+    static String escapeData(String text) {
         return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
     }
 
-    static String property(String text) {
-        return data(text).replace(":", "%3A").replace(",", "%2C");
+    static String escapeProperty(String text) {
+        return escapeData(text).replace(":", "%3A").replace(",", "%2C");
     }
 
     // ---- the page
 
     /** What steps have written to it before: they share the room. */
-    private long size() {
+    private long summarySize() {
         try {
             return Files.size(Path.of(summary));
         } catch (IOException e) {
-            throw failed(e);
+            throw writeError(e);
         }
     }
 
@@ -182,11 +187,11 @@ final class GithubReport {
         try {
             Files.writeString(Path.of(summary), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException | InvalidPathException e) {
-            throw failed(e);
+            throw writeError(e);
         }
     }
 
-    private UsageException failed(Exception e) {
-        return new UsageException("GITHUB_STEP_SUMMARY " + summary + ": cannot be written: " + FileTrouble.text(e));
+    private UsageException writeError(Exception e) {
+        return new UsageException("GITHUB_STEP_SUMMARY " + summary + ": cannot be written: " + IoErrors.describe(e));
     }
 }

@@ -8,34 +8,34 @@ import java.util.regex.Pattern;
 import wavetank.sim.cli.GithubReport.Problem;
 import wavetank.sim.run.RunResult;
 import wavetank.sim.run.RunResult.Verdict;
-import wavetank.sim.scenario.Place;
-import wavetank.sim.scenario.text.Durations;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
 /** Runs as a page in Markdown: what does not hold, and a table of all. It is cut where GitHub would not take it any more. */
 final class GithubSummary {
     /** GitHub refuses the page of a step that is larger. */
-    static final int MOST_BYTES = 1 << 20;
+    static final int MAX_BYTES = 1 << 20;
 
     /** Room for the line that says how much is missing. */
-    private static final int LAST_WORDS = 200;
+    private static final int TRUNCATION_NOTE_BYTES = 200;
 
-    private static final Pattern MARKS = Pattern.compile("[\\\\`*_\\[\\]<>|~#&]");
+    private static final Pattern MARKDOWN_SPECIALS = Pattern.compile("[\\\\`*_\\[\\]<>|~#&]");
 
     private final StringBuilder text = new StringBuilder();
-    private long left;
+    private long remainingBytes;
 
-    /** {@code taken}: bytes that others have used. */
-    GithubSummary(long taken) {
-        this.left = MOST_BYTES - taken - 2 * LAST_WORDS;
+    /** {@code usedBytes}: bytes that others have used. */
+    GithubSummary(long usedBytes) {
+        this.remainingBytes = MAX_BYTES - usedBytes - 2 * TRUNCATION_NOTE_BYTES;
     }
 
-    String text(List<Problem> problems, List<RunFindings> runs) {
+    String render(List<Problem> problems, List<RunFindings> runs) {
         List<RunResult> results =
                 runs.stream().map(RunFindings::result).filter(Objects::nonNull).toList();
         add("### wavetank: " + count(results, Verdict.PASS) + " passed, " + count(results, Verdict.FAIL) + " failed, "
                 + count(results, Verdict.INCONCLUSIVE) + " inconclusive\n\n");
-        addAll(problems.stream().map(GithubSummary::section).toList(), left / 2, "findings");
+        addAll(problems.stream().map(GithubSummary::section).toList(), remainingBytes / 2, "findings");
         if (!results.isEmpty()
                 && add("\n| result | scenario | seed | virtual | acked | lost |\n|---|---|--:|--:|--:|--:|\n")) {
             addAll(
@@ -43,26 +43,26 @@ final class GithubSummary {
                             .filter(run -> run.result() != null)
                             .map(GithubSummary::row)
                             .toList(),
-                    left,
+                    remainingBytes,
                     "runs");
         }
         return text.append('\n').toString();
     }
 
     private static String count(List<RunResult> results, Verdict verdict) {
-        return Numbers.grouped(
+        return Numbers.formatGrouped(
                 results.stream().filter(result -> result.verdict() == verdict).count());
     }
 
-    /** Adds them in order, {@code room} bytes at most, and says how many are missing. */
-    private void addAll(List<String> parts, long room, String what) {
-        long reserve = left - room;
+    /** Adds them in order, {@code maxBytes} bytes at most, and says how many are missing. */
+    private void addAll(List<String> parts, long maxBytes, String noun) {
+        long reserve = remainingBytes - maxBytes;
         for (int i = 0; i < parts.size(); i++) {
-            if (left - bytes(parts.get(i)) < reserve) {
+            if (remainingBytes - bytes(parts.get(i)) < reserve) {
                 text.append("\n… and ")
-                        .append(Numbers.grouped(parts.size() - i))
+                        .append(Numbers.formatGrouped(parts.size() - i))
                         .append(" more ")
-                        .append(what)
+                        .append(noun)
                         .append(", for which there is no room\n");
                 return;
             }
@@ -72,10 +72,10 @@ final class GithubSummary {
 
     private boolean add(String part) {
         long bytes = bytes(part);
-        if (bytes > left) {
+        if (bytes > remainingBytes) {
             return false;
         }
-        left -= bytes;
+        remainingBytes -= bytes;
         text.append(part);
         return true;
     }
@@ -85,14 +85,15 @@ final class GithubSummary {
     }
 
     private static String section(Problem problem) {
-        Place place = problem.first().place();
-        String where = problem.first().file() + (place.equals(Place.NOWHERE) ? "" : ":" + place.line());
+        SourceLocation location = problem.first().location();
+        String position =
+                problem.first().file() + (location.equals(SourceLocation.UNKNOWN) ? "" : ":" + location.line());
         String fence = "```";
         while (problem.text().contains(fence)) {
             fence += "`";
         }
-        return "**" + plain(problem.first().title()) + "** in " + plain(where) + "\n" + fence + "text\n"
-                + problem.text() + "\n" + fence + "\n\n";
+        return "**" + escapeMarkdown(problem.first().title()) + "** in " + escapeMarkdown(position) + "\n" + fence
+                + "text\n" + problem.text() + "\n" + fence + "\n\n";
     }
 
     private static String row(RunFindings run) {
@@ -101,15 +102,15 @@ final class GithubSummary {
                 Locale.ROOT,
                 "| %s | %s | %d | %s | %,d | %,d |\n",
                 result.verdict(),
-                plain(run.file()),
+                escapeMarkdown(run.file()),
                 run.seed(),
-                Durations.print(result.virtualMicros()),
+                DurationFormat.format(result.virtualMicros()),
                 result.acked(),
                 result.lost());
     }
 
     /** Text that has no marks for Markdown. */
-    static String plain(String text) {
-        return MARKS.matcher(text.replace('\n', ' ')).replaceAll("\\\\$0");
+    static String escapeMarkdown(String text) {
+        return MARKDOWN_SPECIALS.matcher(text.replace('\n', ' ')).replaceAll("\\\\$0");
     }
 }

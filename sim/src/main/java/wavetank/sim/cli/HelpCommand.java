@@ -9,13 +9,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import wavetank.sim.scenario.text.Suggest;
+import wavetank.sim.scenario.text.SpellingSuggester;
 
 @Command(description = "Show help: of all, of a command, or of the exit codes.")
 final class HelpCommand implements Callable<Integer> {
     private static final String EXIT_CODES = "exit-codes";
 
-    private final Console console;
+    private final CliConsole console;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -23,7 +23,7 @@ final class HelpCommand implements Callable<Integer> {
     @Parameters(paramLabel = "COMMAND|exit-codes", arity = "0..1", description = "What to explain.")
     private String topic = "";
 
-    HelpCommand(Console console) {
+    HelpCommand(CliConsole console) {
         this.console = console;
     }
 
@@ -34,19 +34,19 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     private String page() {
-        CommandLine all = spec.commandLine().getParent();
-        Map<String, CommandLine> commands = all.getSubcommands();
+        CommandLine root = spec.commandLine().getParent();
+        Map<String, CommandLine> commands = root.getSubcommands();
         if (topic.isEmpty()) {
-            return all.getUsageMessage();
+            return root.getUsageMessage();
         }
         if (topic.equals(EXIT_CODES)) {
-            return ExitCodes.TABLE;
+            return ExitCodes.HELP_TEXT;
         }
         CommandLine command = commands.get(topic);
         if (command == null) {
             List<String> topics = new ArrayList<>(commands.keySet());
             topics.add(EXIT_CODES);
-            throw new UsageException("no help on '" + topic + "'" + Suggest.didYouMean(topic, topics));
+            throw new UsageException("no help on '" + topic + "'" + SpellingSuggester.didYouMean(topic, topics));
         }
         return command.getUsageMessage();
     }

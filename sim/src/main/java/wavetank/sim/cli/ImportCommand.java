@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import wavetank.core.api.Payload;
 import wavetank.sim.capture.CaptureException;
 import wavetank.sim.capture.CaptureFile;
-import wavetank.sim.capture.CaptureImport;
+import wavetank.sim.capture.ScenarioImporter;
 
 @Command(
         description = "Make a scenario of captures of a live cluster.",
@@ -24,9 +24,9 @@ import wavetank.sim.capture.CaptureImport;
             "Two of them, some time apart, tell how busy the streams are."
         })
 final class ImportCommand implements Callable<Integer> {
-    private static final String NAMES = ".names";
+    private static final String NAMES_SUFFIX = ".names";
 
-    private final Console console;
+    private final CliConsole console;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "Captures, of the same cluster.")
     private List<String> files = new ArrayList<>();
@@ -42,41 +42,43 @@ final class ImportCommand implements Callable<Integer> {
             description = "Replace all names. With -o, FILE.names tells which is which, and is used again next time.")
     private boolean anonymize;
 
-    ImportCommand(Console console) {
+    ImportCommand(CliConsole console) {
         this.console = console;
     }
 
     @Override
     public Integer call() {
-        OwnNames.check(files, output);
-        CaptureImport.Result result = result();
+        OutputPaths.checkDistinct(files, output);
+        ScenarioImporter.Result result = importCaptures();
         if (output.isEmpty()) {
             console.out().accept(result.text());
         } else {
             write(output, result.text());
         }
         if (anonymize && !output.isEmpty()) {
-            write(output + NAMES, String.join("\n", result.names()) + "\n");
+            write(output + NAMES_SUFFIX, String.join("\n", result.names()) + "\n");
         }
-        result.notes().forEach(console::complain);
+        result.notes().forEach(console::printError);
         return ExitCodes.OK;
     }
 
-    private CaptureImport.Result result() {
+    private ScenarioImporter.Result importCaptures() {
         List<CaptureFile> captures = files.stream()
-                .map(file -> new CaptureFile(file, Payload.of(ScenarioFiles.bytes(file))))
+                .map(file -> new CaptureFile(file, Payload.of(ScenarioFiles.readBytes(file))))
                 .toList();
         try {
-            return anonymize ? CaptureImport.anonymous(captures, knownNames()) : CaptureImport.open(captures);
+            return anonymize
+                    ? ScenarioImporter.importAnonymized(captures, readNameMappings())
+                    : ScenarioImporter.importWithRealNames(captures);
         } catch (CaptureException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
     }
 
-    private List<String> knownNames() {
-        String list = output + NAMES;
-        return !output.isEmpty() && Files.exists(Path.of(list))
-                ? ScenarioFiles.text(list).lines().toList()
+    private List<String> readNameMappings() {
+        String mappingFile = output + NAMES_SUFFIX;
+        return !output.isEmpty() && Files.exists(Path.of(mappingFile))
+                ? ScenarioFiles.readText(mappingFile).lines().toList()
                 : List.of();
     }
 
@@ -84,7 +86,7 @@ final class ImportCommand implements Callable<Integer> {
         try {
             Files.writeString(Path.of(file), text);
         } catch (IOException e) {
-            throw new UsageException(file + ": cannot be written: " + FileTrouble.text(e));
+            throw new UsageException(file + ": cannot be written: " + IoErrors.describe(e));
         }
     }
 }

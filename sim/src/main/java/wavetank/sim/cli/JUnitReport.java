@@ -32,13 +32,13 @@ final class JUnitReport {
 
     void write(String file) {
         try {
-            Files.writeString(Path.of(file), text());
+            Files.writeString(Path.of(file), toXml());
         } catch (IOException | InvalidPathException e) {
-            throw new UsageException("--junit " + file + ": cannot be written: " + FileTrouble.text(e));
+            throw new UsageException("--junit " + file + ": cannot be written: " + IoErrors.describe(e));
         }
     }
 
-    String text() {
+    String toXml() {
         StringWriter text = new StringWriter();
         try {
             XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(text);
@@ -68,7 +68,7 @@ final class JUnitReport {
         xml.writeAttribute("tests", Integer.toString(result.expectations().size() + 1));
         xml.writeAttribute("failures", Long.toString(unmet + (otherFailure ? 1 : 0)));
         xml.writeAttribute("skipped", result.verdict() == Verdict.INCONCLUSIVE ? "1" : "0");
-        xml.writeAttribute("time", seconds(result.virtualMicros()));
+        xml.writeAttribute("time", formatSeconds(result.virtualMicros()));
         writeRun(xml, suite, otherFailure);
         for (Outcome outcome : result.expectations()) {
             writeCase(xml, suite, outcome);
@@ -78,9 +78,9 @@ final class JUnitReport {
     }
 
     private static void writeRun(XMLStreamWriter xml, Suite suite, boolean failed) throws XMLStreamException {
-        begin(xml, suite, suite.scenario().title());
+        startTestCase(xml, suite, suite.scenario().title());
         if (failed) {
-            fail(xml, suite, "the run failed");
+            writeFailure(xml, suite, "the run failed");
         } else if (suite.result().verdict() == Verdict.INCONCLUSIVE) {
             xml.writeEmptyElement("skipped");
         }
@@ -88,14 +88,14 @@ final class JUnitReport {
     }
 
     private static void writeCase(XMLStreamWriter xml, Suite suite, Outcome outcome) throws XMLStreamException {
-        begin(xml, suite, outcome.text());
+        startTestCase(xml, suite, outcome.text());
         if (!outcome.met()) {
-            fail(xml, suite, outcome.text() + ": actual " + outcome.told());
+            writeFailure(xml, suite, outcome.text() + ": actual " + outcome.description());
         }
         xml.writeEndElement();
     }
 
-    private static void begin(XMLStreamWriter xml, Suite suite, String name) throws XMLStreamException {
+    private static void startTestCase(XMLStreamWriter xml, Suite suite, String name) throws XMLStreamException {
         xml.writeCharacters("\n    ");
         xml.writeStartElement("testcase");
         xml.writeAttribute("classname", suite.scenario().file());
@@ -103,16 +103,16 @@ final class JUnitReport {
     }
 
     /** The text tells how to see it again. */
-    private static void fail(XMLStreamWriter xml, Suite suite, String message) throws XMLStreamException {
+    private static void writeFailure(XMLStreamWriter xml, Suite suite, String message) throws XMLStreamException {
         xml.writeStartElement("failure");
         xml.writeAttribute("message", message);
         xml.writeCharacters(
-                "./wavetank run " + ShellWords.quoted(suite.scenario().file()) + " --seed "
+                "./wavetank run " + ShellWords.quote(suite.scenario().file()) + " --seed "
                         + suite.result().seed());
         xml.writeEndElement();
     }
 
-    private static String seconds(long micros) {
+    private static String formatSeconds(long micros) {
         long millis = micros / Micros.MILLISECOND;
         return millis / 1000 + "." + Long.toString(1000 + millis % 1000).substring(1);
     }

@@ -12,11 +12,11 @@ final class JsonLine {
 
     private JsonLine() {}
 
-    static String of(Consumer<JsonGenerator> members) {
+    static String of(Consumer<JsonGenerator> fieldWriter) {
         StringWriter text = new StringWriter();
         try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
             generator.writeStartObject();
-            members.accept(generator);
+            fieldWriter.accept(generator);
             generator.writeEndObject();
         }
         return text.append('\n').toString();

@@ -16,16 +16,16 @@ public final class Main {
     public static void main(String[] args) {
         PrintStream out = stream(FileDescriptor.out);
         PrintStream err = stream(FileDescriptor.err);
-        Console console = new Console(
+        CliConsole console = new CliConsole(
                 writer(out),
                 writer(err),
                 new TreeMap<>(System.getenv()),
                 System.getProperty("wavetank.terminal", ""),
-                Console.number(System.getProperty("wavetank.columns", "")),
-                Console.number(System.getProperty("wavetank.rows", "")),
+                CliConsole.parseDimension(System.getProperty("wavetank.columns", "")),
+                CliConsole.parseDimension(System.getProperty("wavetank.rows", "")),
                 new FileInputStream(FileDescriptor.in),
                 out::checkError);
-        int status = Program.run(List.of(args), console);
+        int status = WavetankCli.run(List.of(args), console);
         out.flush();
         err.flush();
         System.exit(status);

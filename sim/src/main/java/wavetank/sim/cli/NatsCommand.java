@@ -9,17 +9,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.nats.NatsTool;
+import wavetank.sim.nats.CliEnvironment;
+import wavetank.sim.nats.CommandIo;
+import wavetank.sim.nats.NatsCli;
 import wavetank.sim.nats.Prompter;
-import wavetank.sim.nats.ToolEnvironment;
-import wavetank.sim.nats.ToolIo;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
+import wavetank.sim.run.NoOpOutput;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.run.Silence;
 import wavetank.sim.run.SimDialer;
 import wavetank.sim.scenario.AccountSpec;
 import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.Settle;
+import wavetank.sim.scenario.SettleSpec;
 
 @Command(
         description = "Run one command of the nats tool against a settled cluster.",
@@ -35,7 +35,7 @@ import wavetank.sim.scenario.Settle;
             "Example: wavetank nats --topology c1:3,c2:3 server report jetstream"
         })
 final class NatsCommand implements Callable<Integer> {
-    private final Console console;
+    private final CliConsole console;
 
     @Option(
             names = {"-f", "--file"},
@@ -44,7 +44,7 @@ final class NatsCommand implements Callable<Integer> {
     private String file = "";
 
     @Mixin
-    private Stand stand = new Stand();
+    private ClusterOptions clusterOptions = new ClusterOptions();
 
     @Option(
             names = "--at",
@@ -64,53 +64,53 @@ final class NatsCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ARGS", description = "The command, as it would be typed after nats.")
     private List<String> args = new ArrayList<>();
 
-    NatsCommand(Console console) {
+    NatsCommand(CliConsole console) {
         this.console = console;
     }
 
     @Override
     public Integer call() {
-        Style chosen = Choices.style(style, console);
-        Scenario scenario = stand.scenario(file, console);
-        long one = Stand.seed(seed, console, scenario);
-        ScenarioRun run = play(scenario, one, chosen, Choices.instant(at));
-        SimDialer dialer = new SimDialer(run.cluster(), () -> SimDialer.firstUp(run.cluster()));
-        AccountSpec.User asking = scenario.whoAsks();
-        ToolEnvironment environment = ToolEnvironment.of(chosen, scenario.zone(), console.variables(), dialer)
-                .as(asking.user(), asking.password())
-                .inContext(scenario.title())
-                .running(new MachinePrograms());
-        try (TerminalOnDemand terminal = new TerminalOnDemand(console.hasColour())) {
-            Prompter prompter = console.canAsk() ? terminal : Prompter.piped(console::line);
-            ToolIo io = new ToolIo(
+        CliStyle outputStyle = OptionValues.style(style, console);
+        Scenario scenario = clusterOptions.loadScenario(file, console);
+        long runSeed = ClusterOptions.resolveSeed(seed, console, scenario);
+        ScenarioRun run = runUntil(scenario, runSeed, outputStyle, OptionValues.parseTime(at));
+        SimDialer dialer = new SimDialer(run.cluster(), () -> SimDialer.firstReachable(run.cluster()));
+        AccountSpec.User credentials = scenario.defaultCredentials();
+        CliEnvironment environment = CliEnvironment.of(outputStyle, scenario.zone(), console.environment(), dialer)
+                .withDefaultUser(credentials.user(), credentials.password())
+                .withContext(scenario.title())
+                .withPrograms(new SubprocessRunner());
+        try (LazyTerminalPrompter terminal = new LazyTerminalPrompter(console.hasColour())) {
+            Prompter prompter = console.isInteractive() ? terminal : Prompter.piped(console::readLine);
+            CommandIo io = new CommandIo(
                     console.out(), console.err(), prompter, console.width(), console.rows(), console.hasColour());
-            int exit = NatsTool.run(args, io, environment);
-            if (dialer.hangUp()) {
-                run.playOn();
+            int exit = NatsCli.run(args, io, environment);
+            if (dialer.finishCommand()) {
+                run.runRemaining();
             }
             return exit == 0 ? ExitCodes.OK : ExitCodes.FAILED;
         }
     }
 
     /** The run as it is at that time; its own output is nobody's. */
-    private static ScenarioRun play(Scenario scenario, long seed, Style style, long time) {
+    private static ScenarioRun runUntil(Scenario scenario, long seed, CliStyle style, long time) {
         if (time == Micros.NEVER) {
-            ScenarioRun run = new ScenarioRun(unsettled(scenario), seed, style, new Silence());
+            ScenarioRun run = new ScenarioRun(withoutSettling(scenario), seed, style, new NoOpOutput());
             run.run(OptionalLong.empty());
             return run;
         }
-        ScenarioRun run = new ScenarioRun(scenario, seed, style, new Silence());
+        ScenarioRun run = new ScenarioRun(scenario, seed, style, new NoOpOutput());
         run.setUp();
-        run.playTo(time);
+        run.runTo(time);
         return run;
     }
 
     /** Up to the end of {@code run for}, with the faults in force then. */
-    private static Scenario unsettled(Scenario scenario) {
-        Scenario.Builder draft = scenario.toBuilder();
-        draft.settle =
-                new Settle(false, scenario.settle().core(), scenario.settle().leaveDown());
-        draft.expect = List.of();
-        return draft.build();
+    private static Scenario withoutSettling(Scenario scenario) {
+        Scenario.Builder builder = scenario.toBuilder();
+        builder.settle = new SettleSpec(
+                false, scenario.settle().core(), scenario.settle().leaveDown());
+        builder.expect = List.of();
+        return builder.build();
     }
 }

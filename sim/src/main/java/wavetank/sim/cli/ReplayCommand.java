@@ -8,15 +8,15 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import wavetank.sim.scenario.text.Durations;
-import wavetank.sim.serve.Recording;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.serve.SessionRecording;
 
 @Command(
         description = "Play again what serve or run has recorded, and compare.",
         sortOptions = false,
         customSynopsis = "wavetank replay RUN [--trace FILE]")
 final class ReplayCommand implements Callable<Integer> {
-    private final Console console;
+    private final CliConsole console;
 
     @Parameters(paramLabel = "RUN", description = "What serve --record or run --record has written.")
     private String recording = "";
@@ -24,74 +24,78 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--trace", paramLabel = "FILE", description = "Write every message and change, a line each.")
     private String trace = "";
 
-    ReplayCommand(Console console) {
+    ReplayCommand(CliConsole console) {
         this.console = console;
     }
 
     @Override
     public Integer call() {
-        List<String> recorded =
-                ScenarioFiles.text(recording, ResultFolder.RECORD).lines().toList();
-        OwnNames.check(List.of(recording), trace);
-        try (LineFile lines = trace.isEmpty() ? null : new LineFile(trace)) {
-            Optional<Consumer<String>> to = Optional.ofNullable(lines).map(file -> file::add);
-            return !recorded.isEmpty() && RunRecord.isHead(recorded.get(0))
-                    ? runs(recorded, to)
-                    : session(recorded, to);
-        } catch (Recording.BrokenException e) {
+        List<String> recorded = ScenarioFiles.readText(recording, ResultDirectory.RECORD)
+                .lines()
+                .toList();
+        OutputPaths.checkDistinct(List.of(recording), trace);
+        try (TextFileWriter traceFile = trace.isEmpty() ? null : new TextFileWriter(trace)) {
+            Optional<Consumer<String>> traceSink =
+                    Optional.ofNullable(traceFile).map(file -> file::append);
+            return !recorded.isEmpty() && RunRecord.isHeader(recorded.get(0))
+                    ? replayRuns(recorded, traceSink)
+                    : replaySession(recorded, traceSink);
+        } catch (SessionRecording.InvalidRecordingException e) {
             throw new UsageException(recording + ": " + e.getMessage());
         }
     }
 
-    private int runs(List<String> recorded, Optional<Consumer<String>> to) {
+    private int replayRuns(List<String> recorded, Optional<Consumer<String>> traceSink) {
         int status = ExitCodes.OK;
         for (int from = 0; from < recorded.size(); ) {
             int end = from + 1;
-            while (end < recorded.size() && !RunRecord.isHead(recorded.get(end))) {
+            while (end < recorded.size() && !RunRecord.isHeader(recorded.get(end))) {
                 end++;
             }
-            status = Math.max(status, run(recorded.subList(from, end), to));
+            status = Math.max(status, replayRun(recorded.subList(from, end), traceSink));
             from = end;
         }
         return status;
     }
 
     /** Plays a run and compares line by line. */
-    private int run(List<String> recorded, Optional<Consumer<String>> to) {
-        RunRecord run = RunRecord.read(recorded.get(0));
-        to.ifPresent(trace -> trace.accept(run.title()));
-        List<String> played = new ArrayList<>();
-        run.play(played::add, to);
+    private int replayRun(List<String> recorded, Optional<Consumer<String>> traceSink) {
+        RunRecord run = RunRecord.parse(recorded.get(0));
+        traceSink.ifPresent(trace -> trace.accept(run.traceHeader()));
+        List<String> replayed = new ArrayList<>();
+        run.replay(replayed::add, traceSink);
         int first = 0;
-        while (first < played.size()
+        while (first < replayed.size()
                 && first < recorded.size()
-                && played.get(first).equals(recorded.get(first))) {
+                && replayed.get(first).equals(recorded.get(first))) {
             first++;
         }
-        boolean same = first == played.size() && first == recorded.size();
+        boolean same = first == replayed.size() && first == recorded.size();
         console.out()
                 .accept(run.file() + " seed " + run.seed() + ": "
                         + (same ? "as recorded" : "not as recorded from line " + (first + 1) + " on") + "\n");
         if (!same) {
-            console.out().accept("  recorded: " + line(recorded, first) + "\n  played: " + line(played, first) + "\n");
+            console.out()
+                    .accept("  recorded: " + lineAt(recorded, first) + "\n  played: " + lineAt(replayed, first) + "\n");
         }
         return same ? ExitCodes.OK : ExitCodes.FAILED;
     }
 
-    private static String line(List<String> lines, int number) {
+    private static String lineAt(List<String> lines, int number) {
         return number < lines.size() ? lines.get(number) : "nothing more";
     }
 
-    private int session(List<String> recorded, Optional<Consumer<String>> to) throws Recording.BrokenException {
-        Recording.Outcome outcome = Recording.play(recorded, to);
+    private int replaySession(List<String> recorded, Optional<Consumer<String>> traceSink)
+            throws SessionRecording.InvalidRecordingException {
+        SessionRecording.ReplayResult outcome = SessionRecording.replay(recorded, traceSink);
         console.out()
-                .accept(recording + ": " + outcome.inputs() + " inputs, " + Durations.print(outcome.time())
+                .accept(recording + ": " + outcome.inputs() + " inputs, " + DurationFormat.format(outcome.time())
                         + ", digest "
-                        + Long.toHexString(outcome.played())
-                        + (outcome.isSame()
+                        + Long.toHexString(outcome.replayedDigest())
+                        + (outcome.matches()
                                 ? ", as recorded"
-                                : ", but recorded was " + Long.toHexString(outcome.recorded()))
+                                : ", but recorded was " + Long.toHexString(outcome.recordedDigest()))
                         + "\n");
-        return outcome.isSame() ? ExitCodes.OK : ExitCodes.FAILED;
+        return outcome.matches() ? ExitCodes.OK : ExitCodes.FAILED;
     }
 }

@@ -14,8 +14,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.report.Style;
-import wavetank.sim.run.Outputs;
+import wavetank.sim.report.CliStyle;
+import wavetank.sim.run.CompositeOutput;
 import wavetank.sim.run.RunOutput;
 import wavetank.sim.run.RunResult;
 import wavetank.sim.run.TextOutput;
@@ -25,7 +25,7 @@ import wavetank.sim.scenario.Seeds;
 @Command(description = "Run scenarios.", sortOptions = false)
 final class RunCommand implements Callable<Integer> {
     /** One seed or several, by two names. */
-    static final class SeedFlags {
+    static final class SeedOptions {
         @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
         private String seed = "";
 
@@ -37,7 +37,7 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private final Console console;
+    private final CliConsole console;
 
     @Parameters(
             paramLabel = "PATH",
@@ -46,10 +46,10 @@ final class RunCommand implements Callable<Integer> {
     private List<String> paths = new ArrayList<>();
 
     @Mixin
-    private ConfigFlag config = new ConfigFlag();
+    private ConfigOption config = new ConfigOption();
 
     @ArgGroup(exclusive = true)
-    private SeedFlags seedFlags = new SeedFlags();
+    private SeedOptions seedOptions = new SeedOptions();
 
     @Option(
             names = "--style",
@@ -85,7 +85,7 @@ final class RunCommand implements Callable<Integer> {
             names = "--out",
             paramLabel = "DIR",
             description = "Keep all there is to know of each run in a folder of its own.")
-    private String folder = "";
+    private String outDirectory = "";
 
     @Option(names = "--junit", paramLabel = "FILE", description = "Write the outcome as JUnit XML.")
     private String junit = "";
@@ -114,7 +114,7 @@ final class RunCommand implements Callable<Integer> {
             description = "Runs at a time; by default one for each processor. What is printed does not depend on it.")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
-    RunCommand(Console console) {
+    RunCommand(CliConsole console) {
         this.console = console;
     }
 
@@ -125,67 +125,75 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** A scenario's runs, one for each seed, in order; each is waited for when it is called. */
-    private record Played(Scenario scenario, List<Callable<ParallelRuns.Done>> runs) {}
+    private record ScheduledRuns(Scenario scenario, List<Callable<RunExecutor.CompletedRun>> runs) {}
 
     @Override
     public Integer call() throws Exception {
         if (report.isEmpty()) {
-            return play();
+            return runAll();
         }
-        GithubReport told = new GithubReport(report, console, config.text(), json ? console.err() : console.out());
-        github = Optional.of(told);
+        GithubReport githubReport =
+                new GithubReport(report, console, config.toArguments(), json ? console.err() : console.out());
+        github = Optional.of(githubReport);
         try {
-            return told.noting(this::play);
+            return githubReport.recordingErrors(this::runAll);
         } finally {
-            told.write();
+            githubReport.write();
         }
     }
 
-    private Integer play() throws Exception {
-        Style chosen = Choices.style(style, console);
-        Optional<Seeds> seeds = Choices.seeds(seedFlags.text(), console);
-        OptionalLong end = until.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Choices.instant(until));
+    private Integer runAll() throws Exception {
+        CliStyle outputStyle = OptionValues.style(style, console);
+        Optional<Seeds> seeds = OptionValues.seeds(seedOptions.text(), console);
+        OptionalLong end = until.isEmpty() ? OptionalLong.empty() : OptionalLong.of(OptionValues.parseTime(until));
         if (end.isPresent() && end.getAsLong() == Micros.NEVER) {
             end = OptionalLong.empty();
         }
-        boolean checking = Choices.isOn(checks);
+        boolean checkInvariants = OptionValues.parseOnOff(checks);
         List<Scenario> scenarios = new ArrayList<>();
         for (Scenario scenario : ScenarioFiles.load(paths, config.read(console), console)) {
             scenarios.add(seeds.map(scenario::withSeeds).orElse(scenario));
         }
         if (!html.isEmpty() || !metrics.isEmpty()) {
-            refuseSeveral(scenarios);
+            requireSingleRun(scenarios);
         }
-        OwnNames.check(ScenarioFiles.names(scenarios), trace, record, html, metrics, junit);
-        if (!folder.isEmpty()) {
-            ResultFolder.refuseShared(folder, scenarios);
+        OutputPaths.checkDistinct(ScenarioFiles.fileNames(scenarios), trace, record, html, metrics, junit);
+        if (!outDirectory.isEmpty()) {
+            ResultDirectory.checkDistinctNames(outDirectory, scenarios);
         }
-        JUnitReport suites = new JUnitReport();
+        JUnitReport junitReport = new JUnitReport();
         if (!junit.isEmpty()) {
-            suites.write(junit); // what cannot be written shall be known before the runs, not after them
+            junitReport.write(junit); // what cannot be written shall be known before the runs, not after them
         }
-        LibraryTally library = !json && paths.stream().anyMatch(ScenarioFiles::isLibrary) ? new LibraryTally() : null;
+        ScenarioTally scenarioTally =
+                !json && paths.stream().anyMatch(ScenarioFiles::isDirectory) ? new ScenarioTally() : null;
         int status = ExitCodes.OK;
-        try (RunFiles files = new RunFiles(trace, record, html, metrics, folder);
-                ParallelRuns workers = new ParallelRuns(jobs)) {
-            List<Played> all = new ArrayList<>();
+        try (RunArtifacts files = new RunArtifacts(trace, record, html, metrics, outDirectory);
+                RunExecutor workers = new RunExecutor(jobs)) {
+            List<ScheduledRuns> all = new ArrayList<>();
             for (Scenario scenario : scenarios) {
-                all.add(new Played(scenario, runs(scenario, chosen, checking, end, files, library != null, workers)));
+                all.add(new ScheduledRuns(
+                        scenario,
+                        scheduleRuns(
+                                scenario, outputStyle, checkInvariants, end, files, scenarioTally != null, workers)));
             }
-            for (Played played : all) {
-                status = Math.max(status, ParallelRuns.status(() -> tally(played, files, suites, library), console));
+            for (ScheduledRuns scheduled : all) {
+                status = Math.max(
+                        status,
+                        RunExecutor.statusOf(
+                                () -> awaitAndReport(scheduled, files, junitReport, scenarioTally), console));
             }
         }
-        if (library != null) {
-            console.out().accept(library.sum());
+        if (scenarioTally != null) {
+            console.out().accept(scenarioTally.summary());
         }
         if (!junit.isEmpty()) {
-            suites.write(junit);
+            junitReport.write(junit);
         }
         return status;
     }
 
-    private void refuseSeveral(List<Scenario> scenarios) {
+    private void requireSingleRun(List<Scenario> scenarios) {
         if (scenarios.stream().mapToLong(s -> s.seeds().count()).sum() > 1) {
             throw new UsageException(
                     html.isEmpty()
@@ -195,71 +203,81 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** A run alone prints while it goes on, and so do runs that write to one file: each begins when it is waited for. */
-    private List<Callable<ParallelRuns.Done>> runs(
+    private List<Callable<RunExecutor.CompletedRun>> scheduleRuns(
             Scenario scenario,
-            Style chosen,
-            boolean checking,
+            CliStyle outputStyle,
+            boolean checkInvariants,
             OptionalLong end,
-            RunFiles files,
-            boolean brief,
-            ParallelRuns workers) {
-        boolean alone = files.areShared() || jobs == 1 || (!scenario.seeds().several() && !brief);
-        String text = files.needText() ? ScenarioFiles.whole(scenario, config.isGiven()) : "";
-        List<Callable<ParallelRuns.Done>> runs = new ArrayList<>();
+            RunArtifacts files,
+            boolean failuresOnly,
+            RunExecutor workers) {
+        boolean sequential =
+                files.hasSharedFile() || jobs == 1 || (!scenario.seeds().isMultiple() && !failuresOnly);
+        String text = files.needsScenarioText() ? ScenarioFiles.selfContainedText(scenario, config.isPresent()) : "";
+        List<Callable<RunExecutor.CompletedRun>> runs = new ArrayList<>();
         scenario.seeds().stream().forEach(seed -> {
-            RunRecord run = new RunRecord(scenario.file(), text, seed, chosen, checking, end);
-            RunOutput findings = github.isEmpty() ? null : github.get().follow(scenario, run);
-            Function<Consumer<String>, RunResult> play = out -> {
-                RunOutput output = brief ? new BriefOutput(scenario, chosen, out) : output(scenario, chosen, out);
-                return files.play(scenario, run, findings == null ? output : new Outputs(List.of(output, findings)));
+            RunRecord run = new RunRecord(scenario.file(), text, seed, outputStyle, checkInvariants, end);
+            RunOutput findings = github.isEmpty() ? null : github.get().track(scenario, run);
+            Function<Consumer<String>, RunResult> task = out -> {
+                RunOutput output = failuresOnly
+                        ? new FailureOnlyOutput(scenario, outputStyle, out)
+                        : createOutput(scenario, outputStyle, out);
+                return files.run(
+                        scenario, run, findings == null ? output : new CompositeOutput(List.of(output, findings)));
             };
-            runs.add(alone ? () -> new ParallelRuns.Done("", play.apply(console.out())) : workers.begin(play));
+            runs.add(
+                    sequential
+                            ? () -> new RunExecutor.CompletedRun("", task.apply(console.out()))
+                            : workers.submitRun(task));
         });
         return runs;
     }
 
-    private int tally(Played played, RunFiles files, JUnitReport suites, @Nullable LibraryTally library)
+    private int awaitAndReport(
+            ScheduledRuns scheduled, RunArtifacts files, JUnitReport junitReport, @Nullable ScenarioTally scenarioTally)
             throws Exception {
         return github.isEmpty()
-                ? count(played, files, suites, library)
-                : github.get().noting(() -> count(played, files, suites, library));
+                ? collectResults(scheduled, files, junitReport, scenarioTally)
+                : github.get().recordingErrors(() -> collectResults(scheduled, files, junitReport, scenarioTally));
     }
 
-    private int count(Played played, RunFiles files, JUnitReport suites, @Nullable LibraryTally library)
+    private int collectResults(
+            ScheduledRuns scheduled, RunArtifacts files, JUnitReport junitReport, @Nullable ScenarioTally scenarioTally)
             throws Exception {
-        Scenario scenario = played.scenario();
+        Scenario scenario = scheduled.scenario();
         SeedTally tally = new SeedTally();
-        List<RunResult> results = ParallelRuns.await(played.runs(), tally, done -> {
-            console.out().accept(done.text());
-            suites.add(scenario, done.result());
-            files.done(scenario, done.result().seed());
-            if (onlyPrints() && (library != null || scenario.seeds().several())) {
-                console.checkHeard();
+        List<RunResult> results = RunExecutor.awaitAll(scheduled.runs(), tally, completed -> {
+            console.out().accept(completed.text());
+            junitReport.add(scenario, completed.result());
+            files.onRunCompleted(scenario, completed.result().seed());
+            if (writesOnlyToStdout()
+                    && (scenarioTally != null || scenario.seeds().isMultiple())) {
+                console.checkStdoutOpen();
             }
         });
-        for (SeedTally.Unmet unmet : tally.unmet()) {
-            console.out().accept(json ? SeedTally.json(unmet) : unmet.text());
+        for (SeedTally.UnmetQuota unmet : tally.unmet()) {
+            console.out().accept(json ? SeedTally.toJson(unmet) : unmet.text());
             if (github.isPresent()) {
-                github.get().unmet(scenario, unmet);
+                github.get().addUnmet(scenario, unmet);
             }
         }
-        if (library != null) {
-            console.out().accept(library.line(scenario, tally, results.get(results.size() - 1)));
-        } else if (scenario.seeds().several()) {
+        if (scenarioTally != null) {
+            console.out().accept(scenarioTally.add(scenario, tally, results.get(results.size() - 1)));
+        } else if (scenario.seeds().isMultiple()) {
             String seedText = scenario.seeds().text();
-            console.out().accept(json ? tally.json(scenario.file(), seedText) : tally.text(seedText));
+            console.out().accept(json ? tally.toJson(scenario.file(), seedText) : tally.text(seedText));
         }
         return tally.status();
     }
 
-    private boolean onlyPrints() {
-        return String.join("", trace, record, html, metrics, folder, junit, report)
+    private boolean writesOnlyToStdout() {
+        return String.join("", trace, record, html, metrics, outDirectory, junit, report)
                 .isEmpty();
     }
 
-    private RunOutput output(Scenario scenario, Style chosen, Consumer<String> out) {
+    private RunOutput createOutput(Scenario scenario, CliStyle outputStyle, Consumer<String> out) {
         return json
-                ? new JsonOutput(scenario, chosen, out)
-                : new TextOutput(scenario, Version.text(), chosen, quiet, out);
+                ? new JsonRunOutput(scenario, outputStyle, out)
+                : new TextOutput(scenario, Version.text(), outputStyle, quiet, out);
     }
 }

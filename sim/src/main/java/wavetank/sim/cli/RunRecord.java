@@ -12,12 +12,12 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 import wavetank.sim.json.JsonException;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.run.RunOutput;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
-import wavetank.sim.scenario.text.Durations;
+import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.ShellWords;
 
 /**
@@ -27,29 +27,29 @@ import wavetank.sim.scenario.text.ShellWords;
  * @param text of the scenario
  * @param until where it was to stop, µs after t0
  */
-record RunRecord(String file, String text, long seed, Style style, boolean checks, OptionalLong until) {
+record RunRecord(String file, String text, long seed, CliStyle style, boolean checks, OptionalLong until) {
     private static final String TYPE = "run";
     private static final JsonFactory FACTORY = new JsonFactory();
 
     /** The line that begins its trace. */
-    String title() {
+    String traceHeader() {
         return "# " + file + " seed " + seed + "\n";
     }
 
     /** The command that plays it again. */
-    String command() {
-        return "./wavetank run " + ShellWords.quoted(file) + " --seed " + seed + (checks ? "" : " --checks off")
-                + (until.isPresent() ? " --until " + Durations.print(until.getAsLong()) : "");
+    String reproduceCommand() {
+        return "./wavetank run " + ShellWords.quote(file) + " --seed " + seed + (checks ? "" : " --checks off")
+                + (until.isPresent() ? " --until " + DurationFormat.format(until.getAsLong()) : "");
     }
 
     /** Writes the record of a run that has not begun: lines without their ends. */
     RunOutput recorder(Scenario scenario, Consumer<String> lines) {
-        lines.accept(head());
-        return new JsonOutput(scenario, style, line -> lines.accept(line.stripTrailing()));
+        lines.accept(header());
+        return new JsonRunOutput(scenario, style, line -> lines.accept(line.stripTrailing()));
     }
 
-    private String head() {
-        String head = JsonLine.of(line -> {
+    private String header() {
+        String header = JsonLine.of(line -> {
             line.writeStringProperty("type", TYPE);
             line.writeStringProperty("file", file);
             line.writeNumberProperty("seed", seed);
@@ -60,54 +60,54 @@ record RunRecord(String file, String text, long seed, Style style, boolean check
             }
             line.writeStringProperty("scenario", text);
         });
-        return head.stripTrailing();
+        return header.stripTrailing();
     }
 
     /** Whether a record begins with that line. */
-    static boolean isHead(String line) {
+    static boolean isHeader(String line) {
         return line.startsWith("{\"type\":\"" + TYPE + "\",");
     }
 
     /** Reads such a line. */
-    static RunRecord read(String line) {
-        Map<String, String> members = members(line);
+    static RunRecord parse(String line) {
+        Map<String, String> fields = parseFields(line);
         return new RunRecord(
-                member(members, "file"),
-                member(members, "scenario"),
-                number(members, "seed"),
-                Style.named(member(members, "style")).orElseThrow(() -> damaged("style")),
-                member(members, "checks").equals("true"),
-                members.containsKey("until_us") ? OptionalLong.of(number(members, "until_us")) : OptionalLong.empty());
+                field(fields, "file"),
+                field(fields, "scenario"),
+                longField(fields, "seed"),
+                CliStyle.forName(field(fields, "style")).orElseThrow(() -> corruptRecord("style")),
+                field(fields, "checks").equals("true"),
+                fields.containsKey("until_us") ? OptionalLong.of(longField(fields, "until_us")) : OptionalLong.empty());
     }
 
-    private static Map<String, String> members(String line) {
-        Map<String, String> members = new TreeMap<>();
+    private static Map<String, String> parseFields(String line) {
+        Map<String, String> fields = new TreeMap<>();
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), line)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token.isScalarValue()) {
-                    members.put(parser.currentName(), parser.getString());
+                    fields.put(parser.currentName(), parser.getString());
                 }
             }
         } catch (JacksonException e) {
             throw new UsageException("the record is damaged: " + JsonException.reason(e));
         }
-        return members;
+        return fields;
     }
 
-    private static String member(Map<String, String> members, String name) {
-        String value = members.get(name);
+    private static String field(Map<String, String> fields, String name) {
+        String value = fields.get(name);
         if (value == null) {
-            throw damaged(name);
+            throw corruptRecord(name);
         }
         return value;
     }
 
-    private static long number(Map<String, String> members, String name) {
-        return Optional.ofNullable(Longs.tryParse(member(members, name))).orElseThrow(() -> damaged(name));
+    private static long longField(Map<String, String> fields, String name) {
+        return Optional.ofNullable(Longs.tryParse(field(fields, name))).orElseThrow(() -> corruptRecord(name));
     }
 
-    private static UsageException damaged(String member) {
-        return new UsageException("the record is damaged: its first line has no '" + member + "' that can be read");
+    private static UsageException corruptRecord(String field) {
+        return new UsageException("the record is damaged: its first line has no '" + field + "' that can be read");
     }
 
     Scenario scenario() {
@@ -115,7 +115,7 @@ record RunRecord(String file, String text, long seed, Style style, boolean check
     }
 
     /** Plays it again; {@code lines} takes the record that it makes, {@code trace} whole lines with their ends. */
-    void play(Consumer<String> lines, Optional<Consumer<String>> trace) {
+    void replay(Consumer<String> lines, Optional<Consumer<String>> trace) {
         Scenario scenario = scenario();
         ScenarioRun run = new ScenarioRun(scenario, seed, style, recorder(scenario, lines), checks);
         trace.ifPresent(run::trace);

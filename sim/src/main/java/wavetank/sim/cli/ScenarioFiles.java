@@ -11,29 +11,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.scenario.Foundation;
+import wavetank.sim.scenario.ClusterDefinition;
 import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.file.ClusterText;
 import wavetank.sim.scenario.file.ScenarioReader;
-import wavetank.sim.scenario.text.Suggest;
+import wavetank.sim.scenario.file.TopologyWriter;
+import wavetank.sim.scenario.text.SpellingSuggester;
 
 /** Scenarios from the disk. */
 final class ScenarioFiles {
     private ScenarioFiles() {}
 
-    /** The scenarios at the given paths, as {@link #load(String, Optional, Console)}; a directory stands for the scenario files in it and below, by name. */
-    static List<Scenario> load(List<String> paths, Optional<Foundation> others, Console console) {
+    /** The scenarios at the given paths, as {@link #load(String, Optional, CliConsole)}; a directory stands for the scenario files in it and below, by name. */
+    static List<Scenario> load(List<String> paths, Optional<ClusterDefinition> override, CliConsole console) {
         List<Scenario> scenarios = new ArrayList<>();
         for (String path : paths) {
-            for (String file : files(path)) {
-                scenarios.add(load(file, others, console));
+            for (String file : listScenarioFiles(path)) {
+                scenarios.add(load(file, override, console));
             }
         }
         return scenarios;
     }
 
     /** The files that scenarios were read from. */
-    static List<String> names(List<Scenario> scenarios) {
+    static List<String> fileNames(List<Scenario> scenarios) {
         List<String> names = new ArrayList<>();
         for (Scenario scenario : scenarios) {
             names.add(scenario.file());
@@ -42,43 +42,43 @@ final class ScenarioFiles {
     }
 
     /** Whether what is named there is a collection of scenarios. */
-    static boolean isLibrary(String path) {
-        return Files.isDirectory(path(path));
+    static boolean isDirectory(String path) {
+        return Files.isDirectory(toPath(path));
     }
 
     /**
      * One scenario, checked. Messages call it as it is called here.
      *
-     * @param others servers in place of its own
+     * @param override servers in place of its own
      * @param console is told what in servers' configuration files is not simulated
      */
-    static Scenario load(String file, Optional<Foundation> others, Console console) {
-        Scenario scenario = ScenarioReader.read(file, text(file), others);
-        if (others.isEmpty()) {
-            scenario.notes().forEach(console::complain);
+    static Scenario load(String file, Optional<ClusterDefinition> override, CliConsole console) {
+        Scenario scenario = ScenarioReader.read(file, readText(file), override);
+        if (override.isEmpty()) {
+            scenario.warnings().forEach(console::printError);
         }
-        ScenarioRun.check(scenario);
+        ScenarioRun.requireSupported(scenario);
         return scenario;
     }
 
-    /** The text of a scenario that was loaded, which needs no other files; {@code others}: it has other servers than its own. */
-    static String whole(Scenario scenario, boolean others) {
-        return ClusterText.in(again(scenario.file()), scenario, others);
+    /** The text of a scenario that was loaded, which needs no other files; {@code overridden}: it has other servers than its own. */
+    static String selfContainedText(Scenario scenario, boolean overridden) {
+        return TopologyWriter.inlineTopology(reread(scenario.file()), scenario, overridden);
     }
 
     /** What is in a file that has been read before, which a pipe forgets. */
-    static String again(String file) {
-        if (!Files.isRegularFile(path(file))) {
+    static String reread(String file) {
+        if (!Files.isRegularFile(toPath(file))) {
             throw new UsageException(file + ": no file that can be read twice, as this needs it; save it to one");
         }
-        return text(file);
+        return readText(file);
     }
 
-    private static List<String> files(String path) {
-        if (!Files.isDirectory(path(path))) {
+    private static List<String> listScenarioFiles(String path) {
+        if (!Files.isDirectory(toPath(path))) {
             return List.of(path);
         }
-        try (Stream<Path> entries = Files.walk(path(path))) {
+        try (Stream<Path> entries = Files.walk(toPath(path))) {
             List<String> files = entries.filter(Files::isRegularFile)
                     .map(Path::toString)
                     .filter(ScenarioFiles::isScenarioFile)
@@ -97,7 +97,7 @@ final class ScenarioFiles {
         return name.endsWith(".yaml") || name.endsWith(".yml");
     }
 
-    private static Path path(String path) {
+    private static Path toPath(String path) {
         if (path.isEmpty()) {
             throw new UsageException("'' names no file");
         }
@@ -109,48 +109,50 @@ final class ScenarioFiles {
     }
 
     /** What is in a file. */
-    static String text(String file) {
-        return text(file, "*.yaml");
+    static String readText(String file) {
+        return readText(file, "*.yaml");
     }
 
-    /** The same; {@code usual}: what such a file is called in a directory. */
-    static String text(String file, String usual) {
-        Path path = readable(file, usual);
+    /** The same; {@code exampleName}: what such a file is called in a directory. */
+    static String readText(String file, String exampleName) {
+        Path path = requireFile(file, exampleName);
         try {
             return Files.readString(path);
         } catch (CharacterCodingException e) {
             throw new UsageException(file + ": not UTF-8");
         } catch (IOException e) {
-            throw unreadable(file, e);
+            throw readError(file, e);
         }
     }
 
     /** The same of a file that need not be text. */
-    static byte[] bytes(String file) {
-        Path path = readable(file, "*.zip");
+    static byte[] readBytes(String file) {
+        Path path = requireFile(file, "*.zip");
         try {
             return Files.readAllBytes(path);
         } catch (IOException e) {
-            throw unreadable(file, e);
+            throw readError(file, e);
         }
     }
 
-    private static UsageException unreadable(String file, IOException e) {
-        return new UsageException(file + ": cannot be read: " + FileTrouble.text(e));
+    private static UsageException readError(String file, IOException e) {
+        return new UsageException(file + ": cannot be read: " + IoErrors.describe(e));
     }
 
-    private static Path readable(String file, String usual) {
-        Path path = path(file);
+    private static Path requireFile(String file, String exampleName) {
+        Path path = toPath(file);
         if (Files.isDirectory(path)) {
-            throw new UsageException(file + ": a directory, where a file is wanted, such as " + path.resolve(usual));
+            throw new UsageException(
+                    file + ": a directory, where a file is wanted, such as " + path.resolve(exampleName));
         }
         if (!Files.isRegularFile(path) && !Files.isReadable(path)) {
-            throw new UsageException(file + ": no such file" + Suggest.didYouMean(file, neighbours(path)));
+            throw new UsageException(
+                    file + ": no such file" + SpellingSuggester.didYouMean(file, siblingScenarios(path)));
         }
         return path;
     }
 
-    private static List<String> neighbours(Path path) {
+    private static List<String> siblingScenarios(Path path) {
         Path parent = path.getParent();
         Path directory = parent == null ? Path.of("") : parent;
         if (!Files.isDirectory(directory)) {

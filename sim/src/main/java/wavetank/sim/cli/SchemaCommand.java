@@ -8,9 +8,9 @@ import wavetank.sim.scenario.file.SchemaWriter;
         description = "Print the JSON schema of scenario files, for editors.",
         footer = {"", "First line of a scenario: # yaml-language-server: $$schema=wavetank.schema.json"})
 final class SchemaCommand implements Callable<Integer> {
-    private final Console console;
+    private final CliConsole console;
 
-    SchemaCommand(Console console) {
+    SchemaCommand(CliConsole console) {
         this.console = console;
     }
 

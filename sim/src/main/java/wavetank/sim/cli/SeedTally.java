@@ -5,60 +5,61 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import wavetank.sim.run.RunResult;
-import wavetank.sim.scenario.Place;
+import wavetank.sim.scenario.SourceLocation;
 
 /** How the runs of several seeds ended. */
 final class SeedTally {
     /** An expectation of a share of the seeds: in how many of them it was met. */
-    private static final class Share {
-        final Place place;
+    private static final class SeedQuota {
+        final SourceLocation location;
         final double percent;
         int met;
         int runs;
 
-        Share(Place place, double percent) {
-            this.place = place;
+        SeedQuota(SourceLocation location, double percent) {
+            this.location = location;
             this.percent = percent;
         }
 
-        boolean suffices() {
+        boolean isMet() {
             return met * 100.0 >= percent * runs;
         }
     }
 
     /** Such an expectation that was met in too few. */
-    record Unmet(Place place, String expectation, String actual) {
+    record UnmetQuota(SourceLocation location, String expectation, String actual) {
         String text() {
             return "UNMET " + expectation + ": " + actual + "\n";
         }
     }
 
-    private final Map<String, Share> shares = new LinkedHashMap<>();
+    private final Map<String, SeedQuota> quotas = new LinkedHashMap<>();
     private int passed;
     private int failed;
     private int inconclusive;
 
-    void count(RunResult result) {
+    void add(RunResult result) {
         switch (result.verdict()) {
             case PASS -> passed++;
             case FAIL -> failed++;
             case INCONCLUSIVE -> inconclusive++;
         }
         for (RunResult.Outcome outcome : result.expectations()) {
-            outcome.percent().ifPresent(percent -> {
-                Share share = shares.computeIfAbsent(outcome.text(), t -> new Share(outcome.place(), percent));
-                share.runs++;
-                share.met += outcome.met() ? 1 : 0;
+            outcome.requiredPercent().ifPresent(percent -> {
+                SeedQuota quota =
+                        quotas.computeIfAbsent(outcome.text(), t -> new SeedQuota(outcome.location(), percent));
+                quota.runs++;
+                quota.met += outcome.met() ? 1 : 0;
             });
         }
     }
 
     /** What was met in too few of the seeds. */
-    List<Unmet> unmet() {
-        List<Unmet> unmet = new ArrayList<>();
-        shares.forEach((text, share) -> {
-            if (!share.suffices()) {
-                unmet.add(new Unmet(share.place, text, "in " + share.met + " of " + share.runs));
+    List<UnmetQuota> unmet() {
+        List<UnmetQuota> unmet = new ArrayList<>();
+        quotas.forEach((text, quota) -> {
+            if (!quota.isMet()) {
+                unmet.add(new UnmetQuota(quota.location, text, "in " + quota.met + " of " + quota.runs));
             }
         });
         return unmet;
@@ -76,7 +77,7 @@ final class SeedTally {
         return "seeds " + seeds + ": " + passed + " passed, " + failed + " failed, " + inconclusive + " inconclusive\n";
     }
 
-    String json(String file, String seeds) {
+    String toJson(String file, String seeds) {
         return JsonLine.of(line -> {
             line.writeStringProperty("type", "seeds");
             line.writeStringProperty("file", file);
@@ -87,7 +88,7 @@ final class SeedTally {
         });
     }
 
-    static String json(Unmet unmet) {
+    static String toJson(UnmetQuota unmet) {
         return JsonLine.of(line -> {
             line.writeStringProperty("type", "unmet");
             line.writeStringProperty("text", unmet.expectation());

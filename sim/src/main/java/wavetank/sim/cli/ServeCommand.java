@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.Topology;
-import wavetank.sim.serve.Recording;
 import wavetank.sim.serve.ServedCluster;
+import wavetank.sim.serve.SessionRecording;
 
 @Command(
         description = "Put a simulated cluster behind the NATS protocol on loopback.",
@@ -34,16 +34,16 @@ import wavetank.sim.serve.ServedCluster;
             "Prints a line per server and then ready; ends at SIGINT or SIGTERM."
         })
 final class ServeCommand implements Callable<Integer> {
-    private static final int CLIENTS = 4222;
-    private static final int MONITORING = 8222;
+    private static final int DEFAULT_CLIENT_PORT = 4222;
+    private static final int DEFAULT_MONITORING_PORT = 8222;
 
-    private final Console console;
+    private final CliConsole console;
 
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "The cluster of this scenario, at t0.")
     private String file = "";
 
     @Mixin
-    private Stand stand = new Stand();
+    private ClusterOptions clusterOptions = new ClusterOptions();
 
     @Option(names = "--port", paramLabel = "N", description = "Of the first server's clients (default: 4222).")
     private @Nullable Integer port;
@@ -66,40 +66,41 @@ final class ServeCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
     private String seed = "";
 
-    ServeCommand(Console console) {
+    ServeCommand(CliConsole console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        Scenario scenario = stand.scenario(file, console);
-        List<Integer> ports = ports(scenario, port, CLIENTS, Topology.Ports::clients);
-        List<Integer> httpPorts = ports(scenario, http, MONITORING, Topology.Ports::monitoring);
-        if (!ServedCluster.isSpeed(speed)) {
+        Scenario scenario = clusterOptions.loadScenario(file, console);
+        List<Integer> ports = ports(scenario, port, DEFAULT_CLIENT_PORT, Topology.Ports::clients);
+        List<Integer> httpPorts = ports(scenario, http, DEFAULT_MONITORING_PORT, Topology.Ports::monitoring);
+        if (!ServedCluster.isValidSpeed(speed)) {
             throw new UsageException("'" + speed + "' is no speed; 1x, 10x and max are");
         }
-        long one = Stand.seed(seed, console, scenario);
-        Recording.Source source = new Recording.Source(scenario.file(), stand.text(file, scenario), epoch(scenario));
-        OwnNames.check(file.isEmpty() ? List.of() : List.of(file), record);
-        try (LineFile lines = record.isEmpty() ? null : new LineFile(record);
+        long runSeed = ClusterOptions.resolveSeed(seed, console, scenario);
+        SessionRecording.Source source = new SessionRecording.Source(
+                scenario.file(), clusterOptions.scenarioText(file, scenario), epoch(scenario));
+        OutputPaths.checkDistinct(file.isEmpty() ? List.of() : List.of(file), record);
+        try (TextFileWriter recordFile = record.isEmpty() ? null : new TextFileWriter(record);
                 ServedCluster served = start(new ServedCluster.Settings(
                         source,
-                        one,
+                        runSeed,
                         ports,
                         httpPorts,
                         speed,
-                        Optional.ofNullable(lines).map(file -> file::write),
+                        Optional.ofNullable(recordFile).map(file -> file::writeLine),
                         Optional.empty()))) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 served.stop();
-                if (lines != null) {
-                    lines.finish();
+                if (recordFile != null) {
+                    recordFile.finish();
                 }
             }));
-            IntConsumer told = i -> console.out()
+            IntConsumer printServer = i -> console.out()
                     .accept(served.servers().get(i) + " " + served.url(i) + " " + served.httpUrl(i) + "\n");
-            IntStream.range(0, served.servers().size()).forEach(told);
-            served.whenJoined(told);
+            IntStream.range(0, served.servers().size()).forEach(printServer);
+            served.onServerJoined(printServer);
             console.out().accept("ready\n");
             served.await();
             Throwable failure = served.failure();
@@ -113,22 +114,27 @@ final class ServeCommand implements Callable<Integer> {
     /** Clients ask for what has come since an hour ago, by their own clocks: servers' clocks are right unless the scenario says what they show. */
     private static Optional<Instant> epoch(Scenario scenario) {
         return scenario.epoch().equals(Scenario.DEFAULT_EPOCH)
-                ? Optional.of(Instant.now().minus(Recording.Source.SETTLING).truncatedTo(ChronoUnit.MILLIS))
+                ? Optional.of(Instant.now()
+                        .minus(SessionRecording.Source.STARTUP_TIME)
+                        .truncatedTo(ChronoUnit.MILLIS))
                 : Optional.empty();
     }
 
     /** From the first one asked for on, else those that the servers have themselves, else from the usual one on. */
     private static List<Integer> ports(
-            Scenario scenario, @Nullable Integer asked, int usual, Function<Topology.Ports, OptionalInt> own) {
+            Scenario scenario,
+            @Nullable Integer requested,
+            int defaultPort,
+            Function<Topology.Ports, OptionalInt> configuredPort) {
         List<Topology.Server> servers = scenario.topology().servers();
-        int first = asked == null ? usual : asked;
+        int first = requested == null ? defaultPort : requested;
         if (first < 1 || first + servers.size() - 1 > ServedCluster.LAST_PORT) {
             throw new UsageException("no ports for " + servers.size() + " servers from " + first + " on");
         }
         List<Integer> ports = new ArrayList<>();
         for (Topology.Server server : servers) {
             int next = first + ports.size();
-            ports.add(asked == null ? own.apply(server.ports()).orElse(next) : next);
+            ports.add(requested == null ? configuredPort.apply(server.ports()).orElse(next) : next);
         }
         return ports;
     }
@@ -136,7 +142,7 @@ final class ServeCommand implements Callable<Integer> {
     private static ServedCluster start(ServedCluster.Settings settings) {
         try {
             return ServedCluster.start(settings);
-        } catch (ServedCluster.PortTakenException e) {
+        } catch (ServedCluster.PortInUseException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
     }

@@ -27,13 +27,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import wavetank.sim.nats.TerminalPrompter;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.run.RunOutput;
 import wavetank.sim.run.TextOutput;
-import wavetank.sim.scenario.Place;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.text.Durations;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.shell.LinePrompter;
 import wavetank.sim.shell.ShellSession;
 
@@ -52,7 +52,7 @@ import wavetank.sim.shell.ShellSession;
 final class ShellCommand implements Callable<Integer> {
     private static final String SOURCE = "typed";
 
-    private final Console console;
+    private final CliConsole console;
 
     @Parameters(
             paramLabel = "FILE",
@@ -61,7 +61,7 @@ final class ShellCommand implements Callable<Integer> {
     private String file = "";
 
     @Mixin
-    private Stand stand = new Stand();
+    private ClusterOptions clusterOptions = new ClusterOptions();
 
     @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
     private String seed = "";
@@ -72,57 +72,59 @@ final class ShellCommand implements Callable<Integer> {
             description = "Whose texts the nats tool prints: modern, classic-utf8, classic or docs.")
     private String style = "";
 
-    ShellCommand(Console console) {
+    ShellCommand(CliConsole console) {
         this.console = console;
     }
 
     @Override
     public Integer call() {
-        Style chosen = Choices.style(style, console);
-        Scenario scenario = stand.scenario(file, console);
-        String text = stand.text(file, scenario);
-        long one = Stand.seed(seed, console, scenario);
-        boolean terminal = console.canAsk();
-        RunOutput output = new TextOutput(scenario, Version.text(), chosen, false, console.out());
-        ShellSession session =
-                new ShellSession(SOURCE, scenario, text, one, chosen, output, console.out(), ShellCommand::write);
-        session.runs(new MachinePrograms());
-        return terminal ? converse(session) : obey(session);
+        CliStyle outputStyle = OptionValues.style(style, console);
+        Scenario scenario = clusterOptions.loadScenario(file, console);
+        String text = clusterOptions.scenarioText(file, scenario);
+        long runSeed = ClusterOptions.resolveSeed(seed, console, scenario);
+        boolean terminal = console.isInteractive();
+        RunOutput output = new TextOutput(scenario, Version.text(), outputStyle, false, console.out());
+        ShellSession session = new ShellSession(
+                SOURCE, scenario, text, runSeed, outputStyle, output, console.out(), ShellCommand::write);
+        session.setPrograms(new SubprocessRunner());
+        return terminal ? runInteractive(session) : runScripted(session);
     }
 
     private static void write(String file, String text) {
         try {
             Files.writeString(Path.of(file), text);
         } catch (IOException | InvalidPathException e) {
-            throw new ScenarioException(file, Place.NOWHERE, "cannot be written: " + FileTrouble.text(e));
+            throw new ScenarioException(file, SourceLocation.UNKNOWN, "cannot be written: " + IoErrors.describe(e));
         }
     }
 
     // ---- without a terminal
 
-    private int obey(ShellSession session) {
+    private int runScripted(ShellSession session) {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8))) {
-            session.asks(new LinePrompter(() -> next(lines)));
+            session.setPrompter(new LinePrompter(() -> readLine(lines)));
             boolean more = true;
-            for (Optional<String> line = next(lines); more && line.isPresent(); line = more ? next(lines) : line) {
+            for (Optional<String> line = readLine(lines);
+                    more && line.isPresent();
+                    line = more ? readLine(lines) : line) {
                 try {
-                    more = session.take(line.get());
+                    more = session.execute(line.get());
                 } catch (ScenarioException e) {
-                    session.countBad();
-                    console.complain(String.valueOf(e.getMessage()));
+                    session.markBadInput();
+                    console.printError(String.valueOf(e.getMessage()));
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return switch (session.status()) {
-            case FINE -> ExitCodes.OK;
+            case OK -> ExitCodes.OK;
             case FAILED -> ExitCodes.FAILED;
             case BAD_INPUT -> ExitCodes.BAD_INPUT;
         };
     }
 
-    private static Optional<String> next(BufferedReader lines) {
+    private static Optional<String> readLine(BufferedReader lines) {
         try {
             return Optional.ofNullable(lines.readLine());
         } catch (IOException e) {
@@ -132,10 +134,10 @@ final class ShellCommand implements Callable<Integer> {
 
     // ---- at a terminal
 
-    private int converse(ShellSession session) {
+    private int runInteractive(ShellSession session) {
         try (Terminal terminal = TerminalBuilder.builder().system(true).build()) {
-            session.echoes(false);
-            session.asks(new TerminalPrompter(terminal, console.hasColour()));
+            session.setEcho(false);
+            session.setPrompter(new TerminalPrompter(terminal, console.hasColour()));
             LineReader reader = LineReaderBuilder.builder()
                     .terminal(terminal)
                     .appName("wavetank")
@@ -144,7 +146,7 @@ final class ShellCommand implements Callable<Integer> {
                     .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                     .build();
             console.out().accept("Type help for what there is, Tab to complete, quit to end.\n");
-            while (oneLine(session, reader)) {
+            while (readAndExecute(session, reader)) {
                 // the next one
             }
             return session.status() == ShellSession.Status.FAILED ? ExitCodes.FAILED : ExitCodes.OK;
@@ -160,26 +162,26 @@ final class ShellCommand implements Callable<Integer> {
         return parser;
     }
 
-    private boolean oneLine(ShellSession session, LineReader reader) {
+    private boolean readAndExecute(ShellSession session, LineReader reader) {
         try {
-            return session.take(reader.readLine(Durations.print(session.time()) + "> "));
+            return session.execute(reader.readLine(DurationFormat.format(session.time()) + "> "));
         } catch (UserInterruptException e) {
             return true;
         } catch (EndOfFileException e) {
             return false;
         } catch (ScenarioException e) {
-            console.complain(String.valueOf(e.getMessage()));
+            console.printError(String.valueOf(e.getMessage()));
             return true;
         }
     }
 
     private static void complete(ShellSession session, ParsedLine line, List<Candidate> candidates) {
         SortedSet<String> words = new TreeSet<>();
-        String before = String.join(" ", line.words().subList(0, line.wordIndex()));
+        String prefix = String.join(" ", line.words().subList(0, line.wordIndex()));
         if (line.wordIndex() == 0) {
             ShellSession.verbs().forEach(verb -> words.add(verb.split(" ", 2)[0]));
         } else {
-            words.addAll(session.completions(before));
+            words.addAll(session.completions(prefix));
         }
         words.forEach(word -> candidates.add(new Candidate(word)));
     }

@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.Seeds;
 import wavetank.sim.scenario.text.ShellWords;
-import wavetank.sim.shrink.Failure;
-import wavetank.sim.shrink.SmallerScenario;
+import wavetank.sim.shrink.RunFailure;
+import wavetank.sim.shrink.ScenarioShrinker;
 
 @Command(
         description = "Make a scenario that fails smaller, as long as it fails in the same way.",
@@ -25,7 +25,7 @@ import wavetank.sim.shrink.SmallerScenario;
             "The result, on stdout or in the file of -o, has the seed with which it fails."
         })
 final class ShrinkCommand implements Callable<Integer> {
-    private final Console console;
+    private final CliConsole console;
 
     @Parameters(paramLabel = "FILE", description = "A scenario that fails, or the record of a run that does.")
     private String file = "";
@@ -40,93 +40,97 @@ final class ShrinkCommand implements Callable<Integer> {
     private String target = "";
 
     @Mixin
-    private ConfigFlag config = new ConfigFlag();
+    private ConfigOption config = new ConfigOption();
 
     @Option(names = "--runs", paramLabel = "N", description = "Give up after so many runs (default: 2000).")
-    private int runs = 2_000;
+    private int maxRuns = 2_000;
 
     @Option(names = "--jobs", paramLabel = "N", description = "Runs at a time; by default one for each processor.")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
-    private int asked;
+    private int attempts;
 
-    ShrinkCommand(Console console) {
+    ShrinkCommand(CliConsole console) {
         this.console = console;
     }
 
     /** A failure and the seed it comes with. */
-    private record Found(long seed, Failure failure) {}
+    private record FailingSeed(long seed, RunFailure failure) {}
 
     @Override
     public Integer call() throws Exception {
-        String text = ScenarioFiles.text(file);
-        if (RunRecord.isHead(text)) {
-            RunRecord run = failing(text);
+        String text = ScenarioFiles.readText(file);
+        if (RunRecord.isHeader(text)) {
+            RunRecord run = findFailingRun(text);
             return shrink(run.scenario(), run.text(), Seeds.of(run.seed(), run.seed()));
         }
         Scenario scenario = ScenarioFiles.load(file, config.read(console), console);
         return shrink(
                 scenario,
-                ScenarioFiles.whole(scenario, config.isGiven()),
-                Choices.seed(seed, console).orElse(scenario.seeds()));
+                ScenarioFiles.selfContainedText(scenario, config.isPresent()),
+                OptionValues.seed(seed, console).orElse(scenario.seeds()));
     }
 
     /** The first run of a record that fails, with the seed asked for if one is. */
-    private RunRecord failing(String record) {
-        Optional<Seeds> asked = Choices.seed(seed, console);
+    private RunRecord findFailingRun(String record) {
+        Optional<Seeds> requestedSeed = OptionValues.seed(seed, console);
         return record.lines()
-                .filter(RunRecord::isHead)
-                .map(RunRecord::read)
-                .filter(run -> asked.isEmpty() || asked.get().equals(Seeds.of(run.seed(), run.seed())))
-                .filter(run -> Failure.of(run.scenario(), run.seed()).isPresent())
+                .filter(RunRecord::isHeader)
+                .map(RunRecord::parse)
+                .filter(run -> requestedSeed.isEmpty() || requestedSeed.get().equals(Seeds.of(run.seed(), run.seed())))
+                .filter(run -> RunFailure.find(run.scenario(), run.seed()).isPresent())
                 .findFirst()
                 .orElseThrow(
                         () -> new UsageException(file + ": no such run in it fails: there is nothing to look for"));
     }
 
     private int shrink(Scenario scenario, String text, Seeds seeds) {
-        try (ParallelRuns workers = new ParallelRuns(jobs)) {
-            Found found = seeds.stream()
+        try (RunExecutor workers = new RunExecutor(jobs)) {
+            FailingSeed failing = seeds.stream()
                     .boxed()
-                    .flatMap(each -> Failure.of(scenario, each).map(f -> new Found(each, f)).stream())
+                    .flatMap(candidateSeed ->
+                            RunFailure.find(scenario, candidateSeed)
+                                    .map(f -> new FailingSeed(candidateSeed, f))
+                                    .stream())
                     .findFirst()
                     .orElseThrow(() -> new UsageException(
                             file + " does not fail with seed " + seeds.text() + ": there is nothing to look for"));
-            SmallerScenario smaller =
-                    new SmallerScenario(file, found.seed(), found.failure(), tests -> first(tests, workers), runs);
-            String least = "# " + found.failure().text() + "\n" + smaller.of(text);
+            ScenarioShrinker shrinker = new ScenarioShrinker(
+                    file, failing.seed(), failing.failure(), tests -> findFirstPassing(tests, workers), maxRuns);
+            String reduced = "# " + failing.failure().summary() + "\n" + shrinker.shrink(text);
             if (target.isEmpty()) {
-                console.out().accept(least);
+                console.out().accept(reduced);
             } else {
-                try (LineFile written = new LineFile(target)) {
-                    written.write(least.stripTrailing());
+                try (TextFileWriter writer = new TextFileWriter(target)) {
+                    writer.writeLine(reduced.stripTrailing());
                 }
             }
-            console.err().accept(console.hasProgress() ? "\r" : "");
-            console.complain(found.failure().text() + ": " + lines(text) + " lines became " + lines(least) + " in "
-                    + smaller.tried() + " runs"
-                    + (target.isEmpty() ? "" : "; ./wavetank run " + ShellWords.quoted(target)));
+            console.err().accept(console.showsProgress() ? "\r" : "");
+            console.printError(failing.failure().summary() + ": " + countLines(text) + " lines became "
+                    + countLines(reduced) + " in "
+                    + shrinker.trialCount() + " runs"
+                    + (target.isEmpty() ? "" : "; ./wavetank run " + ShellWords.quote(target)));
         }
         return ExitCodes.OK;
     }
 
-    private static long lines(String text) {
+    private static long countLines(String text) {
         return text.lines().filter(line -> !line.isBlank()).count();
     }
 
     /** Some at a time, in order, so that the answer does not depend on how many that are. */
-    private OptionalInt first(List<BooleanSupplier> tests, ParallelRuns workers) {
+    private OptionalInt findFirstPassing(List<BooleanSupplier> tests, RunExecutor workers) {
         for (int from = 0; from < tests.size(); from += jobs) {
-            asked += Math.min(jobs, tests.size() - from);
-            if (console.hasProgress()) {
-                console.err().accept("\r" + asked + " runs");
+            attempts += Math.min(jobs, tests.size() - from);
+            if (console.showsProgress()) {
+                console.err().accept("\r" + attempts + " runs");
             }
-            List<Callable<Boolean>> answers = new ArrayList<>();
+            List<Callable<Boolean>> results = new ArrayList<>();
             for (BooleanSupplier test : tests.subList(from, Math.min(from + jobs, tests.size()))) {
-                answers.add(workers.start(test::getAsBoolean));
+                results.add(workers.submit(test::getAsBoolean));
             }
-            for (int i = 0; i < answers.size(); i++) {
-                if (answer(answers.get(i))) {
+            for (int i = 0; i < results.size(); i++) {
+                if (await(results.get(i))) {
                     return OptionalInt.of(from + i);
                 }
             }
@@ -134,7 +138,7 @@ final class ShrinkCommand implements Callable<Integer> {
         return OptionalInt.empty();
     }
 
-    private static boolean answer(Callable<Boolean> test) {
+    private static boolean await(Callable<Boolean> test) {
         try {
             return test.call();
         } catch (RuntimeException e) {

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
+import wavetank.sim.run.NoOpOutput;
 import wavetank.sim.run.RunOutput;
 import wavetank.sim.run.RunResult;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.run.Silence;
 import wavetank.sim.run.TextOutput;
 import wavetank.sim.scenario.Scenario;
 
@@ -31,7 +31,7 @@ import wavetank.sim.scenario.Scenario;
 final class SweepCommand implements Callable<Integer> {
     private static final Pattern SHARD = Pattern.compile("(\\d{1,6})/(\\d{1,6})");
 
-    private final Console console;
+    private final CliConsole console;
 
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "The scenario; or several, or directories of them.")
     private List<String> paths = new ArrayList<>();
@@ -49,137 +49,141 @@ final class SweepCommand implements Callable<Integer> {
             names = "--out",
             paramLabel = "DIR",
             description = "Keep all there is to know of each run that does not pass in a folder of its own.")
-    private String folder = "";
+    private String outDirectory = "";
 
     @Option(names = "--json", description = "Print JSON, an object per line, and nothing else.")
     private boolean json;
 
-    SweepCommand(Console console) {
+    SweepCommand(CliConsole console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws Exception {
-        List<Long> mine = ofShard(
-                Choices.seeds(seeds, console).orElseThrow().stream().boxed().toList());
+        List<Long> shardSeeds = selectShard(OptionValues.seeds(seeds, console).orElseThrow().stream()
+                .boxed()
+                .toList());
         List<Scenario> scenarios = ScenarioFiles.load(paths, Optional.empty(), console);
-        if (!folder.isEmpty()) {
-            ResultFolder.refuseShared(folder, scenarios);
+        if (!outDirectory.isEmpty()) {
+            ResultDirectory.checkDistinctNames(outDirectory, scenarios);
         }
-        boolean isTable = !json && (paths.size() > 1 || ScenarioFiles.isLibrary(paths.get(0)));
-        try (ParallelRuns workers = new ParallelRuns(jobs)) {
-            List<List<Callable<ParallelRuns.Done>>> all = new ArrayList<>();
+        boolean isTable = !json && (paths.size() > 1 || ScenarioFiles.isDirectory(paths.get(0)));
+        try (RunExecutor workers = new RunExecutor(jobs)) {
+            List<List<Callable<RunExecutor.CompletedRun>>> all = new ArrayList<>();
             for (Scenario scenario : scenarios) {
-                List<Callable<ParallelRuns.Done>> runs = new ArrayList<>();
-                mine.forEach(seed -> runs.add(workers.begin(out -> run(scenario, seed, isTable, out))));
+                List<Callable<RunExecutor.CompletedRun>> runs = new ArrayList<>();
+                shardSeeds.forEach(seed -> runs.add(workers.submitRun(out -> run(scenario, seed, isTable, out))));
                 all.add(runs);
             }
-            return isTable ? table(scenarios, all) : tally(scenarios, all);
+            return isTable ? printTable(scenarios, all) : printResults(scenarios, all);
         }
     }
 
     /** Every N-th seed, so that each part has as much to do. */
-    private List<Long> ofShard(List<Long> all) {
-        Matcher part = SHARD.matcher(shard);
-        int index = part.matches() ? Integer.parseInt(part.group(1)) : 0;
-        int parts = part.matches() ? Integer.parseInt(part.group(2)) : 0;
-        if (index < 1 || index > parts) {
+    private List<Long> selectShard(List<Long> all) {
+        Matcher matcher = SHARD.matcher(shard);
+        int index = matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
+        int shardCount = matcher.matches() ? Integer.parseInt(matcher.group(2)) : 0;
+        if (index < 1 || index > shardCount) {
             throw new UsageException("bad shard '" + shard + "' (such as 1/4, the first of four parts)");
         }
-        List<Long> mine = new ArrayList<>();
-        for (int i = index - 1; i < all.size(); i += parts) {
-            mine.add(all.get(i));
+        List<Long> shardSeeds = new ArrayList<>();
+        for (int i = index - 1; i < all.size(); i += shardCount) {
+            shardSeeds.add(all.get(i));
         }
-        return mine;
+        return shardSeeds;
     }
 
-    private RunResult run(Scenario scenario, long seed, boolean brief, Consumer<String> out) {
+    private RunResult run(Scenario scenario, long seed, boolean failuresOnly, Consumer<String> out) {
         RunOutput output;
-        if (brief) {
-            output = new BriefOutput(scenario, Style.MODERN, out);
+        if (failuresOnly) {
+            output = new FailureOnlyOutput(scenario, CliStyle.MODERN, out);
         } else if (json) {
-            output = new JsonOutput(scenario, Style.MODERN, out);
+            output = new JsonRunOutput(scenario, CliStyle.MODERN, out);
         } else {
-            output = new TextOutput(scenario, Version.text(), Style.MODERN, true, out);
+            output = new TextOutput(scenario, Version.text(), CliStyle.MODERN, true, out);
         }
-        RunResult result = new ScenarioRun(scenario, seed, Style.MODERN, output).run(OptionalLong.empty());
-        if (!folder.isEmpty() && result.verdict() != RunResult.Verdict.PASS) {
-            keep(scenario, seed);
+        RunResult result = new ScenarioRun(scenario, seed, CliStyle.MODERN, output).run(OptionalLong.empty());
+        if (!outDirectory.isEmpty() && result.verdict() != RunResult.Verdict.PASS) {
+            saveArtifacts(scenario, seed);
         }
         return result;
     }
 
     /** Few runs fail: they are played again for their files, and the others write none. */
-    private void keep(Scenario scenario, long seed) {
-        String text = ScenarioFiles.whole(scenario, false);
-        try (RunFiles files = new RunFiles("", "", "", "", folder)) {
-            files.play(
+    private void saveArtifacts(Scenario scenario, long seed) {
+        String text = ScenarioFiles.selfContainedText(scenario, false);
+        try (RunArtifacts files = new RunArtifacts("", "", "", "", outDirectory)) {
+            files.run(
                     scenario,
-                    new RunRecord(scenario.file(), text, seed, Style.MODERN, true, OptionalLong.empty()),
-                    new Silence());
+                    new RunRecord(scenario.file(), text, seed, CliStyle.MODERN, true, OptionalLong.empty()),
+                    new NoOpOutput());
         }
     }
 
     /** A run is over, and so are all before it. */
-    private void next(Scenario scenario, RunResult result) {
-        if (folder.isEmpty()) {
-            console.checkHeard();
+    private void onRunCompleted(Scenario scenario, RunResult result) {
+        if (outDirectory.isEmpty()) {
+            console.checkStdoutOpen();
         } else if (result.verdict() != RunResult.Verdict.PASS) {
-            ResultFolder.callLatest(folder, scenario, result.seed());
+            ResultDirectory.linkLatest(outDirectory, scenario, result.seed());
         }
     }
 
-    private int tally(List<Scenario> scenarios, List<List<Callable<ParallelRuns.Done>>> all) throws Exception {
+    private int printResults(List<Scenario> scenarios, List<List<Callable<RunExecutor.CompletedRun>>> all)
+            throws Exception {
         int status = ExitCodes.OK;
         for (int i = 0; i < all.size(); i++) {
             Scenario scenario = scenarios.get(i);
-            List<Callable<ParallelRuns.Done>> runs = all.get(i);
-            status = Math.max(status, ParallelRuns.status(() -> tally(scenario, runs), console));
+            List<Callable<RunExecutor.CompletedRun>> runs = all.get(i);
+            status = Math.max(status, RunExecutor.statusOf(() -> printResults(scenario, runs), console));
         }
         return status;
     }
 
-    private int tally(Scenario scenario, List<Callable<ParallelRuns.Done>> runs) throws Exception {
+    private int printResults(Scenario scenario, List<Callable<RunExecutor.CompletedRun>> runs) throws Exception {
         SeedTally tally = new SeedTally();
-        ParallelRuns.await(runs, tally, done -> {
-            console.out().accept(done.text());
-            next(scenario, done.result());
+        RunExecutor.awaitAll(runs, tally, completed -> {
+            console.out().accept(completed.text());
+            onRunCompleted(scenario, completed.result());
         });
-        tally.unmet().forEach(unmet -> console.out().accept(json ? SeedTally.json(unmet) : unmet.text()));
-        console.out().accept(json ? tally.json(scenario.file(), seeds) : tally.text(seeds));
+        tally.unmet().forEach(unmet -> console.out().accept(json ? SeedTally.toJson(unmet) : unmet.text()));
+        console.out().accept(json ? tally.toJson(scenario.file(), seeds) : tally.text(seeds));
         return tally.status();
     }
 
     /** What does not hold comes after the table. */
-    private int table(List<Scenario> scenarios, List<List<Callable<ParallelRuns.Done>>> all) throws Exception {
-        CampaignTable table = new CampaignTable(scenarios);
-        console.out().accept(table.head());
-        StringBuilder wrong = new StringBuilder();
+    private int printTable(List<Scenario> scenarios, List<List<Callable<RunExecutor.CompletedRun>>> all)
+            throws Exception {
+        SweepTable table = new SweepTable(scenarios);
+        console.out().accept(table.header());
+        StringBuilder failures = new StringBuilder();
         int status = ExitCodes.OK;
         for (int i = 0; i < all.size(); i++) {
             Scenario scenario = scenarios.get(i);
-            List<Callable<ParallelRuns.Done>> runs = all.get(i);
-            status = Math.max(status, ParallelRuns.status(() -> row(table, scenario, runs, wrong), console));
+            List<Callable<RunExecutor.CompletedRun>> runs = all.get(i);
+            status = Math.max(status, RunExecutor.statusOf(() -> printRow(table, scenario, runs, failures), console));
         }
-        console.out().accept(wrong.isEmpty() ? "" : "\n" + wrong);
+        console.out().accept(failures.isEmpty() ? "" : "\n" + failures);
         return status;
     }
 
-    private int row(CampaignTable table, Scenario scenario, List<Callable<ParallelRuns.Done>> runs, StringBuilder wrong)
+    private int printRow(
+            SweepTable table, Scenario scenario, List<Callable<RunExecutor.CompletedRun>> runs, StringBuilder failures)
             throws Exception {
         SeedTally tally = new SeedTally();
-        List<RunResult> results = ParallelRuns.await(runs, tally, done -> {
-            if (done.result().verdict() != RunResult.Verdict.PASS) {
-                wrong.append(scenario.file())
+        List<RunResult> results = RunExecutor.awaitAll(runs, tally, completed -> {
+            if (completed.result().verdict() != RunResult.Verdict.PASS) {
+                failures.append(scenario.file())
                         .append(" --seed ")
-                        .append(done.result().seed())
+                        .append(completed.result().seed())
                         .append('\n');
-                wrong.append(done.text());
+                failures.append(completed.text());
             }
-            next(scenario, done.result());
+            onRunCompleted(scenario, completed.result());
         });
         tally.unmet()
-                .forEach(unmet -> wrong.append(scenario.file()).append('\n').append(unmet.text()));
+                .forEach(unmet -> failures.append(scenario.file()).append('\n').append(unmet.text()));
         console.out().accept(table.row(scenario, results));
         return tally.status();
     }

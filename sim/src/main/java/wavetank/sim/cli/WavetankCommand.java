@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
             "Exit status: 0 all holds, 1 something does not, 2 inconclusive, 3 bad input; see help exit-codes."
         })
 final class WavetankCommand implements Callable<Integer> {
-    private final Console console;
+    private final CliConsole console;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -34,7 +34,7 @@ final class WavetankCommand implements Callable<Integer> {
     @SuppressWarnings("UnusedVariable") // picocli looks at it
     private boolean help;
 
-    WavetankCommand(Console console) {
+    WavetankCommand(CliConsole console) {
         this.console = console;
     }
 

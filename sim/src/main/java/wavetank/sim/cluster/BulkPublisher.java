@@ -6,14 +6,14 @@ import wavetank.core.api.Headers;
 import wavetank.core.api.Payload;
 
 /** Publishes a number of messages, a window of them under way at a time, and counts answers, whatever they say. */
-public final class BulkPublisher implements ClientListener {
+public final class BulkPublisher implements ResponseListener {
     private final SimClient client;
     private final String subject;
     private final long count;
     private final LongFunction<Payload> payloads;
     private long sent;
-    private long answered;
-    private Optional<Payload> lastAnswer = Optional.empty();
+    private long responses;
+    private Optional<Payload> lastResponse = Optional.empty();
 
     /** {@code payloads}: what message 1, 2 and so on carries. */
     public BulkPublisher(SimClient client, String subject, long count, LongFunction<Payload> payloads) {
@@ -23,22 +23,22 @@ public final class BulkPublisher implements ClientListener {
         this.payloads = payloads;
     }
 
-    public void begin(int window) {
+    public void start(int window) {
         for (int i = 0; i < window; i++) {
-            next();
+            sendNext();
         }
     }
 
     public boolean isDone() {
-        return answered == count;
+        return responses == count;
     }
 
     /** What was answered last: when not all are taken, why not. */
-    public Optional<Payload> lastAnswer() {
-        return lastAnswer;
+    public Optional<Payload> lastResponse() {
+        return lastResponse;
     }
 
-    private void next() {
+    private void sendNext() {
         if (sent < count) {
             sent++;
             client.request(subject, Headers.NONE, payloads.apply(sent), this);
@@ -46,15 +46,15 @@ public final class BulkPublisher implements ClientListener {
     }
 
     @Override
-    public void answered(Headers headers, Payload answer) {
-        lastAnswer = Optional.of(answer);
-        answered++;
-        next();
+    public void onResponse(Headers headers, Payload response) {
+        lastResponse = Optional.of(response);
+        responses++;
+        sendNext();
     }
 
     @Override
-    public void noResponders() {
-        answered++;
-        next();
+    public void onNoResponders() {
+        responses++;
+        sendNext();
     }
 }

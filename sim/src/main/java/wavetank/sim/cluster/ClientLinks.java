@@ -9,7 +9,7 @@ import wavetank.sim.net.Impairment;
 /** Links between servers and their clients, one direction each. What arrives over one that is cut waits until that is healed. */
 public final class ClientLinks {
     /** One direction of all client connections of one server. */
-    private static final class Way {
+    private static final class Direction {
         int cuts;
         final Deque<Runnable> waiting = new ArrayDeque<>();
     }
@@ -18,32 +18,32 @@ public final class ClientLinks {
     private Impairment impairment = Impairment.NONE;
 
     /** By server: to it, and from it. */
-    private final List<Way> to = new ArrayList<>();
+    private final List<Direction> inbound = new ArrayList<>();
 
-    private final List<Way> from = new ArrayList<>();
+    private final List<Direction> outbound = new ArrayList<>();
 
     ClientLinks(SimCluster cluster) {
         this.cluster = cluster;
     }
 
-    private static Way way(List<Way> ways, int server) {
-        while (ways.size() <= server) {
-            ways.add(new Way());
+    private static Direction direction(List<Direction> directions, int server) {
+        while (directions.size() <= server) {
+            directions.add(new Direction());
         }
-        return ways.get(server);
+        return directions.get(server);
     }
 
-    private static void carry(Way way, Runnable arrival) {
-        if (way.cuts > 0) {
-            way.waiting.add(arrival);
+    private static void deliverOrHold(Direction direction, Runnable arrival) {
+        if (direction.cuts > 0) {
+            direction.waiting.add(arrival);
         } else {
             arrival.run();
         }
     }
 
     /** From now on that is wrong with all of them, in both directions. */
-    public void impair(Impairment wrong) {
-        impairment = wrong;
+    public void impair(Impairment newImpairment) {
+        impairment = newImpairment;
     }
 
     public Impairment impairment() {
@@ -52,35 +52,35 @@ public final class ClientLinks {
 
     /** Something of a client has come as far as a server. */
     public void toServer(int server, Runnable arrival) {
-        carry(way(to, server), arrival);
+        deliverOrHold(direction(inbound, server), arrival);
     }
 
     /** Something of a server has come as far as a client of its own. */
     public void fromServer(int server, Runnable arrival) {
-        carry(way(from, server), arrival);
+        deliverOrHold(direction(outbound, server), arrival);
     }
 
     /** Whether one of them does not reach the other. */
     public boolean isCut(int server) {
-        return way(to, server).cuts > 0 || way(from, server).cuts > 0;
+        return direction(inbound, server).cuts > 0 || direction(outbound, server).cuts > 0;
     }
 
     void cut(int server, boolean toServer) {
-        way(toServer ? to : from, server).cuts++;
+        direction(toServer ? inbound : outbound, server).cuts++;
     }
 
     /** Takes back one cut. */
     void heal(int server, boolean toServer) {
-        Way way = way(toServer ? to : from, server);
-        way.cuts--;
-        while (way.cuts == 0 && !way.waiting.isEmpty()) {
-            cluster.loop().at(cluster.now(), way.waiting.remove());
+        Direction direction = direction(toServer ? inbound : outbound, server);
+        direction.cuts--;
+        while (direction.cuts == 0 && !direction.waiting.isEmpty()) {
+            cluster.loop().at(cluster.now(), direction.waiting.remove());
         }
     }
 
     /** That server's connections break: what was on its way is lost. */
-    void lose(int server) {
-        way(to, server).waiting.clear();
-        way(from, server).waiting.clear();
+    void dropHeldMessages(int server) {
+        direction(inbound, server).waiting.clear();
+        direction(outbound, server).waiting.clear();
     }
 }

@@ -8,15 +8,15 @@ import wavetank.core.api.Payload;
 import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.Message;
-import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftView;
+import wavetank.core.raft.StateMachine;
 
 /** Who watches the cluster: the trace, the story of a run, checkers. It changes nothing. */
 public interface ClusterObserver {
     /** Nobody. */
-    ClusterObserver NOBODY = new ClusterObserver() {
+    ClusterObserver NONE = new ClusterObserver() {
         @Override
-        public boolean watchesHeartbeats() {
+        public boolean observesHeartbeats() {
             return false;
         }
 
@@ -27,10 +27,10 @@ public interface ClusterObserver {
     };
 
     /**
-     * Whether {@link #delivered} and {@link #settled} must be called for heartbeats of groups at rest, too, which change nothing but times; if
+     * Whether {@link #onRaftMessage} and {@link #afterStep} must be called for heartbeats of groups at rest, too, which change nothing but times; if
      * not, they may be skipped.
      */
-    default boolean watchesHeartbeats() {
+    default boolean observesHeartbeats() {
         return true;
     }
 
@@ -43,47 +43,49 @@ public interface ClusterObserver {
     }
 
     /** A member of a group was told that it leads in that term, or that it does not lead. */
-    default void leadership(long now, String group, int server, boolean leader, long term) {}
+    default void onLeadershipChange(long now, String group, int server, boolean leader, long term) {}
 
-    /** A member of a group is about to apply what is committed at that index; {@code driver}: the replica above it. */
-    default void applying(long now, String group, RaftView view, long index, EntryBatch entries, RaftDriver driver) {}
+    /** A member of a group is about to apply what is committed at that index; {@code stateMachine}: the replica above it. */
+    default void beforeApply(
+            long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {}
 
     /** A member of a group has taken an event, and all that followed has been done. */
-    default void settled(long now, String group, RaftView view) {}
+    default void afterStep(long now, String group, RaftView view) {}
 
     /** All that a server had stored of a group is gone: deleted, or wiped. */
-    default void forgotten(String group, int server) {}
+    default void onStorageDeleted(String group, int server) {}
 
-    /** A server loses something that it had stored of a group; when all is wiped, {@link #forgotten} follows. */
-    default void lost(String group, int server, Loss loss) {}
+    /** A server loses something that it had stored of a group; when all is wiped, {@link #onStorageDeleted} follows. */
+    default void onStorageLoss(String group, int server, StorageLoss loss) {}
 
     /** A RAFT message is about to be taken by its receiver; the cell is valid during this call only. */
-    default void delivered(long now, String group, Message message) {}
+    default void onRaftMessage(long now, String group, Message message) {}
 
     /** A server wrote a line to its log. */
-    default void logged(long now, String server, LogLevel level, String line) {}
+    default void onLog(long now, String server, LogLevel level, String line) {}
 
     /** A client sends something on that subject. */
-    default void client(long now, String user, String subject) {}
+    default void onClientSend(long now, String user, String subject) {}
 
     /** A client sends a message or a request. {@code request}: its number on the connection; 0 = it wants no answer. */
-    default void asked(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {}
+    default void onRequest(
+            long now, SimClient client, long request, String subject, Headers headers, Payload payload) {}
 
     /** An answer of that server reaches its client. */
-    default void answered(long now, SimClient client, long request, int server, ApiResponse answer) {}
+    default void onResponse(long now, SimClient client, long request, int server, ApiResponse response) {}
 
     /** A message, or a status, of that server reaches the client that has asked for it. */
-    default void received(long now, SimClient client, long request, int server, Delivery message) {}
+    default void onDeliveryReceived(long now, SimClient client, long request, int server, Delivery message) {}
 
     /** A server sends the acknowledgment of a message that was published; {@code account}: its client's. */
-    default void acknowledges(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {}
+    default void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {}
 
     /** A server has looked for the message that a client asks for, and is about to answer. */
-    default void looksUp(long now, int server, Inbox to) {}
+    default void onMessageLookup(long now, int server, Inbox to) {}
 
     /** A server gives out a message of a consumer, or a status, to a client of that account. */
-    default void givesOut(long now, int server, String account, Delivery message) {}
+    default void onDeliverySent(long now, int server, String account, Delivery message) {}
 
     /** A server changed its state. */
-    default void serverChanged(long now, int server, ServerState state) {}
+    default void onServerStateChange(long now, int server, ServerState state) {}
 }

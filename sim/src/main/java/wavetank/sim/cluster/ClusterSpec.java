@@ -37,8 +37,8 @@ public record ClusterSpec(
 
     /** A user of an account. */
     public record User(String name, String password) {
-        boolean hasCredentials(String user, String word) {
-            return name.equals(user) && password.equals(word);
+        boolean hasCredentials(String user, String candidatePassword) {
+            return name.equals(user) && password.equals(candidatePassword);
         }
     }
 
@@ -84,7 +84,7 @@ public record ClusterSpec(
         public static final Disk DEFAULT = new Disk(Latency.fixed(30), Latency.lognormal(1_600, 13_000));
 
         /** The default's writes and syncs that take lognormal times of that median and 99th percentile, µs. */
-        public static Disk syncing(long median, long p99) {
+        public static Disk withSyncLatency(long median, long p99) {
             return new Disk(DEFAULT.write, Latency.lognormal(median, p99));
         }
     }
@@ -122,19 +122,19 @@ public record ClusterSpec(
     }
 
     /** What a clock shows that is right, {@code now} µs of virtual time into the run. */
-    public Instant at(long now) {
-        return epoch.plusNanos(now * Micros.NANOS);
+    public Instant wallClockAt(long now) {
+        return epoch.plusNanos(now * Micros.NANOS_PER_MICRO);
     }
 
     /** The same with one server more. */
     ClusterSpec with(Server server) {
-        List<Server> more = new ArrayList<>(servers);
-        more.add(server);
-        return new ClusterSpec(seed, epoch, more, accounts, network, disk, timings, profile);
+        List<Server> extended = new ArrayList<>(servers);
+        extended.add(server);
+        return new ClusterSpec(seed, epoch, extended, accounts, network, disk, timings, profile);
     }
 
     /** The same with another disk. */
-    public ClusterSpec with(Disk otherDisk) {
-        return new ClusterSpec(seed, epoch, servers, accounts, network, otherDisk, timings, profile);
+    public ClusterSpec with(Disk newDisk) {
+        return new ClusterSpec(seed, epoch, servers, accounts, network, newDisk, timings, profile);
     }
 }

@@ -1,7 +1,7 @@
 package wavetank.sim.cluster;
 
 import java.util.ArrayList;
-import wavetank.core.raft.Write;
+import wavetank.core.raft.WriteKind;
 
 /**
  * Servers that are to die in the middle of a step, between two things that it does to the disk: what came before is there at the next start, what would have
@@ -25,101 +25,101 @@ public final class CrashPoints {
     }
 
     /** Unwinds the step of a process that dies in it, as far as whoever let it act. */
-    static final class Death extends RuntimeException {
-        private final transient Runnable cause;
+    static final class CrashSignal extends RuntimeException {
+        private final transient Runnable crashAction;
 
-        private Death(Runnable cause) {
+        private CrashSignal(Runnable crashAction) {
             super("a process dies", null, false, false);
-            this.cause = cause;
+            this.crashAction = crashAction;
         }
 
         /** Now that nothing of the process is at work any more. */
-        void happen() {
-            cause.run();
+        void crashServer() {
+            crashAction.run();
         }
     }
 
-    private static final class Trap {
+    private static final class ArmedPoint {
         final SimServer server;
         final Point point;
-        final Runnable death;
+        final Runnable crash;
 
         /** How many more times the server comes to that point alive, and once more. */
-        int left;
+        int remaining;
 
-        Trap(SimServer server, Point point, int occurrence, Runnable death) {
+        ArmedPoint(SimServer server, Point point, int occurrence, Runnable crash) {
             this.server = server;
             this.point = point;
-            this.left = occurrence;
-            this.death = death;
+            this.remaining = occurrence;
+            this.crash = crash;
         }
     }
 
-    private static final int NOBODY = -1;
+    private static final int NO_SERVER = -1;
 
-    private final ArrayList<Trap> traps = new ArrayList<>();
+    private final ArrayList<ArmedPoint> armedPoints = new ArrayList<>();
 
     /** The server whose last step this is: it acts, but is not heard. */
-    private int doomed = NOBODY;
+    private int crashingServer = NO_SERVER;
 
     /**
      * A server dies when it comes to that point for the {@code occurrence}-th time from now on, unless its process ends before.
      *
-     * @param death what then becomes of it: it is killed, or loses its power
+     * @param crash what then becomes of it: it is killed, or loses its power
      * @return lets it pass there alive after all
      */
-    public Runnable set(SimServer server, Point point, int occurrence, Runnable death) {
-        Trap trap = new Trap(server, point, occurrence, death);
-        traps.add(trap);
-        return () -> traps.remove(trap);
+    public Runnable arm(SimServer server, Point point, int occurrence, Runnable crash) {
+        ArmedPoint armed = new ArmedPoint(server, point, occurrence, crash);
+        armedPoints.add(armed);
+        return () -> armedPoints.remove(armed);
     }
 
     /** It passes all points alive from now on. */
-    public void clear(SimServer server) {
-        traps.removeIf(trap -> trap.server == server);
-        if (doomed == server.index()) {
-            doomed = NOBODY;
+    public void disarm(SimServer server) {
+        armedPoints.removeIf(armed -> armed.server == server);
+        if (crashingServer == server.index()) {
+            crashingServer = NO_SERVER;
         }
     }
 
     /** Lets a process do something, of which it may die. */
-    static void act(Runnable action) {
+    static void runCrashable(Runnable action) {
         try {
             action.run();
-        } catch (Death death) {
-            death.happen();
+        } catch (CrashSignal crash) {
+            crash.crashServer();
         }
     }
 
     /** Whether what that server says is not heard any more. */
-    boolean isDoomed(int server) {
-        return server == doomed;
+    boolean isCrashing(int server) {
+        return server == crashingServer;
     }
 
     // ---- processes on their way
 
-    void beforeWrite(SimServer server, Write what) {
-        if (!traps.isEmpty()) {
-            reach(server, before(what));
+    void beforeWrite(SimServer server, WriteKind write) {
+        if (!armedPoints.isEmpty()) {
+            reach(server, pointBefore(write));
         }
     }
 
-    private static Point before(Write what) {
-        return switch (what) {
+    private static Point pointBefore(WriteKind write) {
+        return switch (write) {
             case LOG -> Point.BEFORE_WAL_APPEND;
             case VOTE -> Point.BEFORE_VOTE_WRITTEN;
             case SNAPSHOT -> Point.BEFORE_SNAPSHOT_RENAME;
         };
     }
 
-    void afterWrite(SimServer server, Write what) {
-        if (!traps.isEmpty()) {
-            reach(server, after(what));
+    void afterWrite(SimServer server, WriteKind write) {
+        if (!armedPoints.isEmpty()) {
+            reach(server, pointAfter(write));
         }
     }
 
-    private static Point after(Write what) {
-        return switch (what) {
+    private static Point pointAfter(WriteKind write) {
+        return switch (write) {
             case LOG -> Point.AFTER_WAL_APPEND;
             case VOTE -> Point.AFTER_VOTE_WRITTEN;
             case SNAPSHOT -> Point.AFTER_SNAPSHOT_WRITTEN;
@@ -128,30 +128,30 @@ public final class CrashPoints {
 
     /** What it says while it carries out an entry, such as that a message is stored, comes after that. */
     void beforeApply(SimServer server) {
-        if (!traps.isEmpty()) {
+        if (!armedPoints.isEmpty()) {
             reach(server, Point.BEFORE_COMMIT_APPLIED);
-            doom(server);
+            markIfCrashingAfterApply(server);
         }
     }
 
-    private void doom(SimServer server) {
-        for (Trap trap : traps) {
-            if (trap.server == server && trap.point == Point.AFTER_COMMIT_APPLIED && trap.left == 1) {
-                doomed = server.index();
+    private void markIfCrashingAfterApply(SimServer server) {
+        for (ArmedPoint armed : armedPoints) {
+            if (armed.server == server && armed.point == Point.AFTER_COMMIT_APPLIED && armed.remaining == 1) {
+                crashingServer = server.index();
             }
         }
     }
 
     void afterApply(SimServer server) {
-        if (!traps.isEmpty()) {
+        if (!armedPoints.isEmpty()) {
             reach(server, Point.AFTER_COMMIT_APPLIED);
         }
     }
 
     private void reach(SimServer server, Point point) {
-        for (Trap trap : traps) {
-            if (trap.server == server && trap.point == point && --trap.left == 0) {
-                throw new Death(trap.death);
+        for (ArmedPoint armed : armedPoints) {
+            if (armed.server == server && armed.point == point && --armed.remaining == 0) {
+                throw new CrashSignal(armed.crash);
             }
         }
     }

@@ -7,38 +7,38 @@ import wavetank.core.raft.EntryBatch;
 import wavetank.core.raft.HostedNode;
 import wavetank.core.raft.MembershipResult;
 import wavetank.core.raft.Operation;
-import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftNode;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.SnapshotResult;
+import wavetank.core.raft.StateMachine;
 import wavetank.core.raft.StateSnapshot;
-import wavetank.sim.loop.Waited;
+import wavetank.sim.loop.WaitStage;
 
 /** One member of a group on one server: its node, the layer above it, and what has been told between them. */
 final class GroupMember extends HostedNode implements RaftMember {
-    private final Group group;
+    private final SimGroup group;
     private final SimServer server;
-    private final RaftDriver driver;
+    private final StateMachine stateMachine;
     private final byte peer;
 
     /** Its seat in the group, which is its own until it is stopped. */
-    private byte seat;
+    private byte slot;
 
     /** What the layer above must hear, if it must hear something. */
-    private @Nullable Signals signals;
+    private @Nullable SignalQueue signals;
 
     /** Everything up to there has been handed to the layer above. */
-    private long cursor;
+    private long applyCursor;
 
     /** Whether the loop of the node runs: it waits for a first connection. */
     private boolean running;
 
     /** Whether its files are still coming into being. */
-    private boolean making;
+    private boolean creatingFiles;
 
     /** What has come before its loop ran, in order. */
-    private @Nullable Deque<Flight> early;
+    private @Nullable Deque<InFlightMessage> earlyMessages;
 
     private boolean recovered;
     private boolean stopped;
@@ -48,7 +48,7 @@ final class GroupMember extends HostedNode implements RaftMember {
 
     /** The lane of its last answer, which is that of the next one, mostly. */
     @Nullable
-    Lane lastLane;
+    PeerChannel lastChannel;
 
     /** When its disk is done with what was written: nothing is sent before. */
     long diskReadyAt;
@@ -56,15 +56,15 @@ final class GroupMember extends HostedNode implements RaftMember {
     /** Writes and syncs so far, a coordinate of their draws. */
     int diskOps;
 
-    GroupMember(Group group, SimServer server, RaftNode node, RaftDriver driver) {
+    GroupMember(SimGroup group, SimServer server, RaftNode node, StateMachine stateMachine) {
         super(node);
         this.group = group;
         this.server = server;
-        this.driver = driver;
+        this.stateMachine = stateMachine;
         this.peer = (byte) server.index();
     }
 
-    Group groupOf() {
+    SimGroup simGroup() {
         return group;
     }
 
@@ -72,29 +72,29 @@ final class GroupMember extends HostedNode implements RaftMember {
         return server;
     }
 
-    private Groups groups() {
-        return server.groups();
+    private MultiRaftRuntime runtime() {
+        return server.runtime();
     }
 
     byte peer() {
         return peer;
     }
 
-    int seat() {
-        return seat;
+    int slot() {
+        return slot;
     }
 
     /** That is its seat from now on. */
-    void takeSeat(int newSeat) {
-        seat = (byte) newSeat;
+    void setSlot(int newSlot) {
+        slot = (byte) newSlot;
     }
 
     /** The lane to another server that has a seat. */
-    Lane laneTo(int other) {
-        if (lastLane == null || lastLane.to != other) {
-            lastLane = group.lane(peer, other);
+    PeerChannel channelTo(int other) {
+        if (lastChannel == null || lastChannel.to != other) {
+            lastChannel = group.channel(peer, other);
         }
-        return lastLane;
+        return lastChannel;
     }
 
     /** Whether what it writes is synced before it says anything of it. */
@@ -104,7 +104,7 @@ final class GroupMember extends HostedNode implements RaftMember {
 
     /** Whether it takes at once what comes. */
     boolean isReady() {
-        return running && server.isPrompt();
+        return running && server.isResponsive();
     }
 
     /** Whether it takes messages and time moves it. */
@@ -112,62 +112,62 @@ final class GroupMember extends HostedNode implements RaftMember {
         return running && !server.isPaused();
     }
 
-    void beginMaking() {
-        making = true;
+    void beginCreatingFiles() {
+        creatingFiles = true;
     }
 
-    void endMaking() {
-        making = false;
+    void endCreatingFiles() {
+        creatingFiles = false;
     }
 
     /** Whether a message sent to it finds it: its subscriptions exist as soon as its files do. */
-    boolean isMade() {
-        return !making;
+    boolean hasFiles() {
+        return !creatingFiles;
     }
 
     /** Keeps what comes before its loop runs; whether it did. */
-    boolean queues(Flight m) {
+    boolean queueIfNotRunning(InFlightMessage m) {
         if (running) {
             return false;
         }
-        Deque<Flight> queue = early == null ? new ArrayDeque<>() : early;
-        early = queue;
-        m.connection = Flight.AT_NODE;
+        Deque<InFlightMessage> queue = earlyMessages == null ? new ArrayDeque<>() : earlyMessages;
+        earlyMessages = queue;
+        m.connection = InFlightMessage.AT_NODE;
         return queue.add(m);
     }
 
     void startRunning() {
         if (!running && !stopped) {
             running = true;
-            takeEarly();
-            cursor = node().nextToApply() - 1;
-            groups().touch(this);
+            releaseEarlyMessages();
+            applyCursor = node().nextToApply() - 1;
+            runtime().markDirty(this);
         }
     }
 
-    private void takeEarly() {
-        Deque<Flight> queue = early;
-        early = null;
+    private void releaseEarlyMessages() {
+        Deque<InFlightMessage> queue = earlyMessages;
+        earlyMessages = null;
         if (queue != null) {
-            for (Flight m : queue) {
-                groups().loop().release(m, now(), Waited.AT_NODE);
+            for (InFlightMessage m : queue) {
+                runtime().loop().release(m, now(), WaitStage.AT_NODE);
             }
         }
     }
 
     /** Where the sink puts what the layer above must hear. */
-    Signals signals() {
-        Signals waiting = signals == null ? groups().takeSignals() : signals;
-        signals = waiting;
-        return waiting;
+    SignalQueue signals() {
+        SignalQueue pending = signals == null ? runtime().acquireSignalQueue() : signals;
+        signals = pending;
+        return pending;
     }
 
     /** The oldest; the emptied list is one for anybody. */
-    private long nextSignal(Signals waiting) {
-        long first = waiting.take();
-        if (waiting.isEmpty()) {
+    private long nextSignal(SignalQueue pending) {
+        long first = pending.take();
+        if (pending.isEmpty()) {
             signals = null;
-            groups().giveSignals(waiting);
+            runtime().releaseSignalQueue(pending);
         }
         return first;
     }
@@ -176,52 +176,52 @@ final class GroupMember extends HostedNode implements RaftMember {
 
     /** Whether it runs and has nothing to do. */
     boolean isIdle() {
-        return isReady() && isMade() && !dirty && recovered && signals == null && !mayApply() && diskReadyAt <= now();
+        return isReady() && hasFiles() && !dirty && recovered && signals == null && !canApply() && diskReadyAt <= now();
     }
 
     @Override
-    public long lastBeat() {
-        return groups().parking().lastBeat(group);
+    public long lastHeartbeatAt() {
+        return runtime().quiescence().lastHeartbeatSentAt(group);
     }
 
     @Override
-    public boolean comesFrom(int other) {
-        GroupMember sender = other == NOBODY || other == peer ? null : group.member(other);
-        return sender != null && (sender == group.parkedLeader || this == group.parkedLeader);
+    public boolean receivesFrom(int other) {
+        GroupMember sender = other == NO_PEER || other == peer ? null : group.member(other);
+        return sender != null && (sender == group.quiescedLeader || this == group.quiescedLeader);
     }
 
     @Override
-    public long lastFrom(int other) {
-        Parking parking = groups().parking();
-        return this == group.parkedLeader
-                ? parking.lastAnswer(group, peer, other)
-                : parking.lastHeartbeat(group, other, peer);
+    public long lastReceivedFrom(int other) {
+        QuiescenceManager quiescence = runtime().quiescence();
+        return this == group.quiescedLeader
+                ? quiescence.lastResponseReceivedAt(group, peer, other)
+                : quiescence.lastHeartbeatReceivedAt(group, other, peer);
     }
 
     // ---- between node and layer above
 
-    /** Whether {@link #settle} would find nothing to do. It may say no in vain. */
-    boolean isSettled() {
-        return cursor >= node().commit() && signals == null && recovered && !node().hasProposals();
+    /** Whether {@link #processPendingWork} would find nothing to do. It may say no in vain. */
+    boolean hasNoPendingWork() {
+        return applyCursor >= node().commit() && signals == null && recovered && !node().hasProposals();
     }
 
     /** Hands over what is due, in order, until nothing is; then sends what has been proposed, if the disk is not busy. */
-    void settle(RaftSink sink) {
+    void processPendingWork(RaftEffectHandler sink) {
         while (running) {
-            Signals waiting = signals;
-            if (waiting != null && (cursor >= waiting.commit() || !mayApply())) {
-                tell(nextSignal(waiting), sink);
-            } else if (mayApply()) {
+            SignalQueue pending = signals;
+            if (pending != null && (applyCursor >= pending.firstCommitIndex() || !canApply())) {
+                dispatchSignal(nextSignal(pending), sink);
+            } else if (canApply()) {
                 applyNext(sink);
             } else if (!recovered) {
                 recovered = true;
-                driver.recovered(now());
+                stateMachine.onRecovered(now());
             } else if (node().hasProposals() && diskReadyAt <= now()) {
-                sink.turn(this);
+                sink.setMember(this);
                 node().flush(now(), sink);
             } else {
-                if (groups().isWatched()) {
-                    groups().observer().settled(now(), group.name, this);
+                if (runtime().isObserved()) {
+                    runtime().observer().afterStep(now(), group.name, this);
                 }
                 return;
             }
@@ -244,61 +244,61 @@ final class GroupMember extends HostedNode implements RaftMember {
 
     /** The log has been cut, maybe below what was handed over. */
     void onTruncated() {
-        cursor = Math.min(cursor, node().commit());
+        applyCursor = Math.min(applyCursor, node().commit());
     }
 
-    private boolean mayApply() {
-        return cursor < node().commit() && !node().isPaused();
+    private boolean canApply() {
+        return applyCursor < node().commit() && !node().isPaused();
     }
 
-    private void tell(long signal, RaftSink sink) {
+    private void dispatchSignal(long signal, RaftEffectHandler sink) {
         long now = now();
-        long value = Signals.value(signal);
-        switch (Signals.kind(signal)) {
-            case Signals.LEADS -> tellLeadership(now, true, value);
-            case Signals.FOLLOWS -> tellLeadership(now, false, value);
-            case Signals.CATCHUP_BEGUN -> driver.catchingUp(now, true);
-            case Signals.CATCHUP_ENDED -> driver.catchingUp(now, false);
-            case Signals.SNAPSHOT -> applySnapshot(now, value, sink);
-            case Signals.CLOSED -> {
-                driver.closed(now);
+        long value = SignalQueue.value(signal);
+        switch (SignalQueue.kind(signal)) {
+            case SignalQueue.BECAME_LEADER -> notifyLeadership(now, true, value);
+            case SignalQueue.BECAME_FOLLOWER -> notifyLeadership(now, false, value);
+            case SignalQueue.CATCHUP_STARTED -> stateMachine.onCatchupChange(now, true);
+            case SignalQueue.CATCHUP_ENDED -> stateMachine.onCatchupChange(now, false);
+            case SignalQueue.SNAPSHOT -> applySnapshot(now, value, sink);
+            case SignalQueue.CLOSED -> {
+                stateMachine.onClosed(now);
                 stop();
             }
             default -> throw new AssertionError(signal);
         }
     }
 
-    private void tellLeadership(long now, boolean leads, long term) {
-        groups().observer().leadership(now, group.name, peer, leads, term);
-        driver.leadership(now, leads, term);
+    private void notifyLeadership(long now, boolean isLeader, long term) {
+        runtime().observer().onLeadershipChange(now, group.name, peer, isLeader, term);
+        stateMachine.onLeadershipChange(now, isLeader, term);
     }
 
-    private void applySnapshot(long now, long index, RaftSink sink) {
-        cursor = index;
-        driver.applySnapshot(now, node().snapshot());
+    private void applySnapshot(long now, long index, RaftEffectHandler sink) {
+        applyCursor = index;
+        stateMachine.applySnapshot(now, node().snapshot());
         if (!stopped) {
-            sink.turn(this);
-            node().applied(now, cursor, sink);
+            sink.setMember(this);
+            node().applied(now, applyCursor, sink);
         }
     }
 
-    private void applyNext(RaftSink sink) {
-        Groups groups = groups();
+    private void applyNext(RaftEffectHandler sink) {
+        MultiRaftRuntime runtime = runtime();
         RaftNode node = node();
-        long now = groups.now();
-        long index = ++cursor;
-        group.fold(index * 31 + node.termAt(index));
+        long now = runtime.now();
+        long index = ++applyCursor;
+        group.mixIntoDigest(index * 31 + node.termAt(index));
         EntryBatch entries = node.entriesAt(index);
-        if (groups.isWatched()) {
-            groups.observer().applying(now, group.name, this, index, entries, driver);
+        if (runtime.isObserved()) {
+            runtime.observer().beforeApply(now, group.name, this, index, entries, stateMachine);
         }
-        groups.crashes().beforeApply(server);
-        driver.apply(now, index, entries);
-        groups.crashes().afterApply(server);
+        runtime.crashPoints().beforeApply(server);
+        stateMachine.apply(now, index, entries);
+        runtime.crashPoints().afterApply(server);
         if (!stopped) {
-            sink.turn(this);
+            sink.setMember(this);
             node.applied(now, index, sink);
-            group.share(node.storage(), index);
+            group.shareLog(node.storage(), index);
         }
     }
 
@@ -315,85 +315,85 @@ final class GroupMember extends HostedNode implements RaftMember {
     }
 
     /** Its node, awake and about to act: the sink speaks for it, and it is settled afterwards. */
-    private RaftNode turn() {
-        groups().touch(this);
-        sink().turn(this);
+    private RaftNode prepareNode() {
+        runtime().markDirty(this);
+        sink().setMember(this);
         return node();
     }
 
-    private RaftSink sink() {
-        return groups().sink();
+    private RaftEffectHandler sink() {
+        return runtime().sink();
     }
 
     private long now() {
-        return groups().now();
+        return runtime().now();
     }
 
     @Override
     public boolean propose(long term, Operation operation) {
-        return !stopped && turn().propose(now(), term, operation, sink());
+        return !stopped && prepareNode().propose(now(), term, operation, sink());
     }
 
     /** See {@link RaftNode#proposeBatch}. */
     boolean proposeBatch(long term, EntryBatch entries) {
-        return !stopped && turn().proposeBatch(now(), term, entries, sink());
+        return !stopped && prepareNode().proposeBatch(now(), term, entries, sink());
     }
 
     @Override
     public void forward(Operation operation) {
         if (!stopped) {
-            turn().forward(now(), operation, sink());
+            prepareNode().forward(now(), operation, sink());
         }
     }
 
     @Override
     public void sendSnapshot(StateSnapshot state) {
         if (!stopped) {
-            turn().sendSnapshot(now(), state, sink());
+            prepareNode().sendSnapshot(now(), state, sink());
         }
     }
 
     @Override
     public SnapshotResult snapshot(StateSnapshot state, boolean forced) {
-        return stopped ? SnapshotResult.CLOSED : turn().snapshot(now(), state, forced, sink());
+        return stopped ? SnapshotResult.CLOSED : prepareNode().snapshot(now(), state, forced, sink());
     }
 
     @Override
     public boolean stepDown(int preferred, long online) {
-        return !stopped && turn().stepDown(now(), preferred, online, sink());
+        return !stopped && prepareNode().stepDown(now(), preferred, online, sink());
     }
 
     @Override
     public void campaign() {
-        turn().campaign(now());
+        prepareNode().campaign(now());
     }
 
     @Override
     public void campaignImmediately() {
-        turn().campaignImmediately(now());
+        prepareNode().campaignImmediately(now());
     }
 
     @Override
     public void setObserver(boolean observer) {
-        turn().setObserver(now(), observer);
+        prepareNode().setObserver(now(), observer);
     }
 
     @Override
     public void setOutOfResources(boolean exceeded) {
         if (!stopped) {
-            groups().touch(this);
+            runtime().markDirty(this);
             node().setOutOfResources(exceeded);
         }
     }
 
     /** See {@link RaftNode#proposeAddPeer}. */
     MembershipResult proposeAddPeer(int peer) {
-        return stopped ? MembershipResult.NOT_LEADER : turn().proposeAddPeer(now(), peer, sink());
+        return stopped ? MembershipResult.NOT_LEADER : prepareNode().proposeAddPeer(now(), peer, sink());
     }
 
     @Override
     public MembershipResult proposeRemovePeer(int peer, long online) {
-        RaftNode node = turn();
+        RaftNode node = prepareNode();
         node.setOnline(online);
         return node.proposeRemovePeer(now(), peer, sink());
     }
@@ -401,54 +401,54 @@ final class GroupMember extends HostedNode implements RaftMember {
     @Override
     public void updateKnownPeers(long peers) {
         if (!stopped) {
-            turn().updateKnownPeers(now(), peers, sink());
+            prepareNode().updateKnownPeers(now(), peers, sink());
         }
     }
 
     @Override
     public void proposeKnownPeers(long peers) {
         if (!stopped) {
-            turn().proposeKnownPeers(now(), peers, sink());
+            prepareNode().proposeKnownPeers(now(), peers, sink());
         }
     }
 
     @Override
     public void adjustBootClusterSize(int clusterSize) {
-        turn().adjustBootClusterSize(clusterSize);
+        prepareNode().adjustBootClusterSize(clusterSize);
     }
 
     @Override
     public void adjustClusterSize(int clusterSize) {
-        turn().adjustClusterSize(now(), clusterSize, sink());
+        prepareNode().adjustClusterSize(now(), clusterSize, sink());
     }
 
     @Override
     public void pauseApply() {
-        turn().pauseApply(now(), sink());
+        prepareNode().pauseApply(now(), sink());
     }
 
     @Override
     public void resumeApply() {
         if (!stopped) {
-            turn().resumeApply(now(), sink());
+            prepareNode().resumeApply(now(), sink());
         }
     }
 
     @Override
     public boolean drainAndReplaySnapshot() {
-        return !stopped && turn().drainAndReplaySnapshot(now(), sink());
+        return !stopped && prepareNode().drainAndReplaySnapshot(now(), sink());
     }
 
     @Override
     public void stop() {
         if (!stopped) {
-            groups().parking().unpark(group);
+            runtime().quiescence().unquiesce(group);
             stopped = true;
             running = false;
-            groups().forget(early);
-            early = null;
+            runtime().discard(earlyMessages);
+            earlyMessages = null;
             node().stop();
-            groups().remove(this);
+            runtime().remove(this);
         }
     }
 
@@ -456,7 +456,7 @@ final class GroupMember extends HostedNode implements RaftMember {
     public void delete() {
         stop();
         server.deleteStorage(group.name);
-        groups().observer().forgotten(group.name, peer());
+        runtime().observer().onStorageDeleted(group.name, peer());
     }
 
     @Override

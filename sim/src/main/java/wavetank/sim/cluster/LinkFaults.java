@@ -1,11 +1,11 @@
 package wavetank.sim.cluster;
 
-import static wavetank.core.kernel.Micros.NANOS;
+import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
 import static wavetank.core.kernel.Micros.SECOND;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.kernel.Purpose;
+import wavetank.core.kernel.RandomStream;
 import wavetank.sim.net.Impairment;
 import wavetank.sim.net.Latency;
 import wavetank.sim.net.Link;
@@ -18,12 +18,12 @@ public final class LinkFaults {
     private static final long GATEWAY_PING = 15 * SECOND;
 
     private final SimCluster cluster;
-    private final Groups groups;
-    private @Nullable PlainMessageLoss plain;
+    private final MultiRaftRuntime runtime;
+    private @Nullable ServiceMessageFilter messageFilter;
 
-    LinkFaults(SimCluster cluster, Groups groups) {
+    LinkFaults(SimCluster cluster, MultiRaftRuntime runtime) {
         this.cluster = cluster;
-        this.groups = groups;
+        this.runtime = runtime;
     }
 
     private Link link(SimServer from, SimServer to) {
@@ -40,17 +40,17 @@ public final class LinkFaults {
         cut(from, to, false);
     }
 
-    private void cut(SimServer from, SimServer to, boolean loses) {
-        boolean begins = !link(from, to).isCut();
-        groups.wiring().cut(from.index(), to.index(), loses);
-        if (begins) {
+    private void cut(SimServer from, SimServer to, boolean dropsMessages) {
+        boolean newlyCut = !link(from, to).isCut();
+        runtime.linkController().cut(from.index(), to.index(), dropsMessages);
+        if (newlyCut) {
             long since = cluster.now();
-            cluster.loop().at(since + staleAfter(from, to), () -> closeIfSilent(from, to, since));
+            cluster.loop().at(since + staleAfter(from, to), () -> closeIfStale(from, to, since));
         }
     }
 
     /** Whichever way is cut, both ends wait in vain for answers to their pings. */
-    private void closeIfSilent(SimServer from, SimServer to, long since) {
+    private void closeIfStale(SimServer from, SimServer to, long since) {
         Link link = link(from, to);
         if (link.isCut() && link.cutSince() == since) {
             reset(from, to);
@@ -59,15 +59,16 @@ public final class LinkFaults {
 
     /** How often one server pings another, µs. */
     public long pingInterval(SimServer from, SimServer to) {
-        boolean near = from.cluster().equals(to.cluster());
-        return Math.min(from.spec().options().pingIntervalNanos() / NANOS, near ? ROUTE_PING : GATEWAY_PING);
+        boolean sameCluster = from.cluster().equals(to.cluster());
+        return Math.min(
+                from.spec().options().pingIntervalNanos() / NANOS_PER_MICRO, sameCluster ? ROUTE_PING : GATEWAY_PING);
     }
 
     /** When the other end closes a connection that is silent from now on: at the third ping timer (NATS {@code processPingTimer}). */
     long staleAfter(SimServer silent, SimServer other) {
         long interval = pingInterval(other, silent);
         int number = link(other, silent).number();
-        return 2 * interval + cluster.random().below(interval, Purpose.TICKER, number, cluster.now(), 1);
+        return 2 * interval + cluster.random().below(interval, RandomStream.TICKER, number, cluster.now(), 1);
     }
 
     /** The connection between two servers is closed at both ends; what is on its way is lost. */
@@ -79,14 +80,14 @@ public final class LinkFaults {
 
     /** Takes back one cut or clog of that link; servers that have lost their connection dial again. */
     public void heal(SimServer from, SimServer to) {
-        groups.wiring().heal(from.index(), to.index());
+        runtime.linkController().heal(from.index(), to.index());
         redial(from, to);
     }
 
     /** Servers that have lost their connection dial again, if there is a way. */
     public void redial(SimServer from, SimServer to) {
-        boolean apart = from.isRunning() && to.isRunning() && !cluster.isConnected(from, to);
-        if (apart && !isCut(from, to)) {
+        boolean disconnected = from.isRunning() && to.isRunning() && !cluster.isConnected(from, to);
+        if (disconnected && !isCut(from, to)) {
             cluster.dial(from, to);
         }
     }
@@ -108,8 +109,8 @@ public final class LinkFaults {
 
     /** The connections of a server's clients are closed at both ends. */
     public void resetClients(SimServer server) {
-        List.copyOf(cluster.clientsOf(server)).forEach(client -> cluster.dropped(client, "Read Error"));
-        cluster.clientLinks().lose(server.index());
+        List.copyOf(cluster.clientsOf(server)).forEach(client -> cluster.dropClient(client, "Read Error"));
+        cluster.clientLinks().dropHeldMessages(server.index());
     }
 
     public Latency latency(SimServer from, SimServer to) {
@@ -117,7 +118,7 @@ public final class LinkFaults {
     }
 
     public void setLatency(SimServer from, SimServer to, Latency latency) {
-        groups.wiring().setLatency(from.index(), to.index(), latency);
+        runtime.linkController().setLatency(from.index(), to.index(), latency);
     }
 
     /** What is wrong with a link, latency apart. */
@@ -126,26 +127,26 @@ public final class LinkFaults {
     }
 
     public void impair(SimServer from, SimServer to, Impairment impairment) {
-        groups.wiring().impair(from.index(), to.index(), impairment);
+        runtime.linkController().impair(from.index(), to.index(), impairment);
     }
 
     /** From now on RAFT messages are datagrams: each may be lost, come twice or overtake others, by what is wrong with its link. */
-    public void sendDatagrams() {
-        groups.keepOrder(false);
+    public void useDatagrams() {
+        runtime.setOrderedDelivery(false);
     }
 
     /** Sets which messages that are not RAFT's never arrive; null: all do. */
-    public void losePlain(@Nullable PlainMessageLoss loss) {
-        plain = loss;
+    public void setServiceMessageFilter(@Nullable ServiceMessageFilter filter) {
+        messageFilter = filter;
     }
 
-    boolean loses(PlainMessageLoss.Kind kind, int from, int to) {
-        PlainMessageLoss loss = plain;
-        return loss != null && loss.loses(kind, from, to);
+    boolean isDropped(ServiceMessageFilter.Kind kind, int from, int to) {
+        ServiceMessageFilter filter = messageFilter;
+        return filter != null && filter.shouldDrop(kind, from, to);
     }
 
     /** Sets which RAFT messages never arrive; null: all do. */
-    public void lose(@Nullable MessageLoss loss) {
-        groups.lose(loss);
+    public void setRaftMessageFilter(@Nullable RaftMessageFilter filter) {
+        runtime.setMessageFilter(filter);
     }
 }

@@ -5,32 +5,32 @@ import org.jspecify.annotations.Nullable;
 /** The cells of RAFT messages that are not under way. */
 final class MessagePool {
     /** How many come into being at once. */
-    private static final int MORE = 64;
+    private static final int BATCH_SIZE = 64;
 
-    private @Nullable Flight free;
+    private @Nullable InFlightMessage free;
 
     /** A clean cell. */
-    Flight take() {
-        Flight cell = free == null ? more() : free;
-        free = cell.nextFree;
-        return cell;
+    InFlightMessage acquire() {
+        InFlightMessage message = free == null ? allocateBatch() : free;
+        free = message.nextFree;
+        return message;
     }
 
     /** New ones, linked. */
-    private static Flight more() {
-        Flight first = new Flight();
-        for (int i = 1; i < MORE; i++) {
-            Flight cell = new Flight();
-            cell.nextFree = first;
-            first = cell;
+    private static InFlightMessage allocateBatch() {
+        InFlightMessage first = new InFlightMessage();
+        for (int i = 1; i < BATCH_SIZE; i++) {
+            InFlightMessage message = new InFlightMessage();
+            message.nextFree = first;
+            first = message;
         }
         return first;
     }
 
     /** Takes a cell back. */
-    void give(Flight cell) {
-        cell.clear();
-        cell.nextFree = free;
-        free = cell;
+    void release(InFlightMessage message) {
+        message.clear();
+        message.nextFree = free;
+        free = message;
     }
 }

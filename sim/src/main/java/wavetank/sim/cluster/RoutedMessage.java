@@ -9,14 +9,15 @@ import wavetank.sim.wire.HeaderBlock;
  * @param target the subject that decides who gets it
  * @param subject the subject that receivers see: another than the target for what a consumer delivers
  * @param reply where an answer may go, or empty
- * @param block the header block as receivers get it, empty when there is none
+ * @param headerBlock the header block as receivers get it, empty when there is none
  * @param headers what it says in a server's own message
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by nobody, changed by nobody
-public record RoutedMessage(String target, String subject, String reply, byte[] block, Headers headers, byte[] body) {
+public record RoutedMessage(
+        String target, String subject, String reply, byte[] headerBlock, Headers headers, byte[] body) {
     /** A client's message. */
-    static RoutedMessage of(String subject, String reply, byte[] block, byte[] body) {
-        return new RoutedMessage(subject, subject, reply, block, Headers.NONE, body);
+    static RoutedMessage of(String subject, String reply, byte[] headerBlock, byte[] body) {
+        return new RoutedMessage(subject, subject, reply, headerBlock, Headers.NONE, body);
     }
 
     /** A server's message. */
@@ -26,6 +27,6 @@ public record RoutedMessage(String target, String subject, String reply, byte[] 
 
     /** Bytes on the wire, about. */
     int size() {
-        return subject.length() + reply.length() + block.length + body.length;
+        return subject.length() + reply.length() + headerBlock.length + body.length;
     }
 }

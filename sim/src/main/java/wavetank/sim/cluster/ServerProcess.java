@@ -12,14 +12,14 @@ import wavetank.core.api.Payload;
 import wavetank.core.backup.BackupFormat;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.raft.LogLevel;
-import wavetank.core.raft.RaftDriver;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftNode;
 import wavetank.core.raft.RaftOptions;
 import wavetank.core.raft.RaftStorage;
 import wavetank.core.raft.RaftTimings;
+import wavetank.core.raft.StateMachine;
 import wavetank.core.server.JetStreamServer;
-import wavetank.core.server.ServerWorld;
+import wavetank.core.server.ServerRuntime;
 import wavetank.core.server.SystemMessage;
 import wavetank.sim.backup.BackupArchive;
 import wavetank.sim.json.AdvisoryJson;
@@ -27,40 +27,41 @@ import wavetank.sim.json.ResponseWriter;
 import wavetank.sim.loop.EventLoop;
 
 /** One run of a server on its machine: the world as that server sees it. What it scheduled dies with it. */
-final class ServerProcess implements ServerWorld {
+final class ServerProcess implements ServerRuntime {
     private final SimCluster cluster;
-    private final SimServer machine;
+    private final SimServer host;
     private final int incarnation;
-    private final Groups groups;
+    private final MultiRaftRuntime runtime;
     private final RandomSource random;
     private final RaftTimings timings;
     private JetStreamServer server;
     private final long startedAt;
-    private final MachineSockets sockets;
-    private final CopyTraffic copies;
+    private final ConnectionRegistry sockets;
+    private final SourceTrafficPublisher sourceTraffic;
     private boolean connected;
 
     /** Whether the loops of its nodes run. */
-    private boolean looping;
+    private boolean raftStarted;
 
     @SuppressWarnings("NullAway.Init") // run() comes before anything else
-    ServerProcess(SimCluster cluster, SimServer machine, Groups groups, RandomSource random, RaftTimings timings) {
+    ServerProcess(
+            SimCluster cluster, SimServer host, MultiRaftRuntime runtime, RandomSource random, RaftTimings timings) {
         this.cluster = cluster;
-        this.machine = machine;
-        this.incarnation = machine.nextIncarnation();
-        this.groups = groups;
+        this.host = host;
+        this.incarnation = host.nextIncarnation();
+        this.runtime = runtime;
         this.random = random;
         this.timings = timings;
-        this.startedAt = groups.now();
-        this.sockets = new MachineSockets(cluster, machine);
-        this.copies = new CopyTraffic(cluster, machine.index());
+        this.startedAt = runtime.now();
+        this.sockets = new ConnectionRegistry(cluster, host);
+        this.sourceTraffic = new SourceTrafficPublisher(cluster, host.index());
     }
 
     void run(JetStreamServer newServer) {
         server = newServer;
-        machine.started(this);
+        host.onProcessStarted(this);
         if (cluster.servers().size() == 1) {
-            after(ServiceTimes.BOOT, this::startLoops);
+            schedule(ServiceTimes.BOOT, this::startRaftNodes);
         }
         server.start();
     }
@@ -70,30 +71,30 @@ final class ServerProcess implements ServerWorld {
     }
 
     boolean isAlive() {
-        return machine.incarnation() == incarnation && machine.isRunning();
+        return host.incarnation() == incarnation && host.isRunning();
     }
 
     /** The first connection to another server lets the nodes run. */
-    void connectedTo(SimServer other) {
-        sockets.connectedTo(other);
+    void onRouteConnected(SimServer other) {
+        sockets.onRouteConnected(other);
         if (!connected) {
             connected = true;
-            long waiting = Math.max(0, now() - startedAt - ServiceTimes.BOOT);
-            long sinceLook = waiting % ServiceTimes.ROUTING_POLL;
-            after(sinceLook == 0 ? 0 : ServiceTimes.ROUTING_POLL - sinceLook, this::startLoops);
+            long waited = Math.max(0, now() - startedAt - ServiceTimes.BOOT);
+            long sinceLastPoll = waited % ServiceTimes.ROUTING_POLL;
+            schedule(sinceLastPoll == 0 ? 0 : ServiceTimes.ROUTING_POLL - sinceLastPoll, this::startRaftNodes);
         }
         server.routeUp(other.index(), other.cluster());
     }
 
-    void disconnectedFrom(SimServer other) {
+    void onRouteDisconnected(SimServer other) {
         server.routeDown(other.index());
-        cluster.router(machine.index()).reachChanged();
+        cluster.interestTable(host.index()).onRouteChange();
     }
 
-    private void startLoops() {
-        looping = true;
-        for (GroupMember member : groups.membersOf(machine.index())) {
-            if (member.isMade()) {
+    private void startRaftNodes() {
+        raftStarted = true;
+        for (GroupMember member : runtime.membersOf(host.index())) {
+            if (member.hasFiles()) {
                 member.startRunning();
             }
         }
@@ -103,11 +104,11 @@ final class ServerProcess implements ServerWorld {
 
     @Override
     public long now() {
-        return groups.now();
+        return runtime.now();
     }
 
     @Override
-    public void after(long micros, Runnable task) {
+    public void schedule(long micros, Runnable task) {
         cluster.loop().at(now() + micros, () -> whenAwake(task));
     }
 
@@ -116,10 +117,10 @@ final class ServerProcess implements ServerWorld {
         if (!isAlive()) {
             return;
         }
-        if (machine.isPaused()) {
-            machine.backlog(EventLoop.task(() -> whenAwake(task)));
+        if (host.isPaused()) {
+            host.addToBacklog(EventLoop.task(() -> whenAwake(task)));
         } else {
-            CrashPoints.act(task);
+            CrashPoints.runCrashable(task);
         }
     }
 
@@ -128,7 +129,7 @@ final class ServerProcess implements ServerWorld {
     @Override
     public void broadcast(SystemMessage message) {
         for (SimServer other : cluster.servers()) {
-            if (other != machine) {
+            if (other != host) {
                 send(other.index(), message);
             }
         }
@@ -136,43 +137,43 @@ final class ServerProcess implements ServerWorld {
 
     @Override
     public void send(int to, SystemMessage message) {
-        cluster.mail().sendSystem(machine.index(), to, message);
+        cluster.serverTransport().sendSystem(host.index(), to, message);
     }
 
     @Override
-    public void askedForCopy(String account, ApiRequest.ConsumerCreate request) {
-        copies.asked(account, request);
+    public void onSourceConsumerRequested(String account, ApiRequest.ConsumerCreate request) {
+        sourceTraffic.publishConsumerCreate(account, request);
     }
 
     @Override
-    public void fedCopy(String account, String deliverSubject, Delivery delivery) {
-        copies.fed(account, deliverSubject, delivery);
+    public void onSourceDelivery(String account, String deliverSubject, Delivery delivery) {
+        sourceTraffic.publishDelivery(account, deliverSubject, delivery);
     }
 
     @Override
     public void reply(Inbox to, ApiResponse response) {
-        if (groups.crashes().isDoomed(machine.index())) {
+        if (runtime.crashPoints().isCrashing(host.index())) {
             return;
         }
-        if (response instanceof ApiResponse.PubAck ack && groups.isWatched()) {
-            groups.observer().acknowledges(now(), machine.index(), cluster.accountOf(to), to, ack);
-        } else if (isLookedUp(response) && groups.isWatched()) {
-            groups.observer().looksUp(now(), machine.index(), to);
+        if (response instanceof ApiResponse.PubAck ack && runtime.isObserved()) {
+            runtime.observer().onPubAckSent(now(), host.index(), cluster.accountOf(to), to, ack);
+        } else if (isMessageLookupResult(response) && runtime.isObserved()) {
+            runtime.observer().onMessageLookup(now(), host.index(), to);
         }
-        cluster.reply(machine.index(), to, response);
+        cluster.reply(host.index(), to, response);
     }
 
     @Override
     public boolean deliver(Inbox to, Delivery delivery) {
-        if (groups.isWatched() && delivery.consumer().isEmpty()) {
-            groups.observer().looksUp(now(), machine.index(), to);
-        } else if (groups.isWatched()) {
-            groups.observer().givesOut(now(), machine.index(), cluster.accountOf(to), delivery);
+        if (runtime.isObserved() && delivery.consumer().isEmpty()) {
+            runtime.observer().onMessageLookup(now(), host.index(), to);
+        } else if (runtime.isObserved()) {
+            runtime.observer().onDeliverySent(now(), host.index(), cluster.accountOf(to), delivery);
         }
-        return cluster.deliver(machine.index(), to, delivery);
+        return cluster.deliver(host.index(), to, delivery);
     }
 
-    private static boolean isLookedUp(ApiResponse response) {
+    private static boolean isMessageLookupResult(ApiResponse response) {
         return response instanceof ApiResponse.StoredMessage
                 || response instanceof ApiResponse.Failed failed
                         && failed.error().equals(ApiErrors.NO_MESSAGE_FOUND);
@@ -180,27 +181,27 @@ final class ServerProcess implements ServerWorld {
 
     @Override
     public Inbox inbox(String account, String subject) {
-        return cluster.inbox(machine.index(), account, subject);
+        return cluster.inbox(host.index(), account, subject);
     }
 
     @Override
-    public boolean isAwaited(Listening where) {
-        return cluster.isAwaited(machine.index(), where);
+    public boolean hasExactInterest(Interest interest) {
+        return cluster.hasExactInterest(host.index(), interest);
     }
 
     @Override
-    public void listeningChanged(String account, List<String> subjects) {
-        cluster.listeningChanged(machine.index(), account, subjects);
+    public void onInterestChanged(String account, List<String> subjects) {
+        cluster.onStreamInterestChange(host.index(), account, subjects);
     }
 
     @Override
-    public void watch(Listening where, Runnable changed) {
-        cluster.router(machine.index()).watch(where, changed);
+    public void addInterestListener(Interest interest, Runnable callback) {
+        cluster.interestTable(host.index()).watch(interest, callback);
     }
 
     @Override
-    public void unwatch(Listening where, Runnable changed) {
-        cluster.router(machine.index()).unwatch(where, changed);
+    public void removeInterestListener(Interest interest, Runnable callback) {
+        cluster.interestTable(host.index()).unwatch(interest, callback);
     }
 
     @Override
@@ -209,106 +210,100 @@ final class ServerProcess implements ServerWorld {
     }
 
     @Override
-    public MachineSockets sockets() {
+    public ConnectionRegistry sockets() {
         return sockets;
     }
 
     @Override
     public boolean hasGateways() {
-        String own = machine.spec().cluster();
+        String own = host.spec().cluster();
         return cluster.servers().stream()
                 .anyMatch(other -> !other.spec().cluster().equals(own));
     }
 
     @Override
     public boolean isConnected(Inbox to) {
-        return cluster.isConnected(machine.index(), to);
+        return cluster.isConnected(host.index(), to);
     }
 
     @Override
-    public boolean isHeard(String account, String subject) {
-        return cluster.isHeard(machine.index(), account, subject);
+    public boolean hasInterest(String account, String subject) {
+        return cluster.hasInterest(host.index(), account, subject);
     }
 
     @Override
-    public void publish(String account, Advisory.Notice notice) {
-        cluster.publish(machine.index(), account, notice.advisory().subject(), AdvisoryJson.write(notice));
+    public void publish(String account, Advisory.Event notice) {
+        cluster.publish(host.index(), account, notice.advisory().subject(), AdvisoryJson.write(notice));
     }
 
     @Override
     public void publish(String account, String subject, Headers headers, Payload payload) {
-        cluster.publish(machine.index(), account, subject, headers, payload);
+        cluster.publish(host.index(), account, subject, headers, payload);
     }
 
     @Override
     public void publish(String account, String subject, ApiResponse report) {
-        cluster.publish(machine.index(), account, subject, ResponseWriter.write(report));
+        cluster.publish(host.index(), account, subject, ResponseWriter.write(report));
     }
 
     @Override
     public void log(LogLevel level, String line) {
-        groups.observer().logged(now(), machine.name(), level, line);
+        runtime.observer().onLog(now(), host.name(), level, line);
     }
 
     // ---- RAFT
 
     @Override
-    public RaftMember startMember(Start start, RaftDriver driver) {
-        Group group = groups.group(start.group());
-        RaftStorage storage = machine.storage(start.group());
+    public RaftMember startMember(MemberConfig start, StateMachine stateMachine) {
+        SimGroup group = runtime.getOrCreateGroup(start.group());
+        RaftStorage storage = host.storage(start.group());
         boolean isNew = storage == null;
         if (storage == null) {
             storage = RaftStorage.bootstrap(start.bootstrapPeers(), start.bootstrapSize());
-            machine.putStorage(now(), start.group(), storage, start.file());
+            host.putStorage(now(), start.group(), storage, start.file());
         } else {
-            storage.mendPeers(start.bootstrapPeers(), start.bootstrapSize());
+            storage.rewriteUnreadablePeers(start.bootstrapPeers(), start.bootstrapSize());
         }
         RaftOptions options = new RaftOptions(
-                group.id,
-                machine.index(),
-                machine.profile(),
-                timings,
-                start.recovering(),
-                start.scaleUp(),
-                start.observer());
+                group.id, host.index(), host.profile(), timings, start.recovering(), start.scaleUp(), start.observer());
         RaftNode node = new RaftNode(options, storage, random);
-        GroupMember member = new GroupMember(group, machine, node, driver);
-        assert group.member(machine.index()) == null : member + " runs already";
-        groups.add(member);
-        RaftSink sink = groups.sink();
-        sink.turn(member);
+        GroupMember member = new GroupMember(group, host, node, stateMachine);
+        assert group.member(host.index()) == null : member + " runs already";
+        runtime.add(member);
+        RaftEffectHandler sink = runtime.sink();
+        sink.setMember(member);
         node.start(now(), sink);
         if (isNew) {
-            make(member);
-        } else if (looping) {
+            createFiles(member);
+        } else if (raftStarted) {
             member.startRunning();
         }
         return member;
     }
 
     /** The files of a new member come into being: until then it hears nothing. */
-    private void make(GroupMember member) {
-        member.beginMaking();
-        after(groups.disk().sync(member) + ServiceTimes.NEW_FILES, () -> {
-            member.endMaking();
-            if (looping) {
+    private void createFiles(GroupMember member) {
+        member.beginCreatingFiles();
+        schedule(runtime.disk().syncTime(member) + ServiceTimes.CREATE_GROUP_FILES, () -> {
+            member.endCreatingFiles();
+            if (raftStarted) {
                 member.startRunning();
             }
         });
     }
 
     @Override
-    public int members() {
-        return machine.members();
+    public int memberCount() {
+        return host.memberCount();
     }
 
     @Override
     public boolean hasStorage(String group) {
-        return machine.storage(group) != null;
+        return host.storage(group) != null;
     }
 
     @Override
     public void deleteStorage(String group) {
-        machine.deleteStorage(group);
+        host.deleteStorage(group);
     }
 }

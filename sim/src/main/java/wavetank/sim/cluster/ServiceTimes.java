@@ -13,12 +13,12 @@ final class ServiceTimes {
     static final long BOOT = 80 * MILLISECOND;
 
     /** NATS {@code defaultSolicitGatewaysDelay}: a server that starts leaves its own cluster time to form before it dials others. */
-    static final long GATEWAY_PAUSE = SECOND;
+    static final long GATEWAY_DIAL_DELAY = SECOND;
 
     /** How long a dialled connection takes to be one, at least, and at most that much more: the others learn of each other. */
     static final long DIAL_MIN = 5 * MILLISECOND;
 
-    static final long DIAL_SPREAD = 20 * MILLISECOND;
+    static final long DIAL_JITTER = 20 * MILLISECOND;
 
     /** While a server has no connection to another its RAFT nodes look for one that often (NATS {@code raft.run}). */
     static final long ROUTING_POLL = 100 * MILLISECOND;
@@ -28,13 +28,13 @@ final class ServiceTimes {
      * has taken the change itself. Those that miss it are current a second later: 15 of 30 captured ones, 27 of 59 on a quiet machine, 8 of 16 in quiet moments, but 31 of 180 where processes
      * waited for a processor. With this time 2 of 5 miss it.
      */
-    static final long NEW_FILES = 900;
+    static final long CREATE_GROUP_FILES = 900;
 
     /** Loading, sending and storing one message that a replica copies; of 1 KiB, the real server logs 7 to 9 us each for 100,000 and 10 to 18 us for some thousands. */
-    static final long COPIED_MESSAGE = 10;
+    static final long CATCHUP_PER_MESSAGE = 10;
 
-    /** Taking a message, whatever it is; a choice, after {@link #COPIED_MESSAGE}. It passes unnoticed, and is modelled only where a server is overloaded. */
-    static final long HANDLED_MESSAGE = 10;
+    /** Taking a message, whatever it is; a choice, after {@link #CATCHUP_PER_MESSAGE}. It passes unnoticed, and is modelled only where a server is overloaded. */
+    static final long HANDLE_MESSAGE = 10;
 
     private ServiceTimes() {}
 }

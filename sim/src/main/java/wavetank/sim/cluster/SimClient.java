@@ -16,7 +16,7 @@ import wavetank.core.server.ServerSockets;
 /** A client connected to one server, as one user. */
 public final class SimClient {
     private static final int INBOX_CHARACTERS = 22;
-    private static final String LEFT = "Client Closed";
+    private static final String CLIENT_CLOSED = "Client Closed";
     private static final int FIRST_PORT = 40_000;
     private static final int PORTS = 20_000;
 
@@ -27,23 +27,23 @@ public final class SimClient {
     private final String user;
     private final ClientLibrary library;
     private final long connectedAt;
-    private final ClientWay toServer;
-    private final ClientWay fromServer;
+    private final ClientChannel toServer;
+    private final ClientChannel fromServer;
 
     /** Requests that may still be answered; looked up by number only. */
-    private final Long2ObjectOpenHashMap<ClientListener> waiting = new Long2ObjectOpenHashMap<>();
+    private final Long2ObjectOpenHashMap<ResponseListener> pendingRequests = new Long2ObjectOpenHashMap<>();
 
     /** What the client has sent and got. */
     record Traffic(DataStats in, DataStats out) {}
 
     private long lastActivity;
     private Traffic traffic = new Traffic(DataStats.NONE, DataStats.NONE);
-    private long requests;
+    private long requestCount;
     private boolean connected = true;
     private @Nullable Consumer<SimClient> onDisconnect;
 
     /** The connection of the client protocol that it is, if it is one. */
-    private @Nullable ServedClient connection;
+    private @Nullable ProtocolClient connection;
 
     SimClient(long id, SimCluster cluster, int server, String account, String user, ClientLibrary library) {
         this.id = id;
@@ -54,8 +54,8 @@ public final class SimClient {
         this.library = library;
         this.connectedAt = cluster.now();
         this.lastActivity = connectedAt;
-        this.toServer = new ClientWay(cluster.random(), -2 * id - 2);
-        this.fromServer = new ClientWay(cluster.random(), -2 * id - 3);
+        this.toServer = new ClientChannel(cluster.random(), -2 * id - 2);
+        this.fromServer = new ClientChannel(cluster.random(), -2 * id - 3);
     }
 
     public long id() {
@@ -76,7 +76,7 @@ public final class SimClient {
     }
 
     /** Whether a program of its own speaks through it, as the {@code nats} tool does: it says what library it has. */
-    public boolean isProgram() {
+    public boolean isExternal() {
         return library.isKnown();
     }
 
@@ -98,50 +98,50 @@ public final class SimClient {
     }
 
     /** A message of so many bytes from it has reached its server: headers and payload, as NATS counts them. */
-    void sent(int bytes) {
+    void countInbound(int bytes) {
         traffic = new Traffic(traffic.in().plus(new DataStats(1, bytes)), traffic.out());
         lastActivity = cluster.now();
     }
 
     /** Its server has sent it a message of so many bytes. */
-    void got(int bytes) {
+    void countOutbound(int bytes) {
         traffic = new Traffic(traffic.in(), traffic.out().plus(new DataStats(1, bytes)));
         lastActivity = cluster.now();
     }
 
     /** Its connection, one direction. */
-    ClientWay way(boolean up) {
-        return up ? toServer : fromServer;
+    ClientChannel channel(boolean upstream) {
+        return upstream ? toServer : fromServer;
     }
 
-    void speaksThrough(ServedClient client) {
+    void attach(ProtocolClient client) {
         connection = client;
     }
 
     /** A subscription has got a message of so many bytes. */
-    void heard(ServedClient client, int bytes) {
+    void countDelivery(ProtocolClient client, int bytes) {
         if (client == connection) {
-            got(bytes);
+            countOutbound(bytes);
         }
     }
 
     /** What it listens to: one inbox for each request that may still be answered, if it does not say itself. */
     private List<ServerSockets.Subscription> subscriptions() {
-        ServedClient said = connection;
-        if (said != null) {
-            return said.described();
+        ProtocolClient protocolClient = connection;
+        if (protocolClient != null) {
+            return protocolClient.describeSubscriptions();
         }
         String inbox = "_INBOX." + NameHash.digest("inbox " + id).substring(0, INBOX_CHARACTERS);
         List<ServerSockets.Subscription> subscriptions = new ArrayList<>();
-        for (int i = 0; i < waiting.size(); i++) {
-            String subject = waiting.size() == 1 ? inbox + ".*" : inbox + "." + i;
+        for (int i = 0; i < pendingRequests.size(); i++) {
+            String subject = pendingRequests.size() == 1 ? inbox + ".*" : inbox + "." + i;
             subscriptions.add(new ServerSockets.Subscription(subject, "", Integer.toString(i + 1), 0, 0));
         }
         return subscriptions;
     }
 
     /** As its server sees it. */
-    ServerSockets.Client described(long rttMicros) {
+    ServerSockets.Client describe(long rttMicros) {
         int port = FIRST_PORT + (int) (id % PORTS);
         return new ServerSockets.Client(
                 id,
@@ -165,97 +165,101 @@ public final class SimClient {
     }
 
     /**
-     * Sends a request; what comes goes to {@code listener} until {@link #forget}.
+     * Sends a request; what comes goes to {@code listener} until {@link #cancelRequest}.
      *
      * @return the number of the request
      */
-    public long request(String subject, Headers headers, Payload payload, ClientListener listener) {
-        long request = ++requests;
-        waiting.put(request, listener);
-        cluster.clientMail().fromClient(this, subject, headers, payload, new Inbox(server, id, request));
+    public long request(String subject, Headers headers, Payload payload, ResponseListener listener) {
+        long request = ++requestCount;
+        pendingRequests.put(request, listener);
+        cluster.clientTransport().sendToServer(this, subject, headers, payload, new Inbox(server, id, request));
         return request;
     }
 
     /** Sends a message that nobody shall answer. */
     public void publish(String subject, Headers headers, Payload payload) {
-        cluster.clientMail().fromClient(this, subject, headers, payload, Inbox.NONE);
+        cluster.clientTransport().sendToServer(this, subject, headers, payload, Inbox.NONE);
     }
 
     /** Its ear: what it subscribes to there comes over its connection, in order. */
-    public ServedClient listener(ServedClient.Receiver into) {
-        return new ServedClient(cluster, this, new InOrder(into), true, false);
+    public ProtocolClient newSubscriber(ProtocolClient.Receiver receiver) {
+        return new ProtocolClient(cluster, this, new OrderedReceiver(receiver), true, false);
     }
 
-    private final class InOrder implements ServedClient.Receiver {
-        private final ServedClient.Receiver into;
-        private long last;
+    private final class OrderedReceiver implements ProtocolClient.Receiver {
+        private final ProtocolClient.Receiver receiver;
+        private long lastArrival;
 
-        InOrder(ServedClient.Receiver into) {
-            this.into = into;
+        OrderedReceiver(ProtocolClient.Receiver receiver) {
+            this.receiver = receiver;
         }
 
         @Override
-        public void message(Subscription subscription, RoutedMessage message) {
-            got(message.block().length + message.body().length);
-            last = cluster.clientMail()
-                    .toClient(SimClient.this, last, message.body().length, () -> into.message(subscription, message));
+        public void onMessage(ClientSubscription subscription, RoutedMessage message) {
+            countOutbound(message.headerBlock().length + message.body().length);
+            lastArrival = cluster.clientTransport()
+                    .sendToClient(
+                            SimClient.this,
+                            lastArrival,
+                            message.body().length,
+                            () -> receiver.onMessage(subscription, message));
         }
 
         @Override
-        public void nobody(Subscription subscription, String reply, String subject) {
-            into.nobody(subscription, reply, subject);
+        public void onNoResponders(ClientSubscription subscription, String reply, String subject) {
+            receiver.onNoResponders(subscription, reply, subject);
         }
     }
 
     /** Whatever still comes for that request is dropped. */
-    public void forget(long request) {
-        waiting.remove(request);
+    public void cancelRequest(long request) {
+        pendingRequests.remove(request);
     }
 
     /** The subject under which answers to that request come back to this client. */
-    String inbox(Inbox reply) {
+    String replySubject(Inbox reply) {
         return "_INBOX." + id + "." + reply.request();
     }
 
     /** Leaves. */
     public void close() {
-        close(LEFT);
+        close(CLIENT_CLOSED);
     }
 
     /** {@code reason}: why its server ends the connection, in NATS's words. */
     void close(String reason) {
         connected = false;
-        cluster.closed(this, reason);
-        waiting.clear();
+        cluster.onClientClosed(this, reason);
+        pendingRequests.clear();
     }
 
-    void disconnected() {
+    void onDisconnected() {
         connected = false;
-        waiting.clear();
+        pendingRequests.clear();
         Consumer<SimClient> action = onDisconnect;
         if (action != null) {
             action.accept(this);
         }
     }
 
-    void answered(long request, Headers headers, Payload payload) {
-        ClientListener listener = waiting.get(request);
+    void onResponse(long request, Headers headers, Payload payload) {
+        ResponseListener listener = pendingRequests.get(request);
         if (listener != null) {
-            listener.answered(headers, payload);
+            listener.onResponse(headers, payload);
         }
     }
 
-    void noResponders(long request) {
-        ClientListener listener = waiting.get(request);
+    void onNoResponders(long request) {
+        ResponseListener listener = pendingRequests.get(request);
         if (listener != null) {
-            listener.noResponders();
+            listener.onNoResponders();
         }
     }
 
-    void delivered(long request, Delivery delivery) {
-        ClientListener listener = waiting.get(request);
+    void onDelivery(long request, Delivery delivery) {
+        ResponseListener listener = pendingRequests.get(request);
         if (listener != null) {
-            listener.delivered(delivery);
+            listener.onDelivery(delivery);
         }
     }
 }

@@ -15,20 +15,20 @@ import wavetank.core.api.Outbox;
 import wavetank.core.api.Payload;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.kernel.WallClock;
-import wavetank.core.raft.Unsynced;
-import wavetank.core.server.AccountSpec;
+import wavetank.core.raft.UnsyncedWritePolicy;
+import wavetank.core.server.AccountConfig;
 import wavetank.core.server.JetStreamServer;
 import wavetank.core.server.ServerDirectory;
-import wavetank.core.server.ServerInsight;
-import wavetank.core.stream.Publish;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.PublishRequest;
 import wavetank.sim.loop.EventLoop;
 import wavetank.sim.net.Latency;
-import wavetank.sim.net.Links;
+import wavetank.sim.net.LinkMatrix;
 
 /** A cluster, or several joined by gateways, in one process: servers, links, clients, faults, under virtual time. */
 public final class SimCluster {
     /** Random bits that pick the middle of a distribution. */
-    static final long MEDIAN = 1L << 63;
+    static final long MEDIAN_BITS = 1L << 63;
 
     /** More servers than that have no place in a set of peers. */
     public static final int MAX_SERVERS = 64;
@@ -38,65 +38,66 @@ public final class SimCluster {
 
     private ClusterSpec spec;
     private final RandomSource random;
-    private final Links links;
-    private final Groups groups;
+    private final LinkMatrix links;
+    private final MultiRaftRuntime runtime;
     private final LinkFaults linkFaults;
-    private final Disks disks;
+    private final DiskController diskFaults;
     private final ServerDirectory directory;
-    private final SortedMap<String, AccountSpec> accounts = new TreeMap<>();
+    private final SortedMap<String, AccountConfig> accounts = new TreeMap<>();
     private final List<SimServer> servers = new ArrayList<>();
-    private final List<Router> routers = new ArrayList<>();
-    private final ClientGate gate = new ClientGate(this);
+    private final List<InterestTable> interestTables = new ArrayList<>();
+    private final SubjectRouter router = new SubjectRouter(this);
     private final ClientLinks clientLinks = new ClientLinks(this);
-    private final ClientMail clientMail = new ClientMail(this, gate);
-    private final ServerMail mail;
-    private final Processes processes;
+    private final ClientTransport clientTransport = new ClientTransport(this, router);
+    private final ServerTransport serverTransport;
+    private final ProcessManager processes;
 
     public SimCluster(ClusterSpec spec) {
         assert spec.servers().size() <= MAX_SERVERS : spec.servers().size();
         this.spec = spec;
         this.random = new RandomSource(spec.seed());
         int count = spec.servers().size();
-        this.links = new Links(count, spec.network().route());
-        this.groups = new Groups(
+        this.links = new LinkMatrix(count, spec.network().route());
+        this.runtime = new MultiRaftRuntime(
                 links,
                 random,
-                new DiskTimes(random, spec.disk().write(), spec.disk().sync()));
-        this.linkFaults = new LinkFaults(this, groups);
-        this.disks = new Disks(groups, random);
+                new DiskLatencyModel(random, spec.disk().write(), spec.disk().sync()));
+        this.linkFaults = new LinkFaults(this, runtime);
+        this.diskFaults = new DiskController(runtime, random);
         this.directory = new ServerDirectory(
                 spec.servers().stream().map(ClusterSpec.Server::name).toList());
-        this.mail = new ServerMail(this, count);
-        this.processes = new Processes(this, directory, gate);
-        spec.servers().forEach(this::install);
+        this.serverTransport = new ServerTransport(this, count);
+        this.processes = new ProcessManager(this, directory, router);
+        spec.servers().forEach(this::createServer);
         for (ClusterSpec.Account account : spec.accounts()) {
-            accounts.put(account.name(), new AccountSpec(account.name(), account.jetStream(), account.limits()));
+            accounts.put(account.name(), new AccountConfig(account.name(), account.jetStream(), account.limits()));
         }
         accounts.put(
-                ClientGate.SYSTEM_ACCOUNT, new AccountSpec(ClientGate.SYSTEM_ACCOUNT, false, AccountLimits.UNLIMITED));
+                SubjectRouter.SYSTEM_ACCOUNT,
+                new AccountConfig(SubjectRouter.SYSTEM_ACCOUNT, false, AccountLimits.UNLIMITED));
         setLatencies();
     }
 
-    private SimServer install(ClusterSpec.Server server) {
-        SimServer machine = new SimServer(servers.size(), server, new WallClock(spec.epoch()), spec.profile(), groups);
-        routers.add(new Router(this, machine.index()));
-        servers.add(machine);
-        return machine;
+    private SimServer createServer(ClusterSpec.Server server) {
+        SimServer host = new SimServer(servers.size(), server, new WallClock(spec.epoch()), spec.profile(), runtime);
+        interestTables.add(new InterestTable(this, host.index()));
+        servers.add(host);
+        return host;
     }
 
-    private Latency usualLatency(SimServer from, SimServer to) {
-        boolean near = from.cluster().equals(to.cluster());
-        return near ? spec.network().route() : spec.network().gateway();
+    private Latency defaultLatency(SimServer from, SimServer to) {
+        boolean sameCluster = from.cluster().equals(to.cluster());
+        return sameCluster ? spec.network().route() : spec.network().gateway();
     }
 
     private void setLatencies() {
         for (SimServer from : servers) {
             for (SimServer to : servers) {
-                links.link(from.index(), to.index()).setLatency(usualLatency(from, to));
+                links.link(from.index(), to.index()).setLatency(defaultLatency(from, to));
             }
         }
         for (ClusterSpec.LinkLatency link : spec.network().links()) {
-            links.link(directory.byName(link.from()), directory.byName(link.to()))
+            links.link(directory.indexOfName(link.from()), directory.indexOfName(link.to()))
                     .setLatency(link.latency());
         }
     }
@@ -114,7 +115,7 @@ public final class SimCluster {
 
     /** The server of that name, or null. */
     public @Nullable SimServer server(String name) {
-        int index = directory.byName(name);
+        int index = directory.indexOfName(name);
         return index < 0 ? null : servers.get(index);
     }
 
@@ -125,43 +126,43 @@ public final class SimCluster {
 
     /** The loop that moves it. */
     public EventLoop loop() {
-        return groups.loop();
+        return runtime.loop();
     }
 
     public long now() {
-        return groups.now();
+        return runtime.now();
     }
 
     public RandomSource random() {
         return random;
     }
 
-    Groups groups() {
-        return groups;
+    MultiRaftRuntime runtime() {
+        return runtime;
     }
 
-    Links links() {
+    LinkMatrix links() {
         return links;
     }
 
     /** Over all that has changed in its groups so far. */
     public long digest() {
-        return groups.digest();
+        return runtime.digest();
     }
 
     /** RAFT messages delivered so far. */
-    public long raftMessages() {
-        return groups.messages();
+    public long raftMessageCount() {
+        return runtime.messageCount();
     }
 
     /** Whether heartbeats of groups at rest may be skipped where nobody would see it: nothing but the time it takes depends on it. */
     public void skipHeartbeats(boolean skip) {
-        groups.skip(skip);
+        runtime.setSkipHeartbeats(skip);
     }
 
     /** Sets who watches. */
-    public void observe(ClusterObserver observer) {
-        groups.observe(observer);
+    public void setObserver(ClusterObserver observer) {
+        runtime.setObserver(observer);
     }
 
     // ---- processes
@@ -178,58 +179,58 @@ public final class SimCluster {
         assert servers.size() < MAX_SERVERS : server.name();
         spec = spec.with(server);
         directory.add(server.name());
-        links.grow(spec.network().route());
-        SimServer machine = install(server);
-        mail.grow(servers.size());
+        links.addServer(spec.network().route());
+        SimServer host = createServer(server);
+        serverTransport.grow(servers.size());
         for (SimServer other : servers) {
-            links.link(machine.index(), other.index()).setLatency(usualLatency(machine, other));
-            links.link(other.index(), machine.index()).setLatency(usualLatency(other, machine));
+            links.link(host.index(), other.index()).setLatency(defaultLatency(host, other));
+            links.link(other.index(), host.index()).setLatency(defaultLatency(other, host));
         }
-        start(machine);
-        return machine;
+        start(host);
+        return host;
     }
 
     /** Starts a server that does not run. */
-    public void start(SimServer machine) {
-        processes.start(machine);
+    public void start(SimServer host) {
+        processes.start(host);
     }
 
     /** SIGKILL: the process is gone at once, its connections break, its files stay as the operating system has them. */
-    public void kill(SimServer machine) {
-        processes.kill(machine);
+    public void kill(SimServer host) {
+        processes.kill(host);
     }
 
     /**
      * The machine stops, whether a process runs on it or not: what was written and not synced is lost, or not, as {@code mode} says. Others
      * hear nothing: their connections to it are there, and dead, until it starts again.
      */
-    public void powerOff(SimServer machine, Unsynced mode) {
-        processes.powerOff(machine, mode);
+    public void powerOff(SimServer host, UnsyncedWritePolicy mode) {
+        processes.powerOff(host, mode);
     }
 
     /** SIGTERM: leaders hand over, the others are told, the process ends. */
-    public void stop(SimServer machine) {
-        processes.stop(machine);
+    public void stop(SimServer host) {
+        processes.stop(host);
     }
 
     /** Ends a process that is on its way out, at once. */
-    public void endNow(SimServer machine) {
-        processes.endNow(machine);
+    public void exitNow(SimServer host) {
+        processes.exitNow(host);
     }
 
     /** Lame-duck mode: it takes no more clients, hands over, waits a second if it led anything, and ends when its clients have gone. */
-    public void lameDuck(SimServer machine) {
-        processes.lameDuck(machine);
+    public void lameDuck(SimServer host) {
+        processes.lameDuck(host);
     }
 
     /** SIGSTOP: nothing happens in it, what comes waits. */
-    public void pause(SimServer machine) {
-        processes.pause(machine);
+    public void pause(SimServer host) {
+        processes.pause(host);
     }
 
     /** SIGCONT: what has come is taken in order, then what has run out meanwhile. */
-    public void resume(SimServer machine) {
-        processes.resume(machine);
+    public void resume(SimServer host) {
+        processes.resume(host);
     }
 
     /** Two servers that are not connected find each other soon. */
@@ -238,31 +239,31 @@ public final class SimCluster {
     }
 
     /** Does something in a server's process, if there is one: now, or when it wakes up. */
-    void inProcess(SimServer machine, Consumer<ServerProcess> action) {
-        ServerProcess process = process(machine);
+    void inProcess(SimServer host, Consumer<ServerProcess> action) {
+        ServerProcess process = process(host);
         if (process != null) {
             process.whenAwake(() -> action.accept(process));
         }
     }
 
-    private @Nullable ServerProcess process(SimServer machine) {
-        JetStreamServer server = machine.serverOrNull();
+    private @Nullable ServerProcess process(SimServer host) {
+        JetStreamServer server = host.serverOrNull();
         return server == null ? null : (ServerProcess) server.world();
     }
 
     /** Where servers die in the middle of what they do. */
     public CrashPoints crashPoints() {
-        return groups.crashes();
+        return runtime.crashPoints();
     }
 
     /** What servers say to each other outside of groups. */
-    ServerMail mail() {
-        return mail;
+    ServerTransport serverTransport() {
+        return serverTransport;
     }
 
     /** What clients and their servers say to each other. */
-    ClientMail clientMail() {
-        return clientMail;
+    ClientTransport clientTransport() {
+        return clientTransport;
     }
 
     /** Between servers and their clients. */
@@ -272,42 +273,42 @@ public final class SimCluster {
 
     /** Whether a client that dials that server gets through. */
     public boolean isReachable(SimServer server) {
-        return server.takesClients() && !clientLinks.isCut(server.index());
+        return server.acceptsClients() && !clientLinks.isCut(server.index());
     }
 
     /** The clients that are connected to a server, in the order in which they came. */
-    List<SimClient> clientsOf(SimServer machine) {
-        ServerProcess process = process(machine);
-        return process == null ? List.of() : process.sockets().connected();
+    List<SimClient> clientsOf(SimServer host) {
+        ServerProcess process = process(host);
+        return process == null ? List.of() : process.sockets().connectedClients();
     }
 
     /** Which servers have too much to do. */
-    public Overload overload() {
-        return groups.overload();
+    public OverloadModel overload() {
+        return runtime.overload();
     }
 
     /** What disks do to files, and how they fail. */
-    public Disks disks() {
-        return disks;
+    public DiskController diskFaults() {
+        return diskFaults;
     }
 
     /** From now on nothing can be written to that server's disk, or again. */
-    public void fillDisk(SimServer machine, boolean full) {
-        machine.fillDisk(full);
+    public void setDiskFull(SimServer host, boolean full) {
+        host.setDiskFull(full);
     }
 
     /** Deletes the store directory of a server that does not run. */
-    public void wipe(SimServer machine) {
-        assert !machine.isRunning() : machine.name() + " runs";
-        groups.wipe(machine);
+    public void wipe(SimServer host) {
+        assert !host.isRunning() : host.name() + " runs";
+        runtime.wipe(host);
     }
 
     /** Whether every server knows every other one well enough to place something there. */
-    public boolean allReported() {
+    public boolean haveAllServersReported() {
         for (SimServer server : servers) {
-            ServerInsight insight = server.insightOrNull();
+            ServerInspector insight = server.insightOrNull();
             for (SimServer other : servers) {
-                if (insight == null || !insight.hasReportOf(other.index())) {
+                if (insight == null || !insight.hasStatsFor(other.index())) {
                     return false;
                 }
             }
@@ -324,9 +325,9 @@ public final class SimCluster {
 
     /** The connection between two servers is closed at both ends. */
     void disconnect(SimServer a, SimServer b) {
-        groups.wiring().connect(a.index(), b.index(), false);
-        inProcess(a, p -> p.disconnectedFrom(b));
-        inProcess(b, p -> p.disconnectedFrom(a));
+        runtime.linkController().connect(a.index(), b.index(), false);
+        inProcess(a, p -> p.onRouteDisconnected(b));
+        inProcess(b, p -> p.onRouteDisconnected(a));
     }
 
     /** Whether a fault cuts the link from one server to another, or what it held back is still under way. */
@@ -348,32 +349,32 @@ public final class SimCluster {
 
     /** Connects a client that says what it is to a server that runs. */
     public SimClient connect(SimServer server, String account, String user, ClientLibrary library) {
-        return connect(newConnection(), server, account, user, library);
+        return connect(nextConnectionId(), server, account, user, library);
     }
 
     /** The number of a connection that begins; who it is may be said later. */
-    public long newConnection() {
-        return gate.newId();
+    public long nextConnectionId() {
+        return router.nextConnectionId();
     }
 
     private SimClient connect(long id, SimServer server, String account, String user, ClientLibrary library) {
-        SimClient client = gate.connect(id, server.index(), account, user, library);
+        SimClient client = router.connect(id, server.index(), account, user, library);
         ServerProcess process = process(server);
         if (process != null) {
-            process.sockets().opened(client);
+            process.sockets().onClientConnected(client);
         }
-        inProcess(server, p -> p.server().clientConnected(gate.info(client)));
+        inProcess(server, p -> p.server().clientConnected(router.clientInfo(client)));
         return client;
     }
 
     /** The account of a user with that password, or null: no such user, or another password. */
     public @Nullable String accountOf(String user, String password) {
         if (ClusterSpec.ADMIN.hasCredentials(user, password)) {
-            return ClientGate.SYSTEM_ACCOUNT;
+            return SubjectRouter.SYSTEM_ACCOUNT;
         }
         for (ClusterSpec.Account account : spec.accounts()) {
-            for (ClusterSpec.User each : account.users()) {
-                if (each.hasCredentials(user, password)) {
+            for (ClusterSpec.User candidate : account.users()) {
+                if (candidate.hasCredentials(user, password)) {
                     return account.name();
                 }
             }
@@ -381,19 +382,19 @@ public final class SimCluster {
         return null;
     }
 
-    /** Connects a client that subscribes and publishes; {@code receiver} gets what its subscriptions get. {@code connection}: from {@link #newConnection}. */
-    public ServedClient serve(
+    /** Connects a client that subscribes and publishes; {@code receiver} gets what its subscriptions get. {@code connection}: from {@link #nextConnectionId}. */
+    public ProtocolClient connectProtocolClient(
             long connection,
             SimServer server,
             String account,
             String user,
             ClientLibrary library,
-            ServedClient.Receiver receiver,
+            ProtocolClient.Receiver receiver,
             boolean echo,
             boolean wantsNoResponders) {
         SimClient identity = connect(connection, server, account, user, library);
-        ServedClient client = new ServedClient(this, identity, receiver, echo, wantsNoResponders);
-        identity.speaksThrough(client);
+        ProtocolClient client = new ProtocolClient(this, identity, receiver, echo, wantsNoResponders);
+        identity.attach(client);
         return client;
     }
 
@@ -402,19 +403,19 @@ public final class SimCluster {
         inProcess(server, process -> action.run());
     }
 
-    boolean published(ServedClient client, RoutedMessage message) {
-        groups.observer().client(now(), client.identity().user(), message.subject());
-        return gate.published(client, message);
+    boolean onSocketMessage(ProtocolClient client, RoutedMessage message) {
+        runtime.observer().onClientSend(now(), client.identity().user(), message.subject());
+        return router.onSocketMessage(client, message);
     }
 
     /** A message of the server that a client is connected to, in the client's account. */
-    public void publish(ServedClient client, String subject, byte[] body) {
-        router(client.identity().server())
+    public void publish(ProtocolClient client, String subject, byte[] body) {
+        interestTable(client.identity().server())
                 .publish(null, client.identity().account(), RoutedMessage.of(subject, subject, "", Headers.NONE, body));
     }
 
-    Router router(int server) {
-        return routers.get(server);
+    InterestTable interestTable(int server) {
+        return interestTables.get(server);
     }
 
     /** The number of the connection between two servers. */
@@ -423,7 +424,7 @@ public final class SimCluster {
     }
 
     /** Whether that connection is still there. */
-    boolean isOpen(int from, int to, int connection) {
+    boolean isConnectionOpen(int from, int to, int connection) {
         return links.isConnected(from, to) && connection(to, from) == connection;
     }
 
@@ -435,13 +436,13 @@ public final class SimCluster {
     }
 
     /** {@code reason}: in NATS's words. */
-    void closed(SimClient client, String reason) {
-        gate.forget(client);
+    void onClientClosed(SimClient client, String reason) {
+        router.removeClient(client);
         ServerProcess process = process(servers.get(client.server()));
-        if (process != null && process.sockets().closed(client, reason)) {
+        if (process != null && process.sockets().onClientClosed(client, reason)) {
             process.server()
                     .clientDisconnected(
-                            gate.info(client),
+                            router.clientInfo(client),
                             client.traffic().out(),
                             client.traffic().in(),
                             reason);
@@ -449,64 +450,73 @@ public final class SimCluster {
     }
 
     /** Its server breaks the connection. */
-    void dropped(SimClient client, String reason) {
-        closed(client, reason);
-        client.disconnected();
+    void dropClient(SimClient client, String reason) {
+        onClientClosed(client, reason);
+        client.onDisconnected();
     }
 
     void reply(int from, Inbox to, ApiResponse response) {
-        if (to.isNone() || linkFaults.loses(PlainMessageLoss.Kind.of(response), from, to.server())) {
+        if (to.isNone() || linkFaults.isDropped(ServiceMessageFilter.Kind.of(response), from, to.server())) {
             return;
         }
         if (to.isSubject()) {
-            gate.publish(from, to, response);
+            router.publish(from, to, response);
         } else {
-            mail.send(from, to.server(), ServerMail.SMALL, () -> gate.answer(from, to, response));
+            serverTransport.send(
+                    from,
+                    to.server(),
+                    ServerTransport.SMALL_MESSAGE_BYTES,
+                    () -> router.deliverResponse(from, to, response));
         }
     }
 
     /** Whether anybody gets it. */
     boolean deliver(int from, Inbox to, Delivery delivery) {
         if (to.isSubject()) {
-            return gate.publish(from, to, delivery);
+            return router.publish(from, to, delivery);
         } else if (!to.isNone()) {
-            mail.send(from, to.server(), delivery.size(), () -> gate.deliver(from, to, delivery));
+            serverTransport.send(from, to.server(), delivery.size(), () -> router.deliver(from, to, delivery));
         }
         return true;
     }
 
     Inbox inbox(int server, String account, String subject) {
-        return gate.inbox(server, account, subject);
+        return router.subjectInbox(server, account, subject);
     }
 
     /** Whose inbox that is; empty when nobody waits any more. */
     String accountOf(Inbox inbox) {
-        return gate.accountOf(inbox);
+        return router.accountOf(inbox);
     }
 
     /** Whether a client is there still, as far as that server can know. */
     boolean isConnected(int from, Inbox to) {
-        return gate.isConnected(to) && (from == to.server() || links.isConnected(from, to.server()));
+        return router.isConnected(to) && (from == to.server() || links.isConnected(from, to.server()));
     }
 
     /** Whether somebody listens, or a stream keeps what is told on that subject. */
-    boolean isHeard(int from, String account, String subject) {
-        return router(from).isHeard(account, subject) || gate.isKept(from, account, subject);
+    boolean hasInterest(int from, String account, String subject) {
+        return interestTable(from).hasInterest(account, subject) || router.hasStreamInterest(from, account, subject);
     }
 
     /** Whether somebody has subscribed to exactly that, or a stream that has it among its subjects. */
-    boolean isAwaited(int from, Outbox.Listening where) {
-        return router(from).isAwaited(where)
-                || (where.queue().isEmpty() && gate.isAwaitedByStream(from, where.account(), where.subject()));
+    boolean hasExactInterest(int from, Outbox.Interest interest) {
+        return interestTable(from).hasExactInterest(interest)
+                || (interest.queue().isEmpty()
+                        && router.hasExactStreamInterest(from, interest.account(), interest.subject()));
     }
 
     /** A stream that is led at that server has begun to listen there, or has ceased to: word of it goes to those who want to know. */
-    void listeningChanged(int from, String account, List<String> subjects) {
+    void onStreamInterestChange(int from, String account, List<String> subjects) {
         for (SimServer server : servers) {
             for (String subject : subjects) {
-                Outbox.Listening where = new Outbox.Listening(account, subject, "");
-                if (router(server.index()).isWatched(where)) {
-                    mail.toRouter(from, server.index(), ServerMail.SMALL, router -> router.changed(where));
+                Outbox.Interest interest = new Outbox.Interest(account, subject, "");
+                if (interestTable(server.index()).isWatched(interest)) {
+                    serverTransport.sendToInterestTable(
+                            from,
+                            server.index(),
+                            ServerTransport.SMALL_MESSAGE_BYTES,
+                            table -> table.notifyWatchers(interest));
                 }
             }
         }
@@ -519,12 +529,12 @@ public final class SimCluster {
 
     /** A message of a server's own, to all who listen in that account, streams among them. */
     void publish(int from, String account, String subject, Headers headers, Payload payload) {
-        gate.tell(from, account, subject, "", headers, payload);
-        gate.toStreams(from, account, subject, new Publish(subject, headers, payload, Inbox.NONE));
+        router.routeToSubscribers(from, account, subject, "", headers, payload);
+        router.routeToStreams(from, account, subject, new PublishRequest(subject, headers, payload, Inbox.NONE));
     }
 
     /** The accounts, by name. */
-    public SortedMap<String, AccountSpec> accounts() {
+    public SortedMap<String, AccountConfig> accounts() {
         return accounts;
     }
 }

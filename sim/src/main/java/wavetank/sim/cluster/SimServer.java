@@ -8,28 +8,28 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
-import wavetank.core.kernel.Purpose;
 import wavetank.core.kernel.RandomSource;
+import wavetank.core.kernel.RandomStream;
 import wavetank.core.kernel.WallClock;
 import wavetank.core.raft.RaftProfile;
 import wavetank.core.raft.RaftStorage;
-import wavetank.core.raft.SyncTimes;
-import wavetank.core.raft.Unsynced;
+import wavetank.core.raft.SyncSchedule;
+import wavetank.core.raft.UnsyncedWritePolicy;
 import wavetank.core.server.JetStreamServer;
-import wavetank.core.server.Release;
 import wavetank.core.server.ServerDisk;
-import wavetank.core.server.ServerInsight;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.server.ServerRelease;
 
 /** A machine: its state, its disk, the process that runs on it, and what waits while it is paused. */
 public final class SimServer {
     /** What of one group lies on the disk. */
-    record Stored(String group, RaftStorage storage) {}
+    record StoredGroup(String group, RaftStorage storage) {}
 
     private final int index;
     private final ClusterSpec.Server spec;
 
     /** Whose storages lie on the disk, too. */
-    private final Groups groups;
+    private final MultiRaftRuntime runtime;
 
     private final WallClock clock;
     private final ServerDisk disk = new ServerDisk();
@@ -42,10 +42,10 @@ public final class SimServer {
     private int incarnation;
 
     /** How many nodes of RAFT groups run on it. */
-    private int members;
+    private int memberCount;
 
     /** How many stores there have been on it. */
-    private int stores;
+    private int storeCount;
 
     /** Time between two syncs of what a store has written, µs; 0 = every write is synced. */
     private long syncInterval;
@@ -57,10 +57,10 @@ public final class SimServer {
     private RaftProfile nextProfile;
 
     /** {@code profile}: the version that runs on it first. */
-    SimServer(int index, ClusterSpec.Server spec, WallClock clock, RaftProfile profile, Groups groups) {
+    SimServer(int index, ClusterSpec.Server spec, WallClock clock, RaftProfile profile, MultiRaftRuntime runtime) {
         this.index = index;
         this.spec = spec;
-        this.groups = groups;
+        this.runtime = runtime;
         this.clock = clock;
         this.profile = profile;
         this.nextProfile = profile;
@@ -93,8 +93,8 @@ public final class SimServer {
     }
 
     /** What it says of its version. */
-    public Release release() {
-        return profile == RaftProfile.V2_12_1 ? Release.V2_12_1 : Release.V2_14_5;
+    public ServerRelease release() {
+        return profile == RaftProfile.V2_12_1 ? ServerRelease.V2_12_1 : ServerRelease.V2_14_5;
     }
 
     public ServerState state() {
@@ -107,7 +107,7 @@ public final class SimServer {
     }
 
     /** Whether somebody may connect to it. */
-    public boolean takesClients() {
+    public boolean acceptsClients() {
         return state == ServerState.UP;
     }
 
@@ -116,11 +116,11 @@ public final class SimServer {
     }
 
     /** Whether it takes at once what comes. */
-    boolean isPrompt() {
+    boolean isResponsive() {
         return !overloaded && !isPaused();
     }
 
-    void overload(boolean newOverloaded) {
+    void setOverloaded(boolean newOverloaded) {
         overloaded = newOverloaded;
     }
 
@@ -135,9 +135,9 @@ public final class SimServer {
     }
 
     /** What may be seen of the server process; null when none runs or it is paused. */
-    public @Nullable ServerInsight insightOrNull() {
+    public @Nullable ServerInspector insightOrNull() {
         JetStreamServer running = isPaused() ? null : serverOrNull();
-        return running == null ? null : running.insight();
+        return running == null ? null : running.inspector();
     }
 
     /** Whether each write is synced at once. */
@@ -146,7 +146,7 @@ public final class SimServer {
     }
 
     /** How often a process has been started on it. */
-    public int runs() {
+    public int startCount() {
         return incarnation;
     }
 
@@ -154,8 +154,8 @@ public final class SimServer {
         return incarnation;
     }
 
-    Groups groups() {
-        return groups;
+    MultiRaftRuntime runtime() {
+        return runtime;
     }
 
     WallClock clock() {
@@ -164,35 +164,35 @@ public final class SimServer {
 
     /** Its wall clock shows so many µs more from now on; timers do not see it. */
     public void moveClock(long micros) {
-        clock.skew(clock.skewMicros() + micros);
+        clock.setSkew(clock.skewMicros() + micros);
     }
 
     ServerDisk disk() {
         return disk;
     }
 
-    void started(ServerProcess newProcess) {
+    void onProcessStarted(ServerProcess newProcess) {
         process = newProcess;
         state = ServerState.UP;
     }
 
-    int members() {
-        return members;
+    int memberCount() {
+        return memberCount;
     }
 
     void memberStarted() {
-        members++;
+        memberCount++;
     }
 
     void memberStopped() {
-        members--;
+        memberCount--;
     }
 
     int nextIncarnation() {
         return ++incarnation;
     }
 
-    void enter(ServerState newState) {
+    void setState(ServerState newState) {
         state = newState;
     }
 
@@ -201,27 +201,27 @@ public final class SimServer {
      *
      * @return the groups of consumers whose files were behind
      */
-    List<String> ended(ServerState newState, long now) {
+    List<String> onProcessEnded(ServerState newState, long now) {
         process = null;
         state = newState;
         backlog.clear();
-        List<String> losers = disk.processEnded(newState == ServerState.DOWN, now);
-        for (Stored stored : stored()) {
+        List<String> affectedGroups = disk.onProcessExit(newState == ServerState.DOWN, now);
+        for (StoredGroup stored : storedGroups()) {
             if (!stored.storage().isFile()) {
                 stored.storage().loseMemory();
             }
-            failWrites(stored.storage());
+            updateWriteFailure(stored.storage());
         }
-        return losers;
+        return affectedGroups;
     }
 
     /** All that lies on the disk of groups, in their order. */
-    private List<Stored> stored() {
-        List<Stored> all = new ArrayList<>();
-        for (Group group : groups.all()) {
-            RaftStorage storage = groups.storage(group, index);
+    private List<StoredGroup> storedGroups() {
+        List<StoredGroup> all = new ArrayList<>();
+        for (SimGroup group : runtime.allGroups()) {
+            RaftStorage storage = runtime.storage(group, index);
             if (storage != null) {
-                all.add(new Stored(group.name, storage));
+                all.add(new StoredGroup(group.name, storage));
             }
         }
         return all;
@@ -229,24 +229,24 @@ public final class SimServer {
 
     @Nullable
     RaftStorage storage(String group) {
-        Group found = groups.find(group);
-        return found == null ? null : groups.storage(found, index);
+        SimGroup found = runtime.findGroup(group);
+        return found == null ? null : runtime.storage(found, index);
     }
 
     void putStorage(long now, String group, RaftStorage storage, boolean file) {
-        storage.place(stores++, file);
-        groups.store(groups.group(group), index, storage);
-        failWrites(storage);
-        storage.syncedBy(now, syncs(storage.number(), now));
+        storage.assignToDisk(storeCount++, file);
+        runtime.setStorage(runtime.getOrCreateGroup(group), index, storage);
+        updateWriteFailure(storage);
+        storage.setSyncSchedule(now, syncSchedule(storage.number(), now));
     }
 
     /** From now on nothing can be written to its files, or again. */
-    void fillDisk(boolean full) {
-        disk.fill(full);
-        stored().forEach(stored -> failWrites(stored.storage()));
+    void setDiskFull(boolean full) {
+        disk.setFull(full);
+        storedGroups().forEach(stored -> updateWriteFailure(stored.storage()));
     }
 
-    private void failWrites(RaftStorage storage) {
+    private void updateWriteFailure(RaftStorage storage) {
         storage.failWrites(storage.isFile() && disk.isFull() ? ServerDisk.NO_SPACE : null);
     }
 
@@ -254,43 +254,43 @@ public final class SimServer {
     void startSyncing(long now, long interval, RandomSource random) {
         syncInterval = interval;
         syncRandom = random;
-        setTimers(now);
+        resetSyncTimers(now);
     }
 
     /** The process is paused: nothing is synced until it goes on. */
-    void freezeSyncing(long now) {
-        stored().forEach(stored -> stored.storage().freezeSyncs(now));
-        disk.freezeSyncs();
+    void pauseSyncing(long now) {
+        storedGroups().forEach(stored -> stored.storage().pauseSyncs(now));
+        disk.pauseSyncs();
     }
 
     /** It goes on: what was to be synced meanwhile is synced now. */
-    void thawSyncing(long now) {
-        stored().forEach(stored -> stored.storage().thawSyncs(now));
-        disk.thawSyncs();
+    void resumeSyncing(long now) {
+        storedGroups().forEach(stored -> stored.storage().resumeSyncs(now));
+        disk.resumeSyncs();
     }
 
     /** The process is gone: nothing is synced any more. */
     void stopSyncing(long now) {
         syncRandom = null;
-        setTimers(now);
+        resetSyncTimers(now);
     }
 
     /** A stream's store has a timer of its own, not that of its log. */
-    private void setTimers(long now) {
-        for (Stored stored : stored()) {
-            stored.storage().syncedBy(now, syncs(stored.storage().number(), now));
+    private void resetSyncTimers(long now) {
+        for (StoredGroup stored : storedGroups()) {
+            stored.storage().setSyncSchedule(now, syncSchedule(stored.storage().number(), now));
         }
-        disk.syncedBy(now, (number, at) -> syncs(-1 - number, at));
+        disk.setSyncPolicy(now, (number, at) -> syncSchedule(-1 - number, at));
     }
 
-    private SyncTimes syncs(long store, long now) {
+    private SyncSchedule syncSchedule(long store, long now) {
         RandomSource random = syncRandom;
         if (random == null) {
-            return SyncTimes.NONE;
+            return SyncSchedule.NONE;
         }
         return syncInterval == 0
-                ? SyncTimes.ALWAYS
-                : SyncTimes.every(syncInterval, now, random.unit(Purpose.TICKER, index, store, now));
+                ? SyncSchedule.ALWAYS
+                : SyncSchedule.every(syncInterval, now, random.unit(RandomStream.TICKER, index, store, now));
     }
 
     /**
@@ -298,28 +298,30 @@ public final class SimServer {
      *
      * @return the names of the groups that have lost something of their logs
      */
-    List<String> powerOff(long now, Unsynced mode, RandomSource random) {
-        List<String> losers = new ArrayList<>(
-                disk.powerOff(mode, syncInterval == 0, number -> random.bits(Purpose.DISK, index, -1 - number, now)));
-        for (Stored stored : stored()) {
-            long draw = random.bits(Purpose.DISK, index, stored.storage().number(), now);
-            boolean loses = stored.storage().powerOff(now, mode, draw) > 0;
-            if (loses && !losers.contains(stored.group())) {
-                losers.add(stored.group());
+    List<String> powerOff(long now, UnsyncedWritePolicy mode, RandomSource random) {
+        List<String> affectedGroups = new ArrayList<>(disk.powerOff(
+                mode, syncInterval == 0, number -> random.bits(RandomStream.DISK, index, -1 - number, now)));
+        for (StoredGroup stored : storedGroups()) {
+            long draw = random.bits(RandomStream.DISK, index, stored.storage().number(), now);
+            boolean lostEntries = stored.storage().powerOff(now, mode, draw) > 0;
+            if (lostEntries && !affectedGroups.contains(stored.group())) {
+                affectedGroups.add(stored.group());
             }
         }
-        return losers;
+        return affectedGroups;
     }
 
     /** What lies on the disk of groups that have their logs there. */
-    List<Stored> files() {
-        return stored().stream().filter(stored -> stored.storage().isFile()).toList();
+    List<StoredGroup> fileBackedGroups() {
+        return storedGroups().stream()
+                .filter(stored -> stored.storage().isFile())
+                .toList();
     }
 
     /** A process is about to start over the files; {@code warnings} is told what is damaged besides messages. */
     void readFiles(LongSupplier clock, Consumer<String> warnings) {
         profile = nextProfile;
-        for (String group : disk.read(profile, clock, warnings)) {
+        for (String group : disk.recover(profile, clock, warnings)) {
             RaftStorage storage = storage(group);
             if (storage != null) {
                 storage.discard();
@@ -328,16 +330,16 @@ public final class SimServer {
     }
 
     void deleteStorage(String group) {
-        Group found = groups.find(group);
+        SimGroup found = runtime.findGroup(group);
         if (found != null) {
-            groups.store(found, index, null);
+            runtime.setStorage(found, index, null);
         }
     }
 
     /** Groups of which something lies on the disk; {@code memoryOnly}: those whose log does not, or, without a log, what they hold. */
-    List<String> storedGroups(boolean memoryOnly) {
+    List<String> storedGroupNames(boolean memoryOnly) {
         List<String> names = new ArrayList<>();
-        for (Stored stored : stored()) {
+        for (StoredGroup stored : storedGroups()) {
             if (!memoryOnly || !stored.storage().isFile()) {
                 names.add(stored.group());
             }
@@ -353,11 +355,11 @@ public final class SimServer {
     /** The store directory is deleted. */
     void wipe() {
         disk.wipe();
-        groups.all().forEach(group -> groups.store(group, index, null));
+        runtime.allGroups().forEach(group -> runtime.setStorage(group, index, null));
     }
 
     /** Something has come while the process is paused: the kernel keeps it. */
-    void backlog(Event event) {
+    void addToBacklog(Event event) {
         backlog.add(event);
     }
 
@@ -367,7 +369,7 @@ public final class SimServer {
 
     /** The first thing that waits, or null. */
     @Nullable
-    Event takeFromBacklog() {
+    Event pollBacklog() {
         return backlog.poll();
     }
 

@@ -6,7 +6,7 @@ import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.Payload;
 import wavetank.core.api.Subjects;
-import wavetank.core.stream.Publish;
+import wavetank.core.stream.PublishRequest;
 import wavetank.core.stream.PublishTrace;
 import wavetank.sim.wire.HeaderBlock;
 
@@ -15,7 +15,7 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
     private static final String DESTINATION = "Nats-Trace-Dest";
     private static final String HOP = "Nats-Trace-Hop";
     private static final String ONLY = "Nats-Trace-Only";
-    private static final Set<String> YES = Set.of("1", "true", "on");
+    private static final Set<String> TRUE_VALUES = Set.of("1", "true", "on");
 
     /** Servers before 2.11 wrote it; what has it is not followed. */
     private static final String ORIGIN_ACCOUNT = "Nats-Trace-Origin-Account";
@@ -23,7 +23,7 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
     /** What stands in place of the destination where nothing is told any more; no subject. */
     private static final String DISABLED = "trace disabled";
 
-    static boolean isWanted(Headers headers) {
+    static boolean isTraceRequested(Headers headers) {
         String destination = headers.get(DESTINATION);
         return !destination.isEmpty() && !destination.equals(DISABLED);
     }
@@ -38,21 +38,21 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
     }
 
     /** Whether nobody shall get the message itself. */
-    boolean isOnly() {
-        return YES.contains(headers.get(ONLY).toLowerCase(Locale.ROOT));
+    boolean isTraceOnly() {
+        return TRUE_VALUES.contains(headers.get(ONLY).toLowerCase(Locale.ROOT));
     }
 
     boolean isTraceable() {
-        return Subjects.isLiteral(destination()) && !isOld();
+        return Subjects.isLiteral(destination()) && !hasLegacyOriginHeader();
     }
 
-    private boolean isOld() {
+    private boolean hasLegacyOriginHeader() {
         return !headers.get(ORIGIN_ACCOUNT).isEmpty();
     }
 
     /** As those get it who do not follow it. */
     TracedMessage untraced() {
-        return isOld() ? with(DESTINATION, DISABLED) : this;
+        return hasLegacyOriginHeader() ? withHeader(DESTINATION, DISABLED) : this;
     }
 
     /** The number of the way that it came, such as {@code 2.1}; empty at the server of its client. */
@@ -60,12 +60,12 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
         return headers.get(HOP);
     }
 
-    TracedMessage onHop(String hop) {
-        return with(HOP, hop);
+    TracedMessage withHop(String hop) {
+        return withHeader(HOP, hop);
     }
 
     /** NATS {@code client.setHeader}: it comes last. */
-    private TracedMessage with(String name, String value) {
+    private TracedMessage withHeader(String name, String value) {
         Headers changed = headers.without(name).with(name, value);
         byte[] block = HeaderBlock.write(changed);
         return new TracedMessage(
@@ -73,8 +73,8 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
     }
 
     /** As a stream gets it: those who read it there do not go on with the trace. */
-    Publish toStream(PublishTrace trace) {
-        Headers kept = isOnly() ? headers : headers.replaced(DESTINATION, DISABLED);
-        return new Publish(subject(), kept, Payload.of(message.body()), reply, trace);
+    PublishRequest toPublish(PublishTrace trace) {
+        Headers storedHeaders = isTraceOnly() ? headers : headers.withReplaced(DESTINATION, DISABLED);
+        return new PublishRequest(subject(), storedHeaders, Payload.of(message.body()), reply, trace);
     }
 }

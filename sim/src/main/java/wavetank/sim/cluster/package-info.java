@@ -1,7 +1,7 @@
 /**
  * The simulated cluster: {@link wavetank.sim.cluster.SimCluster} joins the servers of {@code wavetank.core.server} to the loop, the links and their disks. {@link
- * wavetank.sim.cluster.Group} is a RAFT group with its members and a {@link wavetank.sim.cluster.Lane} from each to each,
- * {@link wavetank.sim.cluster.RaftSink} makes its effects happen, {@link wavetank.sim.cluster.Parking} skips the heartbeats of those at rest, {@link wavetank.sim.cluster.SimServer} is a machine,
+ * wavetank.sim.cluster.SimGroup} is a RAFT group with its members and a {@link wavetank.sim.cluster.PeerChannel} from each to each,
+ * {@link wavetank.sim.cluster.RaftEffectHandler} makes its effects happen, {@link wavetank.sim.cluster.QuiescenceManager} skips the heartbeats of those at rest, {@link wavetank.sim.cluster.SimServer} is a machine,
  * {@link wavetank.sim.cluster.SimClient} somebody connected to one.
  */
 @NullMarked

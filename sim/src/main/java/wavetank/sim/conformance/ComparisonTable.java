@@ -7,7 +7,7 @@ public final class ComparisonTable {
     private ComparisonTable() {}
 
     /** The titles of the columns, two lines. */
-    public static String head() {
+    public static String header() {
         return line("", "", "", "wave-", "", "", "", "", "", "", "real", "", "", "ratio", "", "")
                 + line(
                         "name",
@@ -29,26 +29,26 @@ public final class ComparisonTable {
     }
 
     /** One comparison, one line. */
-    public static String row(Comparison c) {
+    public static String row(TimingComparison c) {
         Quantiles s = c.simulated();
         String verdict = c.isOk() ? "ok" : "off";
-        String note = c.measure().note();
+        String note = c.measurement().note();
         return line(
-                c.measure().name(),
-                c.measure().title(),
-                c.measure().machine().label(),
+                c.measurement().name(),
+                c.measurement().title(),
+                c.measurement().machine().label(),
                 String.valueOf(s.count()),
-                ms(s.min()),
-                ms(s.at(0.25)),
-                ms(s.median()),
-                ms(s.at(0.75)),
-                ms(s.at(0.95)),
-                ms(s.max()),
+                formatMillis(s.min()),
+                formatMillis(s.quantile(0.25)),
+                formatMillis(s.median()),
+                formatMillis(s.quantile(0.75)),
+                formatMillis(s.quantile(0.95)),
+                formatMillis(s.max()),
                 String.valueOf(c.real().count()),
-                ms(c.real().median()),
-                ms(c.real().at(0.95)),
-                ratio(c.medianRatio()),
-                ratio(c.p95Ratio()),
+                formatMillis(c.real().median()),
+                formatMillis(c.real().quantile(0.95)),
+                formatRatio(c.medianRatio()),
+                formatRatio(c.p95Ratio()),
                 note.isEmpty() ? verdict : String.format(Locale.ROOT, "%-4s %s", verdict, note));
     }
 
@@ -61,11 +61,11 @@ public final class ComparisonTable {
                 + "\n";
     }
 
-    private static String ms(double value) {
+    private static String formatMillis(double value) {
         return String.format(Locale.ROOT, value < 1_000 ? "%.1f" : "%.0f", value);
     }
 
-    private static String ratio(double value) {
+    private static String formatRatio(double value) {
         return String.format(Locale.ROOT, "%.2f", value);
     }
 }

@@ -33,8 +33,8 @@ public final class Quantiles {
         return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
     }
 
-    /** The first sample that {@code share} of all lie below. */
-    public double at(double share) {
-        return sorted[Math.min(sorted.length - 1, (int) (share * sorted.length))];
+    /** The first sample that {@code fraction} of all lie below. */
+    public double quantile(double fraction) {
+        return sorted[Math.min(sorted.length - 1, (int) (fraction * sorted.length))];
     }
 }

@@ -14,30 +14,30 @@ final class RealSamples {
     /**
      * The values of one column of all these files, ms; empty fields are not measured.
      *
-     * @param rows the value that the first column must have, empty: any
+     * @param rowKey the value that the first column must have, empty: any
      */
-    static Quantiles read(List<String> files, String column, String rows) {
+    static Quantiles read(List<String> files, String column, String rowKey) {
         return new Quantiles(files.stream()
-                .flatMapToDouble(file -> values(file, column, rows))
+                .flatMapToDouble(file -> values(file, column, rowKey))
                 .toArray());
     }
 
-    private static DoubleStream values(String file, String column, String rows) {
-        List<String> lines = text(file + ".csv").lines().toList();
-        int place = List.of(lines.get(0).split(",", -1)).indexOf(column);
-        if (place < 0) {
+    private static DoubleStream values(String file, String column, String rowKey) {
+        List<String> lines = readResource(file + ".csv").lines().toList();
+        int columnIndex = List.of(lines.get(0).split(",", -1)).indexOf(column);
+        if (columnIndex < 0) {
             throw new AssertionError("no column " + column + " in " + file);
         }
         return lines.stream()
                 .skip(1)
                 .map(line -> List.of(line.split(",", -1)))
-                .filter(fields -> rows.isEmpty() || fields.get(0).equals(rows))
-                .map(fields -> fields.get(place))
+                .filter(fields -> rowKey.isEmpty() || fields.get(0).equals(rowKey))
+                .map(fields -> fields.get(columnIndex))
                 .filter(field -> !field.isEmpty())
                 .mapToDouble(Double::parseDouble);
     }
 
-    private static String text(String name) {
+    private static String readResource(String name) {
         try (InputStream in = RealSamples.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new AssertionError("the program lacks its file " + name);

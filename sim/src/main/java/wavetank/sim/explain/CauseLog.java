@@ -17,33 +17,33 @@ import wavetank.sim.cluster.ServerState;
 /** Notes what happens in groups and what led to it: a message to its sending, a sending to what its sender had just taken. */
 final class CauseLog implements ClusterObserver {
     /** As many events of a member as are kept to be found again. */
-    private static final int KEPT = 64;
+    private static final int MAX_EVENTS_PER_MEMBER = 64;
 
     /** As long as a chain gets; what went before is cut off. */
-    private static final int LONGEST = 40;
+    private static final int MAX_CHAIN_LENGTH = 40;
 
     /** One event of a member of a group. {@code server}: who took it, −1 = nobody in particular. */
     static final class Cause {
         final long step;
-        final long at;
+        final long time;
         final int server;
-        final String what;
+        final String description;
         final int depth;
-        final @Nullable Cause before;
+        final @Nullable Cause predecessor;
 
-        Cause(long step, long at, int server, String what, @Nullable Cause before) {
+        Cause(long step, long time, int server, String description, @Nullable Cause predecessor) {
             this.step = step;
-            this.at = at;
+            this.time = time;
             this.server = server;
-            this.what = what;
-            this.before = before != null && before.depth < LONGEST ? before : null;
-            this.depth = this.before == null ? 0 : this.before.depth + 1;
+            this.description = description;
+            this.predecessor = predecessor != null && predecessor.depth < MAX_CHAIN_LENGTH ? predecessor : null;
+            this.depth = this.predecessor == null ? 0 : this.predecessor.depth + 1;
         }
 
         /** From the first cause to this one. */
         List<Cause> chain() {
             List<Cause> chain = new ArrayList<>();
-            for (Cause cause = this; cause != null; cause = cause.before) {
+            for (Cause cause = this; cause != null; cause = cause.predecessor) {
                 chain.add(cause);
             }
             Collections.reverse(chain);
@@ -51,16 +51,16 @@ final class CauseLog implements ClusterObserver {
         }
     }
 
-    private final long wanted;
+    private final long targetStep;
     private final LongSupplier steps;
-    private final SortedMap<String, Deque<Cause>> latest = new TreeMap<>();
-    private @Nullable Cause outside;
+    private final SortedMap<String, Deque<Cause>> eventsByMember = new TreeMap<>();
+    private @Nullable Cause lastExternal;
     private @Nullable Cause last;
     private @Nullable Cause found;
 
-    /** Looks out for the step {@code wanted}; {@code steps} gives the number of the present one. */
-    CauseLog(long wanted, LongSupplier steps) {
-        this.wanted = wanted;
+    /** Looks out for the step {@code targetStep}; {@code steps} gives the number of the present one. */
+    CauseLog(long targetStep, LongSupplier steps) {
+        this.targetStep = targetStep;
         this.steps = steps;
     }
 
@@ -76,66 +76,73 @@ final class CauseLog implements ClusterObserver {
         return last;
     }
 
-    private Cause note(long now, int server, String what, @Nullable Cause before) {
-        Cause cause = new Cause(steps.getAsLong(), now, server, what, before);
+    private Cause record(long now, int server, String description, @Nullable Cause predecessor) {
+        Cause cause = new Cause(steps.getAsLong(), now, server, description, predecessor);
         last = cause;
-        if (cause.step == wanted) {
+        if (cause.step == targetStep) {
             found = cause;
         }
         return cause;
     }
 
-    private Deque<Cause> of(String group, int server) {
-        return latest.computeIfAbsent(group + " " + server, key -> new ArrayDeque<>());
+    private Deque<Cause> recentEvents(String group, int server) {
+        return eventsByMember.computeIfAbsent(group + " " + server, key -> new ArrayDeque<>());
     }
 
-    private void keep(String group, int server, Cause cause) {
-        Deque<Cause> kept = of(group, server);
-        kept.addLast(cause);
-        if (kept.size() > KEPT) {
-            kept.removeFirst();
+    private void remember(String group, int server, Cause cause) {
+        Deque<Cause> events = recentEvents(group, server);
+        events.addLast(cause);
+        if (events.size() > MAX_EVENTS_PER_MEMBER) {
+            events.removeFirst();
         }
     }
 
     @Override
-    public void delivered(long now, String group, Message m) {
-        Cause before = null;
-        for (Cause each : of(group, m.from)) {
-            before = each.at == m.scheduledAt() ? each : before;
+    public void onRaftMessage(long now, String group, Message m) {
+        Cause predecessor = null;
+        for (Cause candidate : recentEvents(group, m.from)) {
+            predecessor = candidate.time == m.scheduledAt() ? candidate : predecessor;
         }
-        if (before == null && outside != null && outside.at == m.scheduledAt()) {
-            before = outside;
+        if (predecessor == null && lastExternal != null && lastExternal.time == m.scheduledAt()) {
+            predecessor = lastExternal;
         }
-        keep(group, m.to, note(now, m.to, group + ": takes of #" + m.from + " " + m.toMessage(), before));
+        remember(group, m.to, record(now, m.to, group + ": takes of #" + m.from + " " + m.toMessage(), predecessor));
     }
 
     /** What a member does without a message is its timer's doing, or that of somebody outside. */
     @Override
-    public void settled(long now, String group, RaftView view) {
-        Cause newest = of(group, view.self()).peekLast();
+    public void afterStep(long now, String group, RaftView view) {
+        Cause newest = recentEvents(group, view.self()).peekLast();
         if (newest == null || newest.step != steps.getAsLong()) {
-            boolean asked = outside != null && outside.at == now;
-            String what = asked ? "does what it was asked" : "a timer runs out";
-            keep(group, view.self(), note(now, view.self(), group + ": " + what, asked ? outside : null));
+            boolean isRequested = lastExternal != null && lastExternal.time == now;
+            String description = isRequested ? "does what it was asked" : "a timer runs out";
+            remember(
+                    group,
+                    view.self(),
+                    record(now, view.self(), group + ": " + description, isRequested ? lastExternal : null));
         }
     }
 
     @Override
-    public void leadership(long now, String group, int server, boolean leader, long term) {
-        String what = leader ? "is told that it leads, term " : "is told that it does not lead, term ";
-        keep(
+    public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
+        String description = leader ? "is told that it leads, term " : "is told that it does not lead, term ";
+        remember(
                 group,
                 server,
-                note(now, server, group + ": " + what + term, of(group, server).peekLast()));
+                record(
+                        now,
+                        server,
+                        group + ": " + description + term,
+                        recentEvents(group, server).peekLast()));
     }
 
     @Override
-    public void client(long now, String user, String subject) {
-        outside = note(now, -1, "client: " + user + " -> " + subject, null);
+    public void onClientSend(long now, String user, String subject) {
+        lastExternal = record(now, -1, "client: " + user + " -> " + subject, null);
     }
 
     @Override
-    public void serverChanged(long now, int server, ServerState state) {
-        outside = note(now, server, "becomes " + state, null);
+    public void onServerStateChange(long now, int server, ServerState state) {
+        lastExternal = record(now, server, "becomes " + state, null);
     }
 }

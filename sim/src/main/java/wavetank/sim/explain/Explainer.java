@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.TreeSet;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.scenario.Group;
-import wavetank.sim.scenario.phrase.Names;
-import wavetank.sim.scenario.text.Suggest;
-import wavetank.sim.scenario.text.TextException;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.phrase.NameParser;
+import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.scenario.text.SyntaxException;
 
 /** Takes questions. */
 public final class Explainer {
@@ -24,94 +24,101 @@ public final class Explainer {
             "step N",
             "violation");
 
-    private final Stage stage;
+    private final ExplainContext context;
 
-    public Explainer(Stage stage) {
-        this.stage = stage;
+    public Explainer(ExplainContext context) {
+        this.context = context;
     }
 
     /**
      * Answers.
      *
      * @param words the question, such as {@code placement ORDERS}
-     * @throws QuestionException when that is no question, or names what is not there
+     * @throws InvalidQuestionException when that is no question, or names what is not there
      */
-    public Explanation answer(List<String> words) {
-        String what = words.isEmpty() ? "" : words.get(0);
-        List<String> rest = words.isEmpty() ? List.of() : words.subList(1, words.size());
-        return switch (what) {
-            case "placement" -> new PlacementQuestion(stage, this).answer(rest);
-            case "leader" -> new LeaderQuestion(stage).answer(group(said(rest, what), rest), rest);
-            case "lag" -> lag(rest);
-            case "quorum" -> new QuorumQuestion(stage).answer(rest.isEmpty() ? List.of() : List.of(group(rest, rest)));
-            case "peer-remove" -> new RemovalQuestion(stage, this).answer(rest);
-            case "step" -> new StepQuestion(stage).step(rest);
-            case "violation" -> new StepQuestion(stage).violation();
+    public Explanation explain(List<String> words) {
+        String topic = words.isEmpty() ? "" : words.get(0);
+        List<String> arguments = words.isEmpty() ? List.of() : words.subList(1, words.size());
+        return switch (topic) {
+            case "placement" -> new PlacementExplainer(context, this).explain(arguments);
+            case "leader" ->
+                new LeaderExplainer(context)
+                        .explain(resolveGroup(requireGroupArgument(arguments, topic), arguments), arguments);
+            case "lag" -> explainLag(arguments);
+            case "quorum" ->
+                new QuorumExplainer(context)
+                        .explain(arguments.isEmpty() ? List.of() : List.of(resolveGroup(arguments, arguments)));
+            case "peer-remove" -> new PeerRemoveExplainer(context, this).explain(arguments);
+            case "step" -> new StepExplainer(context).explainStep(arguments);
+            case "violation" -> new StepExplainer(context).explainViolation();
             default ->
-                throw new QuestionException(
-                        "unknown question '" + what + "' (there are: " + String.join("; ", QUESTIONS) + ")");
+                throw new InvalidQuestionException(
+                        "unknown question '" + topic + "' (there are: " + String.join("; ", QUESTIONS) + ")");
         };
     }
 
-    private static List<String> said(List<String> rest, String what) {
-        if (rest.isEmpty()) {
-            throw new QuestionException("'" + what + "' needs a group: a stream, 'STREAM > CONSUMER' or meta");
+    private static List<String> requireGroupArgument(List<String> arguments, String topic) {
+        if (arguments.isEmpty()) {
+            throw new InvalidQuestionException("'" + topic + "' needs a group: a stream, 'STREAM > CONSUMER' or meta");
         }
-        return rest;
+        return arguments;
     }
 
-    private Explanation lag(List<String> rest) {
-        if (rest.size() < 2) {
-            throw new QuestionException("'lag' needs a group and a server: lag ORDERS n1");
+    private Explanation explainLag(List<String> arguments) {
+        if (arguments.size() < 2) {
+            throw new InvalidQuestionException("'lag' needs a group and a server: lag ORDERS n1");
         }
-        List<String> group = rest.subList(0, rest.size() - 1);
-        return new LagQuestion(stage).answer(group(group, rest), server(rest.get(rest.size() - 1)));
+        List<String> group = arguments.subList(0, arguments.size() - 1);
+        return new LagExplainer(context)
+                .explain(resolveGroup(group, arguments), resolveServer(arguments.get(arguments.size() - 1)));
     }
 
-    private Group group(List<String> words, List<String> all) {
+    private GroupRef resolveGroup(List<String> words, List<String> arguments) {
         String text = String.join(" ", words);
-        Group group;
+        GroupRef group;
         try {
-            group = Names.group(text);
-        } catch (TextException e) {
-            throw new QuestionException(
-                    "'" + String.join(" ", all) + "' names no group (a stream, 'STREAM > CONSUMER' or meta)");
+            group = NameParser.group(text);
+        } catch (SyntaxException e) {
+            throw new InvalidQuestionException(
+                    "'" + String.join(" ", arguments) + "' names no group (a stream, 'STREAM > CONSUMER' or meta)");
         }
-        if (!stage.allGroups().contains(group)) {
-            List<String> known = stage.allGroups().stream().map(Group::text).toList();
-            String what = group instanceof Group.Consumer ? "consumer" : "stream";
-            throw new QuestionException("unknown " + what + " '" + group.text() + "'" + near(group.text(), known));
+        if (!context.allGroups().contains(group)) {
+            List<String> known =
+                    context.allGroups().stream().map(GroupRef::text).toList();
+            String kind = group instanceof GroupRef.Consumer ? "consumer" : "stream";
+            throw new InvalidQuestionException(
+                    "unknown " + kind + " '" + group.text() + "'" + suggestion(group.text(), known));
         }
         return group;
     }
 
     /** A stream that is there. */
-    StreamAssignment stream(String name) {
+    StreamAssignment resolveStream(String name) {
         List<String> known = new ArrayList<>();
-        for (StreamAssignment each : stage.streams()) {
-            if (each.name().equals(name)) {
-                return each;
+        for (StreamAssignment stream : context.streams()) {
+            if (stream.name().equals(name)) {
+                return stream;
             }
-            known.add(each.name());
+            known.add(stream.name());
         }
-        throw new QuestionException("unknown stream '" + name + "'" + near(name, known));
+        throw new InvalidQuestionException("unknown stream '" + name + "'" + suggestion(name, known));
     }
 
     /** A server that is there. */
-    SimServer server(String name) {
-        SimServer server = stage.cluster().server(name);
+    SimServer resolveServer(String name) {
+        SimServer server = context.cluster().server(name);
         if (server == null) {
             List<String> known =
-                    stage.cluster().servers().stream().map(SimServer::name).toList();
-            throw new QuestionException("unknown server '" + name + "'" + near(name, known));
+                    context.cluster().servers().stream().map(SimServer::name).toList();
+            throw new InvalidQuestionException("unknown server '" + name + "'" + suggestion(name, known));
         }
         return server;
     }
 
-    private static String near(String name, List<String> known) {
-        String near = Suggest.didYouMean(name, known);
-        if (!near.isEmpty()) {
-            return near;
+    private static String suggestion(String name, List<String> known) {
+        String didYouMean = SpellingSuggester.didYouMean(name, known);
+        if (!didYouMean.isEmpty()) {
+            return didYouMean;
         }
         return known.isEmpty()
                 ? " (there is none)"

@@ -10,88 +10,88 @@ import wavetank.core.api.SubscriptionList;
 final class AccountzJson {
     private AccountzJson() {}
 
-    static void write(JsonOut out, AccountReport report) {
-        out.text("server_id", report.serverId());
+    static void write(GoJsonWriter out, AccountReport report) {
+        out.string("server_id", report.serverId());
         out.time("now", report.now());
-        out.textUnlessEmpty("system_account", report.systemAccount());
-        out.textsUnlessEmpty("accounts", report.accounts());
+        out.stringUnlessEmpty("system_account", report.systemAccount());
+        out.stringsUnlessEmpty("accounts", report.accounts());
         out.objectUnlessNull("account_detail", report.detail(), AccountzJson::writeDetail);
     }
 
     static AccountReport read(JsonObject in) {
         JsonObject detail = in.object("account_detail");
         return new AccountReport(
-                in.text("server_id"),
+                in.string("server_id"),
                 in.time("now"),
-                in.text("system_account"),
-                in.texts("accounts"),
+                in.string("system_account"),
+                in.strings("accounts"),
                 detail == null ? null : readDetail(detail));
     }
 
-    static void writeDetail(JsonOut out, AccountReport.Detail detail) {
-        out.text("account_name", detail.name());
+    static void writeDetail(GoJsonWriter out, AccountReport.Detail detail) {
+        out.string("account_name", detail.name());
         out.time("update_time", detail.updated());
-        out.flagUnlessFalse("is_system", detail.system());
-        out.flag("expired", detail.expired());
-        out.flag("complete", detail.complete());
-        out.flag("jetstream_enabled", detail.jetStream());
+        out.boolUnlessFalse("is_system", detail.system());
+        out.bool("expired", detail.expired());
+        out.bool("complete", detail.complete());
+        out.bool("jetstream_enabled", detail.jetStream());
         out.number("leafnode_connections", detail.leafNodes());
         out.number("client_connections", detail.clients());
         out.number("subscriptions", detail.subscriptions());
-        out.objectsUnlessEmpty("exports", detail.exports(), (into, export) -> {
-            into.text("subject", export.subject());
-            into.text("type", export.type());
-            into.textUnlessEmpty("response_type", export.responseType());
+        out.objectsUnlessEmpty("exports", detail.exports(), (nested, export) -> {
+            nested.string("subject", export.subject());
+            nested.string("type", export.type());
+            nested.stringUnlessEmpty("response_type", export.responseType());
         });
         out.objectsUnlessEmpty("imports", detail.imports(), AccountzJson::writeImport);
-        out.textUnlessEmpty("name_tag", detail.nameTag());
-        out.object("sublist_stats", into -> writeStats(into, detail.sublist()));
+        out.stringUnlessEmpty("name_tag", detail.nameTag());
+        out.object("sublist_stats", nested -> writeStats(nested, detail.sublist()));
     }
 
-    private static void writeImport(JsonOut out, AccountReport.Import service) {
-        out.text("subject", service.subject());
-        out.text("account", service.account());
-        out.textUnlessEmpty("to", service.to());
-        out.textUnlessEmpty("local_subject", service.localSubject());
-        out.text("type", service.type());
-        out.flag("invalid", service.invalid());
-        out.flag("share", service.share());
-        out.flag("tracking", service.tracking());
+    private static void writeImport(GoJsonWriter out, AccountReport.Import service) {
+        out.string("subject", service.subject());
+        out.string("account", service.account());
+        out.stringUnlessEmpty("to", service.to());
+        out.stringUnlessEmpty("local_subject", service.localSubject());
+        out.string("type", service.type());
+        out.bool("invalid", service.invalid());
+        out.bool("share", service.share());
+        out.bool("tracking", service.tracking());
     }
 
     static AccountReport.Detail readDetail(JsonObject in) {
         return new AccountReport.Detail(
-                in.text("account_name"),
+                in.string("account_name"),
                 in.time("update_time"),
-                in.flag("is_system"),
-                in.flag("expired"),
-                in.flag("complete"),
-                in.flag("jetstream_enabled"),
+                in.bool("is_system"),
+                in.bool("expired"),
+                in.bool("complete"),
+                in.bool("jetstream_enabled"),
                 in.integer("leafnode_connections"),
                 in.integer("client_connections"),
                 in.integer("subscriptions"),
                 in.objects("exports").stream()
-                        .map(each -> new AccountReport.Export(
-                                each.text("subject"), each.text("type"), each.text("response_type")))
+                        .map(json -> new AccountReport.Export(
+                                json.string("subject"), json.string("type"), json.string("response_type")))
                         .toList(),
                 in.objects("imports").stream().map(AccountzJson::readImport).toList(),
-                in.text("name_tag"),
+                in.string("name_tag"),
                 readStats(in.objectOrEmpty("sublist_stats")));
     }
 
     private static AccountReport.Import readImport(JsonObject in) {
         return new AccountReport.Import(
-                in.text("subject"),
-                in.text("account"),
-                in.text("to"),
-                in.text("local_subject"),
-                in.text("type"),
-                in.flag("invalid"),
-                in.flag("share"),
-                in.flag("tracking"));
+                in.string("subject"),
+                in.string("account"),
+                in.string("to"),
+                in.string("local_subject"),
+                in.string("type"),
+                in.bool("invalid"),
+                in.bool("share"),
+                in.bool("tracking"));
     }
 
-    private static void writeStats(JsonOut out, SublistStats stats) {
+    private static void writeStats(GoJsonWriter out, SublistStats stats) {
         out.number("num_subscriptions", stats.subscriptions());
         out.number("num_cache", stats.cached());
         out.number("num_inserts", stats.inserts());
@@ -114,8 +114,8 @@ final class AccountzJson {
                 in.decimal("avg_fanout"));
     }
 
-    static void writeSubscriptions(JsonOut out, SubscriptionList list) {
-        out.text("server_id", list.serverId());
+    static void writeSubscriptions(GoJsonWriter out, SubscriptionList list) {
+        out.string("server_id", list.serverId());
         out.time("now", list.now());
         writeStats(out, list.stats());
         out.number("total", list.total());
@@ -126,7 +126,7 @@ final class AccountzJson {
 
     static SubscriptionList readSubscriptions(JsonObject in) {
         return new SubscriptionList(
-                in.text("server_id"),
+                in.string("server_id"),
                 in.time("now"),
                 readStats(in),
                 in.integer("total"),
@@ -135,47 +135,47 @@ final class AccountzJson {
                 ConnzJson.readSubscriptions(in, "subscriptions_list"));
     }
 
-    static void writeStats(JsonOut out, MonitorData.AccountStats stats) {
-        out.text("server_id", stats.serverId());
+    static void writeStats(GoJsonWriter out, MonitorData.AccountStats stats) {
+        out.string("server_id", stats.serverId());
         out.time("now", stats.now());
         out.objects("account_statz", stats.accounts(), AccountzJson::writeStat);
     }
 
-    static void writeStat(JsonOut out, MonitorData.AccountStat stat) {
-        out.text("acc", stat.account());
-        out.text("name", stat.name());
+    static void writeStat(GoJsonWriter out, MonitorData.AccountStat stat) {
+        out.string("acc", stat.account());
+        out.string("name", stat.name());
         out.number("conns", stat.connections());
         out.number("leafnodes", stat.leafNodes());
         out.number("total_conns", stat.totalConnections());
         out.number("num_subscriptions", stat.subscriptions());
-        out.object("sent", into -> writeTraffic(into, stat.sent()));
-        out.object("received", into -> writeTraffic(into, stat.received()));
+        out.object("sent", nested -> writeTraffic(nested, stat.sent()));
+        out.object("received", nested -> writeTraffic(nested, stat.received()));
         out.number("slow_consumers", stat.slowConsumers());
     }
 
-    private static void writeTraffic(JsonOut out, MonitorData.Traffic traffic) {
+    private static void writeTraffic(GoJsonWriter out, MonitorData.Traffic traffic) {
         writeData(out, traffic.all());
-        out.object("gateways", into -> writeData(into, traffic.gateways()));
-        out.object("routes", into -> writeData(into, traffic.routes()));
-        out.object("leafs", into -> writeData(into, traffic.leafNodes()));
+        out.object("gateways", nested -> writeData(nested, traffic.gateways()));
+        out.object("routes", nested -> writeData(nested, traffic.routes()));
+        out.object("leafs", nested -> writeData(nested, traffic.leafNodes()));
     }
 
-    private static void writeData(JsonOut out, DataStats data) {
+    private static void writeData(GoJsonWriter out, DataStats data) {
         out.number("msgs", data.msgs());
         out.number("bytes", data.bytes());
     }
 
     static MonitorData.AccountStats readStatz(JsonObject in) {
         return new MonitorData.AccountStats(
-                in.text("server_id"),
+                in.string("server_id"),
                 in.time("now"),
                 in.objects("account_statz").stream().map(AccountzJson::readStat).toList());
     }
 
     private static MonitorData.AccountStat readStat(JsonObject in) {
         return new MonitorData.AccountStat(
-                in.text("acc"),
-                in.text("name"),
+                in.string("acc"),
+                in.string("name"),
                 in.integer("conns"),
                 in.integer("leafnodes"),
                 in.integer("total_conns"),

@@ -18,230 +18,237 @@ public final class AdvisoryJson {
     private AdvisoryJson() {}
 
     /** The body of the message that carries it. */
-    public static Payload write(Advisory.Notice notice) {
+    public static Payload write(Advisory.Event notice) {
         Advisory advisory = notice.advisory();
-        if (advisory instanceof Advisory.ServerLeaves leaves) {
-            return Payload.of(JsonOut.object(out -> MonitorJson.writeServer(out, leaves.server())));
+        if (advisory instanceof Advisory.ServerShutdown shutdown) {
+            return Payload.of(GoJsonWriter.object(out -> MonitorJson.writeServer(out, shutdown.server())));
         }
-        return Payload.of(JsonOut.object(out -> {
-            out.text("type", advisory.type());
-            out.text("id", notice.id());
+        return Payload.of(GoJsonWriter.object(out -> {
+            out.string("type", advisory.type());
+            out.string("id", notice.id());
             out.time("timestamp", notice.time());
-            members(out, advisory);
+            writeFields(out, advisory);
         }));
     }
 
-    private static void members(JsonOut out, Advisory advisory) {
+    private static void writeFields(GoJsonWriter out, Advisory advisory) {
         if (advisory instanceof Advisory.ApiAudit audit) {
-            audit(out, audit);
+            writeAudit(out, audit);
         } else if (advisory instanceof Advisory.ClientConnect connect) {
-            out.object("server", into -> MonitorJson.writeServer(into, connect.server()));
-            out.object("client", into -> client(into, connect.client(), null));
-        } else if (advisory instanceof Advisory.ClientDisconnect gone) {
-            out.object("server", into -> MonitorJson.writeServer(into, gone.server()));
-            out.object("client", into -> client(into, gone.client(), gone.stop()));
-            out.object("sent", into -> data(into, gone.sent()));
-            out.object("received", into -> data(into, gone.received()));
-            out.text("reason", gone.reason());
+            out.object("server", nested -> MonitorJson.writeServer(nested, connect.server()));
+            out.object("client", nested -> writeClient(nested, connect.client(), null));
+        } else if (advisory instanceof Advisory.ClientDisconnect disconnect) {
+            out.object("server", nested -> MonitorJson.writeServer(nested, disconnect.server()));
+            out.object("client", nested -> writeClient(nested, disconnect.client(), disconnect.stop()));
+            out.object("sent", nested -> writeDataStats(nested, disconnect.sent()));
+            out.object("received", nested -> writeDataStats(nested, disconnect.received()));
+            out.string("reason", disconnect.reason());
         } else if (advisory instanceof Advisory.AccountConnections connections) {
-            out.object("server", into -> MonitorJson.writeServer(into, connections.server()));
+            out.object("server", nested -> MonitorJson.writeServer(nested, connections.server()));
             AccountzJson.writeStat(out, connections.stat());
         } else if (advisory instanceof Advisory.DomainLeaderElected elected) {
-            out.text("leader", elected.leader());
-            replicas(out, elected.replicas());
-            out.text("cluster", elected.cluster());
-            out.textUnlessEmpty("domain", elected.domain());
+            out.string("leader", elected.leader());
+            writeReplicas(out, elected.replicas());
+            out.string("cluster", elected.cluster());
+            out.stringUnlessEmpty("domain", elected.domain());
         } else if (advisory instanceof Advisory.ServerRemoved removed) {
-            server(out, removed.server(), removed.serverId(), "", removed.cluster(), removed.domain());
-        } else if (advisory instanceof Advisory.ServerOutOfSpace full) {
-            server(out, full.server(), full.serverId(), full.stream(), full.cluster(), full.domain());
+            writeServerFields(out, removed.server(), removed.serverId(), "", removed.cluster(), removed.domain());
+        } else if (advisory instanceof Advisory.ServerOutOfSpace outOfSpace) {
+            writeServerFields(
+                    out,
+                    outOfSpace.server(),
+                    outOfSpace.serverId(),
+                    outOfSpace.stream(),
+                    outOfSpace.cluster(),
+                    outOfSpace.domain());
         } else if (advisory instanceof Advisory.ApiLimitReached limit) {
-            out.text("server", limit.server());
-            out.textUnlessEmpty("domain", limit.domain());
+            out.string("server", limit.server());
+            out.stringUnlessEmpty("domain", limit.domain());
             out.number("dropped", limit.dropped());
         } else {
-            ofAsset(out, advisory);
+            writeAssetFields(out, advisory);
         }
     }
 
-    private static void ofAsset(JsonOut out, Advisory advisory) {
+    private static void writeAssetFields(GoJsonWriter out, Advisory advisory) {
         if (advisory instanceof Advisory.StreamLeaderElected elected) {
-            asset(out, elected.account(), elected.stream(), "");
-            out.text("leader", elected.leader());
-            replicas(out, elected.replicas());
-            out.textUnlessEmpty("domain", elected.domain());
+            writeAssetNames(out, elected.account(), elected.stream(), "");
+            out.string("leader", elected.leader());
+            writeReplicas(out, elected.replicas());
+            out.stringUnlessEmpty("domain", elected.domain());
         } else if (advisory instanceof Advisory.BatchAbandoned abandoned) {
-            asset(out, abandoned.account(), abandoned.stream(), "");
-            out.textUnlessEmpty("domain", abandoned.domain());
-            out.text("batch", abandoned.batch());
-            out.text("reason", abandoned.reason());
+            writeAssetNames(out, abandoned.account(), abandoned.stream(), "");
+            out.stringUnlessEmpty("domain", abandoned.domain());
+            out.string("batch", abandoned.batch());
+            out.string("reason", abandoned.reason());
         } else if (advisory instanceof Advisory.StreamQuorumLost lost) {
-            asset(out, lost.account(), lost.stream(), "");
-            replicas(out, lost.replicas());
-            out.textUnlessEmpty("domain", lost.domain());
+            writeAssetNames(out, lost.account(), lost.stream(), "");
+            writeReplicas(out, lost.replicas());
+            out.stringUnlessEmpty("domain", lost.domain());
         } else if (advisory instanceof Advisory.ConsumerLeaderElected elected) {
-            asset(out, elected.account(), elected.stream(), elected.consumer());
-            out.text("leader", elected.leader());
-            replicas(out, elected.replicas());
-            out.textUnlessEmpty("domain", elected.domain());
+            writeAssetNames(out, elected.account(), elected.stream(), elected.consumer());
+            out.string("leader", elected.leader());
+            writeReplicas(out, elected.replicas());
+            out.stringUnlessEmpty("domain", elected.domain());
         } else if (advisory instanceof Advisory.ConsumerQuorumLost lost) {
-            asset(out, lost.account(), lost.stream(), lost.consumer());
-            replicas(out, lost.replicas());
-            out.textUnlessEmpty("domain", lost.domain());
+            writeAssetNames(out, lost.account(), lost.stream(), lost.consumer());
+            writeReplicas(out, lost.replicas());
+            out.stringUnlessEmpty("domain", lost.domain());
         } else if (advisory instanceof Advisory.StreamAction action) {
-            asset(out, "", action.stream(), "");
-            out.text("action", action.act().name().toLowerCase(Locale.ROOT));
-            out.textUnlessEmpty("domain", action.domain());
+            writeAssetNames(out, "", action.stream(), "");
+            out.string("action", action.action().name().toLowerCase(Locale.ROOT));
+            out.stringUnlessEmpty("domain", action.domain());
         } else if (advisory instanceof Advisory.ConsumerAction action) {
-            asset(out, "", action.stream(), action.consumer());
-            out.text("action", action.act().name().toLowerCase(Locale.ROOT));
-            out.textUnlessEmpty("domain", action.domain());
-        } else if (advisory instanceof Advisory.BackupBegun begun) {
-            asset(out, "", begun.stream(), "");
-            out.objectUnlessNull("state", begun.state(), StreamJson::writeState);
-            out.object("client", into -> asker(into, begun.client()));
-            out.textUnlessEmpty("domain", begun.domain());
-        } else if (advisory instanceof Advisory.BackupEnded ended) {
-            asset(out, "", ended.stream(), "");
+            writeAssetNames(out, "", action.stream(), action.consumer());
+            out.string("action", action.action().name().toLowerCase(Locale.ROOT));
+            out.stringUnlessEmpty("domain", action.domain());
+        } else if (advisory instanceof Advisory.BackupStarted started) {
+            writeAssetNames(out, "", started.stream(), "");
+            out.objectUnlessNull("state", started.state(), StreamJson::writeState);
+            out.object("client", nested -> writeRequester(nested, started.client()));
+            out.stringUnlessEmpty("domain", started.domain());
+        } else if (advisory instanceof Advisory.BackupCompleted ended) {
+            writeAssetNames(out, "", ended.stream(), "");
             out.time("start", ended.start());
             out.time("end", ended.end());
             if (ended.bytes() >= 0) {
                 out.number("bytes", ended.bytes());
             }
-            out.object("client", into -> asker(into, ended.client()));
-            out.textUnlessEmpty("domain", ended.domain());
+            out.object("client", nested -> writeRequester(nested, ended.client()));
+            out.stringUnlessEmpty("domain", ended.domain());
         } else {
-            ofConsumer(out, advisory);
+            writeConsumerFields(out, advisory);
         }
     }
 
-    private static void ofConsumer(JsonOut out, Advisory advisory) {
+    private static void writeConsumerFields(GoJsonWriter out, Advisory advisory) {
         if (advisory instanceof Advisory.ConsumerPause pause) {
-            asset(out, "", pause.stream(), pause.consumer());
-            out.flag("paused", pause.paused());
+            writeAssetNames(out, "", pause.stream(), pause.consumer());
+            out.bool("paused", pause.paused());
             out.time("pause_until", pause.until());
-            out.textUnlessEmpty("domain", pause.domain());
+            out.stringUnlessEmpty("domain", pause.domain());
         } else if (advisory instanceof Advisory.MaxDeliver exceeded) {
-            asset(out, "", exceeded.stream(), exceeded.consumer());
+            writeAssetNames(out, "", exceeded.stream(), exceeded.consumer());
             out.number("stream_seq", exceeded.streamSeq());
             out.number("deliveries", exceeded.deliveries());
-            out.textUnlessEmpty("domain", exceeded.domain());
+            out.stringUnlessEmpty("domain", exceeded.domain());
         } else if (advisory instanceof Advisory.Nak nak) {
-            asset(out, "", nak.stream(), nak.consumer());
+            writeAssetNames(out, "", nak.stream(), nak.consumer());
             out.number("consumer_seq", nak.consumerSeq());
             out.number("stream_seq", nak.streamSeq());
             out.number("deliveries", nak.deliveries());
-            out.textUnlessEmpty("domain", nak.domain());
-        } else if (advisory instanceof Advisory.Terminated end) {
-            asset(out, "", end.stream(), end.consumer());
-            out.number("consumer_seq", end.consumerSeq());
-            out.number("stream_seq", end.streamSeq());
-            out.number("deliveries", end.deliveries());
-            out.textUnlessEmpty("reason", end.reason());
-            out.textUnlessEmpty("domain", end.domain());
+            out.stringUnlessEmpty("domain", nak.domain());
+        } else if (advisory instanceof Advisory.Terminated terminated) {
+            writeAssetNames(out, "", terminated.stream(), terminated.consumer());
+            out.number("consumer_seq", terminated.consumerSeq());
+            out.number("stream_seq", terminated.streamSeq());
+            out.number("deliveries", terminated.deliveries());
+            out.stringUnlessEmpty("reason", terminated.reason());
+            out.stringUnlessEmpty("domain", terminated.domain());
         } else if (advisory instanceof Advisory.ConsumerAck ack) {
-            asset(out, "", ack.stream(), ack.consumer());
+            writeAssetNames(out, "", ack.stream(), ack.consumer());
             out.number("consumer_seq", ack.consumerSeq());
             out.number("stream_seq", ack.streamSeq());
             out.number("ack_time", ack.ackNanos());
             out.number("deliveries", ack.deliveries());
-            out.textUnlessEmpty("domain", ack.domain());
+            out.stringUnlessEmpty("domain", ack.domain());
         } else if (advisory instanceof Advisory.ConsumerPinned pinned) {
-            asset(out, pinned.account(), pinned.stream(), pinned.consumer());
-            out.textUnlessEmpty("domain", pinned.domain());
-            out.text("group", pinned.group());
-            out.text("pinned_id", pinned.client());
-        } else if (advisory instanceof Advisory.ConsumerUnpinned free) {
-            asset(out, free.account(), free.stream(), free.consumer());
-            out.textUnlessEmpty("domain", free.domain());
-            out.text("group", free.group());
-            out.text("reason", free.reason());
+            writeAssetNames(out, pinned.account(), pinned.stream(), pinned.consumer());
+            out.stringUnlessEmpty("domain", pinned.domain());
+            out.string("group", pinned.group());
+            out.string("pinned_id", pinned.client());
+        } else if (advisory instanceof Advisory.ConsumerUnpinned unpinned) {
+            writeAssetNames(out, unpinned.account(), unpinned.stream(), unpinned.consumer());
+            out.stringUnlessEmpty("domain", unpinned.domain());
+            out.string("group", unpinned.group());
+            out.string("reason", unpinned.reason());
         } else {
             throw new AssertionError(advisory);
         }
     }
 
-    private static void asset(JsonOut out, String account, String stream, String consumer) {
-        out.textUnlessEmpty("account", account);
-        out.text("stream", stream);
-        out.textUnlessEmpty("consumer", consumer);
+    private static void writeAssetNames(GoJsonWriter out, String account, String stream, String consumer) {
+        out.stringUnlessEmpty("account", account);
+        out.string("stream", stream);
+        out.stringUnlessEmpty("consumer", consumer);
     }
 
-    private static void replicas(JsonOut out, List<PeerInfo> replicas) {
+    private static void writeReplicas(GoJsonWriter out, List<PeerInfo> replicas) {
         out.objects("replicas", replicas, ClusterJson::writePeer);
     }
 
-    private static void server(JsonOut out, String name, String id, String stream, String cluster, String domain) {
-        out.text("server", name);
-        out.text("server_id", id);
-        out.textUnlessEmpty("stream", stream);
-        out.text("cluster", cluster);
-        out.textUnlessEmpty("domain", domain);
+    private static void writeServerFields(
+            GoJsonWriter out, String name, String id, String stream, String cluster, String domain) {
+        out.string("server", name);
+        out.string("server_id", id);
+        out.stringUnlessEmpty("stream", stream);
+        out.string("cluster", cluster);
+        out.stringUnlessEmpty("domain", domain);
     }
 
     /** Of a call straight from the system account nothing is known of who made it: no {@code Nats-Request-Info} comes with it. */
-    private static void audit(JsonOut out, Advisory.ApiAudit audit) {
-        ClientInfo client = audit.call().client();
-        out.text("server", audit.server());
-        if (audit.call().isOfNobody()) {
-            out.nothing("client");
+    private static void writeAudit(GoJsonWriter out, Advisory.ApiAudit audit) {
+        ClientInfo client = audit.request().client();
+        out.string("server", audit.server());
+        if (audit.request().isInternal()) {
+            out.nullValue("client");
         } else {
-            out.object("client", into -> {
+            out.object("client", nested -> {
                 if (!client.account().equals(SYSTEM_ACCOUNT)) {
-                    asker(into, client);
+                    writeRequester(nested, client);
                 }
             });
         }
-        out.text("subject", audit.call().subject());
-        out.textUnlessEmpty("request", audit.call().body().text());
-        out.text("response", ResponseWriter.write(audit.response()).text());
-        out.textUnlessEmpty("domain", audit.domain());
+        out.string("subject", audit.request().subject());
+        out.stringUnlessEmpty("request", audit.request().body().text());
+        out.string("response", ResponseWriter.write(audit.response()).text());
+        out.stringUnlessEmpty("domain", audit.domain());
     }
 
     /** A client as other servers are told of it with its request. */
-    private static void asker(JsonOut out, ClientInfo client) {
+    private static void writeRequester(GoJsonWriter out, ClientInfo client) {
         ClientSession session = client.session();
         if (session != null) {
-            who(out, client, session);
+            writeClientIdentity(out, client, session);
             out.numberUnlessZero("rtt", session.rttNanos());
-            out.textUnlessEmpty("server", session.server());
-            out.textUnlessEmpty("cluster", client.cluster());
-            out.textsUnlessEmpty("alts", client.alternates());
-            kind(out);
+            out.stringUnlessEmpty("server", session.server());
+            out.stringUnlessEmpty("cluster", client.cluster());
+            out.stringsUnlessEmpty("alts", client.alternates());
+            writeClientKind(out);
         }
     }
 
     /** A client as its own server tells of it; {@code stop}: when it left. */
-    private static void client(JsonOut out, ClientInfo client, @Nullable Instant stop) {
+    private static void writeClient(GoJsonWriter out, ClientInfo client, @Nullable Instant stop) {
         ClientSession session = client.session();
         if (session != null) {
-            who(out, client, session);
+            writeClientIdentity(out, client, session);
             if (stop != null) {
                 out.numberUnlessZero("rtt", session.rttNanos());
                 out.time("stop", stop);
             }
-            out.text("name_tag", client.account());
-            kind(out);
+            out.string("name_tag", client.account());
+            writeClientKind(out);
         }
     }
 
-    private static void who(JsonOut out, ClientInfo client, ClientSession session) {
+    private static void writeClientIdentity(GoJsonWriter out, ClientInfo client, ClientSession session) {
         out.time("start", session.start());
-        out.textUnlessEmpty("host", session.host());
+        out.stringUnlessEmpty("host", session.host());
         out.number("id", session.id());
-        out.text("acc", client.account());
-        out.textUnlessEmpty("user", client.user());
-        out.textUnlessEmpty("name", session.name());
-        out.textUnlessEmpty("lang", session.language());
-        out.textUnlessEmpty("ver", session.version());
+        out.string("acc", client.account());
+        out.stringUnlessEmpty("user", client.user());
+        out.stringUnlessEmpty("name", session.name());
+        out.stringUnlessEmpty("lang", session.language());
+        out.stringUnlessEmpty("ver", session.version());
     }
 
-    private static void kind(JsonOut out) {
-        out.text("kind", "Client");
-        out.text("client_type", "nats");
+    private static void writeClientKind(GoJsonWriter out) {
+        out.string("kind", "Client");
+        out.string("client_type", "nats");
     }
 
-    private static void data(JsonOut out, DataStats data) {
+    private static void writeDataStats(GoJsonWriter out, DataStats data) {
         out.number("msgs", data.msgs());
         out.number("bytes", data.bytes());
     }

@@ -18,32 +18,32 @@ public final class BackupJson {
     private BackupJson() {}
 
     public static byte[] write(StreamMeta stream) {
-        return JsonOut.object(out -> {
+        return GoJsonWriter.object(out -> {
             out.time(CREATED, stream.created());
             StreamJson.writeConfig(out, stream.config());
         });
     }
 
     public static byte[] write(ConsumerMeta consumer) {
-        return JsonOut.object(out -> {
+        return GoJsonWriter.object(out -> {
             out.time(CREATED, consumer.created());
-            out.text("Name", consumer.name());
+            out.string("Name", consumer.name());
             ConsumerJson.writeConfig(out, consumer.config());
         });
     }
 
     /** A {@link JsonException} says what is wrong. */
-    public static StreamMeta stream(byte[] file) {
+    public static StreamMeta readStreamMeta(byte[] file) {
         JsonObject in = JsonObject.parse(file);
         return new StreamMeta(in.time(CREATED), StreamJson.readConfig(in));
     }
 
     /** A {@link JsonException} says what is wrong. */
-    public static ConsumerMeta consumer(byte[] file) {
+    public static ConsumerMeta readConsumerMeta(byte[] file) {
         JsonObject in = JsonObject.parse(file);
         ConsumerConfig.Builder config = ConsumerJson.readConfig(in).toBuilder();
         Instant pause = config.pauseUntil;
         config.pauseUntil = pause == null || ApiTime.isZero(pause) ? null : pause;
-        return new ConsumerMeta(in.time(CREATED), in.text("Name"), config.build());
+        return new ConsumerMeta(in.time(CREATED), in.string("Name"), config.build());
     }
 }

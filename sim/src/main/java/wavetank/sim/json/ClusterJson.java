@@ -13,13 +13,13 @@ import wavetank.core.api.PeerInfo;
 final class ClusterJson {
     private ClusterJson() {}
 
-    static void writeCluster(JsonOut out, ClusterInfo cluster) {
-        out.textUnlessEmpty("name", cluster.name());
-        out.textUnlessEmpty("raft_group", cluster.raftGroup());
-        out.textUnlessEmpty("leader", cluster.leader());
+    static void writeCluster(GoJsonWriter out, ClusterInfo cluster) {
+        out.stringUnlessEmpty("name", cluster.name());
+        out.stringUnlessEmpty("raft_group", cluster.raftGroup());
+        out.stringUnlessEmpty("leader", cluster.leader());
         out.timeUnlessZero("leader_since", cluster.leaderSince());
-        out.flagUnlessFalse("system_account", cluster.systemAccount());
-        out.textUnlessEmpty("traffic_account", cluster.trafficAccount());
+        out.boolUnlessFalse("system_account", cluster.systemAccount());
+        out.stringUnlessEmpty("traffic_account", cluster.trafficAccount());
         out.objectsUnlessEmpty("replicas", cluster.replicas(), ClusterJson::writePeer);
     }
 
@@ -27,42 +27,42 @@ final class ClusterJson {
         return in == null
                 ? null
                 : new ClusterInfo(
-                        in.text("name"),
-                        in.text("raft_group"),
-                        in.text("leader"),
+                        in.string("name"),
+                        in.string("raft_group"),
+                        in.string("leader"),
                         in.time("leader_since"),
-                        in.flag("system_account"),
-                        in.text("traffic_account"),
+                        in.bool("system_account"),
+                        in.string("traffic_account"),
                         readPeers(in));
     }
 
-    static void writePeer(JsonOut out, PeerInfo peer) {
-        out.text("name", peer.name());
-        out.flag("current", peer.current());
-        out.flagUnlessFalse("offline", peer.offline());
+    static void writePeer(GoJsonWriter out, PeerInfo peer) {
+        out.string("name", peer.name());
+        out.bool("current", peer.current());
+        out.boolUnlessFalse("offline", peer.offline());
         out.number("active", peer.activeNanos());
         out.numberUnlessZero("lag", peer.lag());
-        out.text("peer", peer.peer());
+        out.string("peer", peer.peer());
     }
 
     private static List<PeerInfo> readPeers(JsonObject in) {
         List<PeerInfo> peers = new ArrayList<>();
         for (JsonObject peer : in.objects("replicas")) {
             peers.add(new PeerInfo(
-                    peer.text("name"),
-                    peer.flag("current"),
-                    peer.flag("offline"),
+                    peer.string("name"),
+                    peer.bool("current"),
+                    peer.bool("offline"),
                     peer.number("active"),
                     peer.number("lag"),
-                    peer.text("peer")));
+                    peer.string("peer")));
         }
         return peers;
     }
 
-    static void writeMeta(JsonOut out, MetaClusterInfo meta) {
-        out.textUnlessEmpty("name", meta.name());
-        out.textUnlessEmpty("leader", meta.leader());
-        out.textUnlessEmpty("peer", meta.peer());
+    static void writeMeta(GoJsonWriter out, MetaClusterInfo meta) {
+        out.stringUnlessEmpty("name", meta.name());
+        out.stringUnlessEmpty("leader", meta.leader());
+        out.stringUnlessEmpty("peer", meta.peer());
         List<PeerInfo> replicas = meta.replicas();
         out.objectsUnlessEmpty("replicas", replicas == null ? List.of() : replicas, ClusterJson::writePeer);
         out.number("cluster_size", meta.clusterSize());
@@ -71,13 +71,13 @@ final class ClusterJson {
         out.number("pending_infos", meta.pendingInfos());
         MetaSnapshotInfo snapshot = meta.snapshot();
         if (snapshot == null) {
-            out.nothing("snapshot");
+            out.nullValue("snapshot");
         } else {
-            out.object("snapshot", into -> writeSnapshot(into, snapshot));
+            out.object("snapshot", nested -> writeSnapshot(nested, snapshot));
         }
     }
 
-    private static void writeSnapshot(JsonOut out, MetaSnapshotInfo snapshot) {
+    private static void writeSnapshot(GoJsonWriter out, MetaSnapshotInfo snapshot) {
         out.number("pending_entries", snapshot.pendingEntries());
         out.number("pending_size", snapshot.pendingSize());
         out.time("last_time", snapshot.lastTime());
@@ -88,9 +88,9 @@ final class ClusterJson {
         return in == null
                 ? null
                 : new MetaClusterInfo(
-                        in.text("name"),
-                        in.text("leader"),
-                        in.text("peer"),
+                        in.string("name"),
+                        in.string("leader"),
+                        in.string("peer"),
                         in.has("replicas") ? readPeers(in) : null,
                         in.integer("cluster_size"),
                         in.integer("pending"),
@@ -109,13 +109,13 @@ final class ClusterJson {
                         in.number("last_duration"));
     }
 
-    static void writeError(JsonOut out, ApiError error) {
+    static void writeError(GoJsonWriter out, ApiError error) {
         out.number("code", error.code());
         out.numberUnlessZero("err_code", error.errCode());
-        out.textUnlessEmpty("description", error.description());
+        out.stringUnlessEmpty("description", error.description());
     }
 
     static @Nullable ApiError readError(@Nullable JsonObject in) {
-        return in == null ? null : new ApiError(in.integer("code"), in.integer("err_code"), in.text("description"));
+        return in == null ? null : new ApiError(in.integer("code"), in.integer("err_code"), in.string("description"));
     }
 }

@@ -7,7 +7,7 @@ import wavetank.core.api.ConnectionList;
 import wavetank.core.api.DataStats;
 import wavetank.core.api.GatewayList;
 import wavetank.core.api.RouteList;
-import wavetank.core.kernel.Durations;
+import wavetank.core.kernel.DurationStrings;
 
 /** CONNZ, ROUTEZ and GATEWAYZ (NATS {@code Connz}, {@code Routez}, {@code Gatewayz}). */
 final class ConnzJson {
@@ -15,8 +15,8 @@ final class ConnzJson {
 
     // ---- clients
 
-    static void writeConnections(JsonOut out, ConnectionList list) {
-        out.text("server_id", list.serverId());
+    static void writeConnections(GoJsonWriter out, ConnectionList list) {
+        out.string("server_id", list.serverId());
         out.time("now", list.now());
         out.number("num_connections", list.connections());
         out.number("total", list.total());
@@ -25,38 +25,38 @@ final class ConnzJson {
         out.objects("connections", list.entries(), ConnzJson::writeEntry);
     }
 
-    static void writeEntry(JsonOut out, ConnectionList.Entry entry) {
+    static void writeEntry(GoJsonWriter out, ConnectionList.Entry entry) {
         out.number("cid", entry.cid());
-        out.textUnlessEmpty("kind", entry.kind());
-        out.textUnlessEmpty("type", entry.type());
-        out.text("ip", entry.ip());
+        out.stringUnlessEmpty("kind", entry.kind());
+        out.stringUnlessEmpty("type", entry.type());
+        out.string("ip", entry.ip());
         out.number("port", entry.port());
         out.time("start", entry.start());
         out.time("last_activity", entry.lastActivity());
         out.timeUnlessNull("stop", entry.stop());
-        out.textUnlessEmpty("reason", entry.reason());
-        writeAge(out, entry.rttNanos(), entry.uptimeNanos(), entry.idleNanos());
+        out.stringUnlessEmpty("reason", entry.reason());
+        writeDurations(out, entry.rttNanos(), entry.uptimeNanos(), entry.idleNanos());
         out.number("pending_bytes", entry.pendingBytes());
         writeTraffic(out, entry.in(), entry.out());
         out.number("subscriptions", entry.subscriptions());
-        out.textUnlessEmpty("name", entry.name());
-        out.textUnlessEmpty("lang", entry.lang());
-        out.textUnlessEmpty("version", entry.version());
-        out.textUnlessEmpty("authorized_user", entry.user());
-        out.textUnlessEmpty("account", entry.account());
+        out.stringUnlessEmpty("name", entry.name());
+        out.stringUnlessEmpty("lang", entry.lang());
+        out.stringUnlessEmpty("version", entry.version());
+        out.stringUnlessEmpty("authorized_user", entry.user());
+        out.stringUnlessEmpty("account", entry.account());
         writeSubscriptions(out, entry.subscriptionList(), entry.details());
-        out.textUnlessEmpty("name_tag", entry.nameTag());
+        out.stringUnlessEmpty("name_tag", entry.nameTag());
     }
 
-    private static void writeAge(JsonOut out, long rtt, long uptime, long idle) {
+    private static void writeDurations(GoJsonWriter out, long rtt, long uptime, long idle) {
         if (rtt >= 0) {
-            out.text("rtt", Durations.format(rtt));
+            out.string("rtt", DurationStrings.format(rtt));
         }
-        out.text("uptime", GoDuration.age(uptime));
-        out.text("idle", GoDuration.age(idle));
+        out.string("uptime", GoDuration.formatUptime(uptime));
+        out.string("idle", GoDuration.formatUptime(idle));
     }
 
-    private static void writeTraffic(JsonOut out, DataStats in, DataStats sent) {
+    private static void writeTraffic(GoJsonWriter out, DataStats in, DataStats sent) {
         out.number("in_msgs", in.msgs());
         out.number("out_msgs", sent.msgs());
         out.number("in_bytes", in.bytes());
@@ -64,17 +64,17 @@ final class ConnzJson {
     }
 
     private static void writeSubscriptions(
-            JsonOut out, List<String> subjects, List<ConnectionList.Subscription> details) {
-        out.textsUnlessEmpty("subscriptions_list", subjects);
+            GoJsonWriter out, List<String> subjects, List<ConnectionList.Subscription> details) {
+        out.stringsUnlessEmpty("subscriptions_list", subjects);
         out.objectsUnlessEmpty("subscriptions_list_detail", details, ConnzJson::writeSubscription);
     }
 
-    static void writeSubscription(JsonOut out, ConnectionList.Subscription subscription) {
-        out.textUnlessEmpty("account", subscription.account());
-        out.textUnlessEmpty("account_tag", subscription.accountTag());
-        out.text("subject", subscription.subject());
-        out.textUnlessEmpty("qgroup", subscription.queue());
-        out.text("sid", subscription.sid());
+    static void writeSubscription(GoJsonWriter out, ConnectionList.Subscription subscription) {
+        out.stringUnlessEmpty("account", subscription.account());
+        out.stringUnlessEmpty("account_tag", subscription.accountTag());
+        out.string("subject", subscription.subject());
+        out.stringUnlessEmpty("qgroup", subscription.queue());
+        out.string("sid", subscription.sid());
         out.number("msgs", subscription.msgs());
         out.numberUnlessZero("max", subscription.max());
         out.number("cid", subscription.cid());
@@ -82,7 +82,7 @@ final class ConnzJson {
 
     static ConnectionList readConnections(JsonObject in) {
         return new ConnectionList(
-                in.text("server_id"),
+                in.string("server_id"),
                 in.time("now"),
                 in.integer("num_connections"),
                 in.integer("total"),
@@ -94,33 +94,33 @@ final class ConnzJson {
     private static ConnectionList.Entry readEntry(JsonObject in) {
         return new ConnectionList.Entry(
                 in.number("cid"),
-                in.text("kind"),
-                in.text("type"),
-                in.text("ip"),
+                in.string("kind"),
+                in.string("type"),
+                in.string("ip"),
                 in.integer("port"),
                 in.time("start"),
                 in.time("last_activity"),
                 in.timeOrNull("stop"),
-                in.text("reason"),
-                duration(in, "rtt"),
-                duration(in, "uptime"),
-                duration(in, "idle"),
+                in.string("reason"),
+                readDuration(in, "rtt"),
+                readDuration(in, "uptime"),
+                readDuration(in, "idle"),
                 in.integer("pending_bytes"),
                 readTraffic(in, "in"),
                 readTraffic(in, "out"),
                 in.integer("subscriptions"),
-                in.text("name"),
-                in.text("lang"),
-                in.text("version"),
-                in.text("authorized_user"),
-                in.text("account"),
-                in.texts("subscriptions_list"),
+                in.string("name"),
+                in.string("lang"),
+                in.string("version"),
+                in.string("authorized_user"),
+                in.string("account"),
+                in.strings("subscriptions_list"),
                 readSubscriptions(in, "subscriptions_list_detail"),
-                in.text("name_tag"));
+                in.string("name_tag"));
     }
 
-    private static long duration(JsonObject in, String name) {
-        return in.has(name) ? GoDuration.parse(in.text(name)) : -1;
+    private static long readDuration(JsonObject in, String name) {
+        return in.has(name) ? GoDuration.parse(in.string(name)) : -1;
     }
 
     private static DataStats readTraffic(JsonObject in, String prefix) {
@@ -129,51 +129,51 @@ final class ConnzJson {
 
     static List<ConnectionList.Subscription> readSubscriptions(JsonObject in, String name) {
         return in.objects(name).stream()
-                .map(each -> new ConnectionList.Subscription(
-                        each.text("account"),
-                        each.text("account_tag"),
-                        each.text("subject"),
-                        each.text("qgroup"),
-                        each.text("sid"),
-                        each.number("msgs"),
-                        each.number("max"),
-                        each.number("cid")))
+                .map(json -> new ConnectionList.Subscription(
+                        json.string("account"),
+                        json.string("account_tag"),
+                        json.string("subject"),
+                        json.string("qgroup"),
+                        json.string("sid"),
+                        json.number("msgs"),
+                        json.number("max"),
+                        json.number("cid")))
                 .toList();
     }
 
     // ---- routes
 
-    static void writeRoutes(JsonOut out, RouteList list) {
-        out.text("server_id", list.serverId());
-        out.text("server_name", list.serverName());
+    static void writeRoutes(GoJsonWriter out, RouteList list) {
+        out.string("server_id", list.serverId());
+        out.string("server_name", list.serverName());
         out.time("now", list.now());
         out.number("num_routes", list.routes().size());
         out.objects("routes", list.routes(), ConnzJson::writeRoute);
     }
 
-    private static void writeRoute(JsonOut out, RouteList.Route route) {
+    private static void writeRoute(GoJsonWriter out, RouteList.Route route) {
         out.number("rid", route.rid());
-        out.text("remote_id", route.remoteId());
-        out.text("remote_name", route.remoteName());
-        out.flag("did_solicit", route.solicited());
-        out.flag("is_configured", route.configured());
-        out.text("ip", route.ip());
+        out.string("remote_id", route.remoteId());
+        out.string("remote_name", route.remoteName());
+        out.bool("did_solicit", route.solicited());
+        out.bool("is_configured", route.configured());
+        out.string("ip", route.ip());
         out.number("port", route.port());
         out.time("start", route.start());
         out.time("last_activity", route.lastActivity());
-        writeAge(out, route.rttNanos(), route.uptimeNanos(), route.idleNanos());
+        writeDurations(out, route.rttNanos(), route.uptimeNanos(), route.idleNanos());
         out.number("pending_size", route.pending());
         writeTraffic(out, route.in(), route.out());
         out.number("subscriptions", route.subscriptions());
         writeSubscriptions(out, route.subscriptionList(), route.details());
-        out.textUnlessEmpty("account", route.account());
-        out.textUnlessEmpty("compression", route.compression());
+        out.stringUnlessEmpty("account", route.account());
+        out.stringUnlessEmpty("compression", route.compression());
     }
 
     static RouteList readRoutes(JsonObject in) {
         return new RouteList(
-                in.text("server_id"),
-                in.text("server_name"),
+                in.string("server_id"),
+                in.string("server_name"),
                 in.time("now"),
                 in.objects("routes").stream().map(ConnzJson::readRoute).toList());
     }
@@ -181,51 +181,51 @@ final class ConnzJson {
     private static RouteList.Route readRoute(JsonObject in) {
         return new RouteList.Route(
                 in.number("rid"),
-                in.text("remote_id"),
-                in.text("remote_name"),
-                in.flag("did_solicit"),
-                in.flag("is_configured"),
-                in.text("ip"),
+                in.string("remote_id"),
+                in.string("remote_name"),
+                in.bool("did_solicit"),
+                in.bool("is_configured"),
+                in.string("ip"),
                 in.integer("port"),
                 in.time("start"),
                 in.time("last_activity"),
-                duration(in, "rtt"),
-                duration(in, "uptime"),
-                duration(in, "idle"),
+                readDuration(in, "rtt"),
+                readDuration(in, "uptime"),
+                readDuration(in, "idle"),
                 in.integer("pending_size"),
                 readTraffic(in, "in"),
                 readTraffic(in, "out"),
                 in.integer("subscriptions"),
-                in.texts("subscriptions_list"),
+                in.strings("subscriptions_list"),
                 readSubscriptions(in, "subscriptions_list_detail"),
-                in.text("account"),
-                in.text("compression"));
+                in.string("account"),
+                in.string("compression"));
     }
 
     // ---- gateways
 
-    static void writeGateways(JsonOut out, GatewayList list) {
-        out.text("server_id", list.serverId());
+    static void writeGateways(GoJsonWriter out, GatewayList list) {
+        out.string("server_id", list.serverId());
         out.time("now", list.now());
-        out.textUnlessEmpty("name", list.name());
-        out.textUnlessEmpty("host", list.host());
+        out.stringUnlessEmpty("name", list.name());
+        out.stringUnlessEmpty("host", list.host());
         out.numberUnlessZero("port", list.port());
-        out.object("outbound_gateways", into -> list.outbound()
-                .forEach((name, remote) -> into.object(name, r -> writeRemote(r, remote))));
-        out.object("inbound_gateways", into -> list.inbound()
-                .forEach((name, remotes) -> into.objects(name, remotes, ConnzJson::writeRemote)));
+        out.object("outbound_gateways", nested -> list.outbound()
+                .forEach((name, remote) -> nested.object(name, r -> writeRemote(r, remote))));
+        out.object("inbound_gateways", nested -> list.inbound()
+                .forEach((name, remotes) -> nested.objects(name, remotes, ConnzJson::writeRemote)));
     }
 
-    private static void writeRemote(JsonOut out, GatewayList.Remote remote) {
-        out.flag("configured", remote.configured());
-        out.object("connection", into -> writeEntry(into, remote.connection()));
-        out.objectsUnlessEmpty("accounts", remote.accounts(), (into, account) -> {
-            into.text("name", account.name());
-            into.text("interest_mode", account.interestMode());
-            into.numberUnlessZero("no_interest_count", account.noInterestCount());
-            into.numberUnlessZero("interest_only_threshold", account.interestOnlyThreshold());
-            into.numberUnlessZero("num_subs", account.subscriptions());
-            into.numberUnlessZero("num_queue_subs", account.queueSubscriptions());
+    private static void writeRemote(GoJsonWriter out, GatewayList.Remote remote) {
+        out.bool("configured", remote.configured());
+        out.object("connection", nested -> writeEntry(nested, remote.connection()));
+        out.objectsUnlessEmpty("accounts", remote.accounts(), (nested, account) -> {
+            nested.string("name", account.name());
+            nested.string("interest_mode", account.interestMode());
+            nested.numberUnlessZero("no_interest_count", account.noInterestCount());
+            nested.numberUnlessZero("interest_only_threshold", account.interestOnlyThreshold());
+            nested.numberUnlessZero("num_subs", account.subscriptions());
+            nested.numberUnlessZero("num_queue_subs", account.queueSubscriptions());
         });
     }
 
@@ -234,8 +234,8 @@ final class ConnzJson {
         JsonObject incoming = in.objectOrEmpty("inbound_gateways");
         SortedMap<String, GatewayList.Remote> outbound = new TreeMap<>();
         SortedMap<String, List<GatewayList.Remote>> inbound = new TreeMap<>();
-        outgoing.members().keySet().forEach(name -> outbound.put(name, readRemote(outgoing.objectOrEmpty(name))));
-        incoming.members()
+        outgoing.fields().keySet().forEach(name -> outbound.put(name, readRemote(outgoing.objectOrEmpty(name))));
+        incoming.fields()
                 .keySet()
                 .forEach(name -> inbound.put(
                         name,
@@ -243,10 +243,10 @@ final class ConnzJson {
                                 .map(ConnzJson::readRemote)
                                 .toList()));
         return new GatewayList(
-                in.text("server_id"),
+                in.string("server_id"),
                 in.time("now"),
-                in.text("name"),
-                in.text("host"),
+                in.string("name"),
+                in.string("host"),
                 in.integer("port"),
                 outbound,
                 inbound);
@@ -254,14 +254,14 @@ final class ConnzJson {
 
     private static GatewayList.Remote readRemote(JsonObject in) {
         List<GatewayList.Account> accounts = in.objects("accounts").stream()
-                .map(each -> new GatewayList.Account(
-                        each.text("name"),
-                        each.text("interest_mode"),
-                        each.integer("no_interest_count"),
-                        each.integer("interest_only_threshold"),
-                        each.integer("num_subs"),
-                        each.integer("num_queue_subs")))
+                .map(json -> new GatewayList.Account(
+                        json.string("name"),
+                        json.string("interest_mode"),
+                        json.integer("no_interest_count"),
+                        json.integer("interest_only_threshold"),
+                        json.integer("num_subs"),
+                        json.integer("num_queue_subs")))
                 .toList();
-        return new GatewayList.Remote(in.flag("configured"), readEntry(in.objectOrEmpty("connection")), accounts);
+        return new GatewayList.Remote(in.bool("configured"), readEntry(in.objectOrEmpty("connection")), accounts);
     }
 }

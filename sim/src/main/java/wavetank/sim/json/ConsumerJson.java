@@ -11,57 +11,57 @@ import wavetank.core.api.SequenceInfo;
 final class ConsumerJson {
     private ConsumerJson() {}
 
-    static void writeInfo(JsonOut out, ConsumerInfo info) {
-        out.text("stream_name", info.streamName());
-        out.text("name", info.name());
+    static void writeInfo(GoJsonWriter out, ConsumerInfo info) {
+        out.string("stream_name", info.streamName());
+        out.string("name", info.name());
         out.time("created", info.created());
         if (!info.config().equals(ConsumerConfig.NONE)) {
-            out.object("config", into -> writeConfig(into, info.config()));
+            out.object("config", nested -> writeConfig(nested, info.config()));
         }
         writeInfoTail(out, info);
     }
 
     /** What follows name, time and configuration; server and tool agree from there on. */
-    static void writeInfoTail(JsonOut out, ConsumerInfo info) {
-        out.object("delivered", into -> writeSequence(into, info.delivered()));
-        out.object("ack_floor", into -> writeSequence(into, info.ackFloor()));
+    static void writeInfoTail(GoJsonWriter out, ConsumerInfo info) {
+        out.object("delivered", nested -> writeSequence(nested, info.delivered()));
+        out.object("ack_floor", nested -> writeSequence(nested, info.ackFloor()));
         out.number("num_ack_pending", info.numAckPending());
         out.number("num_redelivered", info.numRedelivered());
         out.number("num_waiting", info.numWaiting());
         out.number("num_pending", info.numPending());
         out.objectUnlessNull("cluster", info.cluster(), ClusterJson::writeCluster);
-        out.flagUnlessFalse("push_bound", info.pushBound());
-        out.flagUnlessFalse("paused", info.paused());
+        out.boolUnlessFalse("push_bound", info.pushBound());
+        out.boolUnlessFalse("paused", info.paused());
         out.numberUnlessZero("pause_remaining", info.pauseRemainingNanos());
         out.time("ts", info.ts());
         List<String> groups = info.config().priorityGroups();
         out.objectsUnlessEmpty(
                 "priority_groups",
                 groups.subList(0, Math.min(1, groups.size())),
-                (into, group) -> writeGroup(into, group, info.pinned()));
+                (nested, group) -> writeGroup(nested, group, info.pinned()));
     }
 
     /** The server tells of the first priority group only. */
-    private static void writeGroup(JsonOut out, String group, ConsumerInfo.Pinned pinned) {
-        out.text("group", group);
-        out.textUnlessEmpty("pinned_client_id", pinned.client());
+    private static void writeGroup(GoJsonWriter out, String group, ConsumerInfo.Pinned pinned) {
+        out.string("group", group);
+        out.stringUnlessEmpty("pinned_client_id", pinned.client());
         out.time("pinned_ts", pinned.since());
     }
 
     private static ConsumerInfo.Pinned readPinned(List<JsonObject> groups, ConsumerConfig config) {
         if (groups.isEmpty()) {
-            return config.priorityGroups().isEmpty() ? ConsumerInfo.Pinned.NOBODY : ConsumerInfo.Pinned.UNTOLD;
+            return config.priorityGroups().isEmpty() ? ConsumerInfo.Pinned.NONE : ConsumerInfo.Pinned.UNREPORTED;
         }
         return new ConsumerInfo.Pinned(
-                groups.get(0).text("pinned_client_id"), groups.get(0).time("pinned_ts"));
+                groups.get(0).string("pinned_client_id"), groups.get(0).time("pinned_ts"));
     }
 
     static ConsumerInfo readInfo(JsonObject in) {
-        JsonObject written = in.object("config");
-        ConsumerConfig config = written == null ? ConsumerConfig.NONE : readConfig(written);
+        JsonObject configJson = in.object("config");
+        ConsumerConfig config = configJson == null ? ConsumerConfig.NONE : readConfig(configJson);
         return new ConsumerInfo(
-                in.text("stream_name"),
-                in.text("name"),
+                in.string("stream_name"),
+                in.string("name"),
                 in.time("created"),
                 config,
                 readSequence(in.objectOrEmpty("delivered")),
@@ -71,8 +71,8 @@ final class ConsumerJson {
                 in.integer("num_waiting"),
                 in.number("num_pending"),
                 ClusterJson.readCluster(in.object("cluster")),
-                in.flag("push_bound"),
-                in.flag("paused"),
+                in.bool("push_bound"),
+                in.bool("paused"),
                 in.number("pause_remaining"),
                 readPinned(in.objects("priority_groups"), config),
                 in.time("ts"));
@@ -85,11 +85,11 @@ final class ConsumerJson {
     }
 
     /** Null when the answer has no such list. */
-    static @Nullable List<ConsumerInfo> readInfosIfAny(JsonObject in, String name) {
+    static @Nullable List<ConsumerInfo> readInfosOrNull(JsonObject in, String name) {
         return in.has(name) ? readInfos(in, name) : null;
     }
 
-    private static void writeSequence(JsonOut out, SequenceInfo sequence) {
+    private static void writeSequence(GoJsonWriter out, SequenceInfo sequence) {
         out.number("consumer_seq", sequence.consumerSeq());
         out.number("stream_seq", sequence.streamSeq());
         out.timeUnlessZero("last_active", sequence.lastActive());
@@ -99,85 +99,85 @@ final class ConsumerJson {
         return new SequenceInfo(in.number("consumer_seq"), in.number("stream_seq"), in.time("last_active"));
     }
 
-    static void writeConfig(JsonOut out, ConsumerConfig c) {
-        out.textUnlessEmpty("durable_name", c.durableName());
-        out.textUnlessEmpty("name", c.name());
-        out.textUnlessEmpty("description", c.description());
-        out.text("deliver_policy", Words.of(c.deliverPolicy()));
+    static void writeConfig(GoJsonWriter out, ConsumerConfig c) {
+        out.stringUnlessEmpty("durable_name", c.durableName());
+        out.stringUnlessEmpty("name", c.name());
+        out.stringUnlessEmpty("description", c.description());
+        out.string("deliver_policy", EnumJson.toJson(c.deliverPolicy()));
         out.numberUnlessZero("opt_start_seq", c.optStartSeq());
         out.timeUnlessNull("opt_start_time", c.optStartTime());
-        out.text("ack_policy", Words.of(c.ackPolicy()));
+        out.string("ack_policy", EnumJson.toJson(c.ackPolicy()));
         out.numberUnlessZero("ack_wait", c.ackWaitNanos());
         out.numberUnlessZero("max_deliver", c.maxDeliver());
         out.numbersUnlessEmpty("backoff", c.backoffNanos());
-        out.textUnlessEmpty("filter_subject", c.filterSubject());
-        out.textsUnlessEmpty("filter_subjects", c.filterSubjects());
-        out.text("replay_policy", Words.of(c.replayPolicy()));
+        out.stringUnlessEmpty("filter_subject", c.filterSubject());
+        out.stringsUnlessEmpty("filter_subjects", c.filterSubjects());
+        out.string("replay_policy", EnumJson.toJson(c.replayPolicy()));
         out.numberUnlessZero("rate_limit_bps", c.rateLimitBps());
-        out.textUnlessEmpty("sample_freq", c.sampleFrequency());
+        out.stringUnlessEmpty("sample_freq", c.sampleFrequency());
         out.numberUnlessZero("max_waiting", c.maxWaiting());
         out.numberUnlessZero("max_ack_pending", c.maxAckPending());
-        out.flagUnlessFalse("flow_control", c.flowControl());
-        out.flagUnlessFalse("headers_only", c.headersOnly());
+        out.boolUnlessFalse("flow_control", c.flowControl());
+        out.boolUnlessFalse("headers_only", c.headersOnly());
         out.numberUnlessZero("max_batch", c.maxRequestBatch());
         out.numberUnlessZero("max_expires", c.maxRequestExpiresNanos());
         out.numberUnlessZero("max_bytes", c.maxRequestMaxBytes());
-        out.textUnlessEmpty("deliver_subject", c.deliverSubject());
-        out.textUnlessEmpty("deliver_group", c.deliverGroup());
+        out.stringUnlessEmpty("deliver_subject", c.deliverSubject());
+        out.stringUnlessEmpty("deliver_group", c.deliverGroup());
         out.numberUnlessZero("idle_heartbeat", c.idleHeartbeatNanos());
         out.numberUnlessZero("inactive_threshold", c.inactiveThresholdNanos());
         out.number("num_replicas", c.numReplicas());
-        out.flagUnlessFalse("mem_storage", c.memStorage());
-        out.flagUnlessFalse("direct", c.direct());
-        out.flagUnlessFalse("sourcing", c.sourcing());
-        out.textsByNameUnlessEmpty("metadata", c.metadata());
+        out.boolUnlessFalse("mem_storage", c.memStorage());
+        out.boolUnlessFalse("direct", c.direct());
+        out.boolUnlessFalse("sourcing", c.sourcing());
+        out.stringMapUnlessEmpty("metadata", c.metadata());
         out.timeUnlessNull("pause_until", c.pauseUntil());
-        out.textsUnlessEmpty("priority_groups", c.priorityGroups());
-        out.textUnlessEmpty("priority_policy", c.priorityPolicy());
+        out.stringsUnlessEmpty("priority_groups", c.priorityGroups());
+        out.stringUnlessEmpty("priority_policy", c.priorityPolicy());
         out.numberUnlessZero("priority_timeout", c.priorityTimeoutNanos());
     }
 
     static ConsumerConfig readConfig(JsonObject in) {
         ConsumerConfig.Builder c = ConsumerConfig.builder();
-        c.durableName = in.text("durable_name");
-        c.name = in.text("name");
-        c.description = in.text("description");
-        c.deliverPolicy = Words.deliverPolicy(in);
+        c.durableName = in.string("durable_name");
+        c.name = in.string("name");
+        c.description = in.string("description");
+        c.deliverPolicy = EnumJson.readDeliverPolicy(in);
         c.optStartSeq = in.number("opt_start_seq");
         c.optStartTime = in.timeOrNull("opt_start_time");
-        c.ackPolicy = Words.ackPolicy(in);
+        c.ackPolicy = EnumJson.readAckPolicy(in);
         c.ackWaitNanos = in.number("ack_wait");
         c.maxDeliver = in.integer("max_deliver");
         c.backoffNanos = in.numbers("backoff");
-        c.filterSubject = in.text("filter_subject");
-        c.filterSubjects = in.texts("filter_subjects");
-        c.replayPolicy = Words.replayPolicy(in);
+        c.filterSubject = in.string("filter_subject");
+        c.filterSubjects = in.strings("filter_subjects");
+        c.replayPolicy = EnumJson.readReplayPolicy(in);
         c.rateLimitBps = in.number("rate_limit_bps");
-        c.sampleFrequency = in.text("sample_freq");
+        c.sampleFrequency = in.string("sample_freq");
         c.maxWaiting = in.integer("max_waiting");
         c.maxAckPending = in.integer("max_ack_pending");
-        c.headersOnly = in.flag("headers_only");
+        c.headersOnly = in.bool("headers_only");
         c.maxRequestBatch = in.integer("max_batch");
         c.maxRequestExpiresNanos = in.number("max_expires");
         c.maxRequestMaxBytes = in.integer("max_bytes");
         readPush(in, c);
         c.inactiveThresholdNanos = in.number("inactive_threshold");
         c.numReplicas = in.integer("num_replicas");
-        c.memStorage = in.flag("mem_storage");
-        c.direct = in.flag("direct");
-        c.sourcing = in.flag("sourcing");
-        c.metadata = in.textsByName("metadata");
+        c.memStorage = in.bool("mem_storage");
+        c.direct = in.bool("direct");
+        c.sourcing = in.bool("sourcing");
+        c.metadata = in.stringMap("metadata");
         c.pauseUntil = in.timeOrNull("pause_until");
-        c.priorityGroups = in.texts("priority_groups");
-        c.priorityPolicy = in.text("priority_policy").equals("none") ? "" : in.text("priority_policy");
+        c.priorityGroups = in.strings("priority_groups");
+        c.priorityPolicy = in.string("priority_policy").equals("none") ? "" : in.string("priority_policy");
         c.priorityTimeoutNanos = in.number("priority_timeout");
         return c.build();
     }
 
     private static void readPush(JsonObject in, ConsumerConfig.Builder c) {
-        c.deliverSubject = in.text("deliver_subject");
-        c.deliverGroup = in.text("deliver_group");
-        c.flowControl = in.flag("flow_control");
+        c.deliverSubject = in.string("deliver_subject");
+        c.deliverGroup = in.string("deliver_group");
+        c.flowControl = in.bool("flow_control");
         c.idleHeartbeatNanos = in.number("idle_heartbeat");
     }
 }

@@ -22,27 +22,27 @@ public final class EventMessage {
 
     /** Its schema's name, empty when it tells none. */
     public String type() {
-        return body.text("type");
+        return body.string("type");
     }
 
     public String id() {
-        return body.text("id");
+        return body.string("id");
     }
 
     public Instant time() {
         return time("timestamp");
     }
 
-    public String text(String... path) {
-        return above(path).text(path[path.length - 1]);
+    public String string(String... path) {
+        return parentOf(path).string(path[path.length - 1]);
     }
 
     public long number(String... path) {
-        return above(path).number(path[path.length - 1]);
+        return parentOf(path).number(path[path.length - 1]);
     }
 
-    public boolean flag(String name) {
-        return body.flag(name);
+    public boolean bool(String name) {
+        return body.bool(name);
     }
 
     public Instant time(String name) {
@@ -50,11 +50,11 @@ public final class EventMessage {
     }
 
     /** Objects of a list. */
-    public List<EventMessage> all(String name) {
+    public List<EventMessage> objects(String name) {
         return body.objects(name).stream().map(EventMessage::new).toList();
     }
 
-    private JsonObject above(String... path) {
+    private JsonObject parentOf(String... path) {
         JsonObject object = body;
         for (int i = 0; i < path.length - 1; i++) {
             object = object.objectOrEmpty(path[i]);

@@ -20,23 +20,23 @@ final class GoDecoder {
      * What was read.
      *
      * @param value members under their proper names, those of the wrong kind and nulls left out
-     * @param mistake Go's text, null when all was well
+     * @param error Go's text, null when all was well
      */
-    record Result(JsonObject value, @Nullable String mistake) {}
+    record Result(JsonObject value, @Nullable String error) {}
 
     /** Ends the reading: a type that reads itself refused its value. */
-    private static final class Refused extends RuntimeException {
+    private static final class UnmarshalerException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private Refused(String mistake) {
-            super(mistake, null, false, false);
+        private UnmarshalerException(String error) {
+            super(error, null, false, false);
         }
     }
 
     private final boolean strict;
     private final Deque<String> path = new ArrayDeque<>();
-    private String struct = "";
-    private @Nullable String mistake;
+    private String structName = "";
+    private @Nullable String error;
 
     private GoDecoder(boolean strict) {
         this.strict = strict;
@@ -46,31 +46,31 @@ final class GoDecoder {
      * Strict: unknown members are mistakes. Several values one after the other are read into one (NATS
      * {@code unmarshalRequest}).
      */
-    static Result strict(byte[] body, GoType.Struct type) {
+    static Result decodeStrict(byte[] body, GoType.Struct type) {
         GoScanner scanner = new GoScanner(body);
-        Map<String, Object> members = new LinkedHashMap<>();
+        Map<String, Object> fields = new LinkedHashMap<>();
         while (!scanner.atEnd()) {
             int from = scanner.offset();
             if (!scanner.skipValue()) {
                 return failed(
-                        scanner.mistake().isEmpty()
+                        scanner.error().isEmpty()
                                 ? "unexpected EOF"
-                                : scanner.mistake() + " at offset " + scanner.offset());
+                                : scanner.error() + " at offset " + scanner.offset());
             }
             Result result = new GoDecoder(true).decode(body, from, scanner.offset(), type);
-            if (result.mistake() != null) {
+            if (result.error() != null) {
                 return result;
             }
-            members.putAll(result.value().members());
+            fields.putAll(result.value().fields());
         }
-        return new Result(new JsonObject(members), null);
+        return new Result(new JsonObject(fields), null);
     }
 
     /** Lenient: unknown members are passed over; exactly one value is read (Go {@code json.Unmarshal}). */
-    static Result lenient(byte[] body, GoType.Struct type) {
+    static Result decodeLenient(byte[] body, GoType.Struct type) {
         GoScanner scanner = new GoScanner(body);
         if (!scanner.skipValue()) {
-            return failed(scanner.mistake().isEmpty() ? "unexpected end of JSON input" : scanner.mistake());
+            return failed(scanner.error().isEmpty() ? "unexpected end of JSON input" : scanner.error());
         }
         int end = scanner.offset();
         if (!scanner.atEnd()) {
@@ -80,144 +80,145 @@ final class GoDecoder {
         return new GoDecoder(false).decode(body, 0, end, type);
     }
 
-    private static Result failed(String mistake) {
-        return new Result(new JsonObject(Map.of()), mistake);
+    private static Result failed(String error) {
+        return new Result(new JsonObject(Map.of()), error);
     }
 
     private Result decode(byte[] body, int from, int to, GoType.Struct type) {
         try {
             Object value = read(JsonObject.parseValue(body, from, to), type);
             JsonObject object = value instanceof JsonObject read ? read : new JsonObject(Map.of());
-            return new Result(object, mistake);
-        } catch (Refused | JsonException e) {
+            return new Result(object, error);
+        } catch (UnmarshalerException | JsonException e) {
             return failed(String.valueOf(e.getMessage()));
         }
     }
 
     /** The value as the type holds it; null when there is none to hold. */
     private @Nullable Object read(Object value, GoType type) {
-        if (type instanceof GoType.Self self) {
-            return readSelf(value, self);
+        if (type instanceof GoType.Unmarshaler unmarshaler) {
+            return readUnmarshaler(value, unmarshaler);
         }
-        if (type instanceof GoType.SelfText self) {
-            return readSelfText(value, self);
+        if (type instanceof GoType.StringEnum unmarshaler) {
+            return readStringEnum(value, unmarshaler);
         }
         if (value == JsonNull.NULL) {
             return null;
         }
-        if (type instanceof GoType.Struct structure && value instanceof JsonObject object) {
-            return readStruct(object, structure);
+        if (type instanceof GoType.Struct structType && value instanceof JsonObject object) {
+            return readStruct(object, structType);
         }
-        if (type instanceof GoType.ListOf list && value instanceof List<?> elements) {
+        if (type instanceof GoType.SliceType list && value instanceof List<?> elements) {
             return readList(elements, list);
         }
-        if (type instanceof GoType.TextMap && value instanceof JsonObject object) {
+        if (type instanceof GoType.StringMapType && value instanceof JsonObject object) {
             return readMap(object);
         }
-        return readPlain(value, type);
+        return readScalar(value, type);
     }
 
-    private @Nullable Object readPlain(Object value, GoType type) {
-        if (type instanceof GoType.Whole whole && value instanceof JsonNumber number) {
-            if (whole.holds(number.literal())) {
+    private @Nullable Object readScalar(Object value, GoType type) {
+        if (type instanceof GoType.IntegerType integerType && value instanceof JsonNumber number) {
+            if (integerType.accepts(number.literal())) {
                 return number;
             }
-            save(wrongKind("number " + number.literal(), type));
+            recordError(typeError("number " + number.literal(), type));
             return null;
         }
-        boolean fits = (type instanceof GoType.Text && value instanceof String)
-                || (type instanceof GoType.Flag && value instanceof Boolean);
-        if (fits) {
+        boolean matchesType = (type instanceof GoType.StringType && value instanceof String)
+                || (type instanceof GoType.BoolType && value instanceof Boolean);
+        if (matchesType) {
             return value;
         }
-        save(wrongKind(kind(value), type));
+        recordError(typeError(jsonTypeOf(value), type));
         return null;
     }
 
-    private static @Nullable Object readSelf(Object value, GoType.Self self) {
-        if (value == JsonNull.NULL && self.nullable()) {
+    private static @Nullable Object readUnmarshaler(Object value, GoType.Unmarshaler unmarshaler) {
+        if (value == JsonNull.NULL && unmarshaler.nullable()) {
             return null;
         }
-        String mistake = self.mistake().apply(json(value));
-        if (mistake != null) {
-            throw new Refused(mistake);
+        String error = unmarshaler.validator().apply(toCompactJson(value));
+        if (error != null) {
+            throw new UnmarshalerException(error);
         }
         return value;
     }
 
-    private Object readSelfText(Object value, GoType.SelfText self) {
-        if (value instanceof String text && self.words().contains(text)) {
+    private Object readStringEnum(Object value, GoType.StringEnum unmarshaler) {
+        if (value instanceof String text && unmarshaler.values().contains(text)) {
             return text;
         }
-        boolean isText = value instanceof String || value == JsonNull.NULL;
-        throw new Refused(isText ? self.mistake() : wrongKind(kind(value), self));
+        boolean isString = value instanceof String || value == JsonNull.NULL;
+        throw new UnmarshalerException(
+                isString ? unmarshaler.unknownValueError() : typeError(jsonTypeOf(value), unmarshaler));
     }
 
     private JsonObject readStruct(JsonObject object, GoType.Struct type) {
-        Map<String, Object> members = new LinkedHashMap<>();
-        object.members().forEach((name, value) -> {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        object.fields().forEach((name, value) -> {
             GoType.Field field = type.field(name);
             if (field != null) {
-                put(members, field.name(), readField(value, type, field));
+                put(fields, field.name(), readField(value, type, field));
             } else if (strict) {
-                save("json: unknown field " + GoText.quote(name));
+                recordError("json: unknown field " + GoText.quote(name));
             }
         });
-        return new JsonObject(members);
+        return new JsonObject(fields);
     }
 
     private @Nullable Object readField(Object value, GoType.Struct type, GoType.Field field) {
-        String outer = struct;
+        String outerStructName = structName;
         int depth = path.size();
-        struct = type.name();
+        structName = type.name();
         if (!field.embedded().isEmpty()) {
             path.addLast(field.embedded());
         }
         path.addLast(field.name());
-        Object read = read(value, field.type());
+        Object decoded = read(value, field.type());
         while (path.size() > depth) {
             path.removeLast();
         }
-        struct = outer;
-        return read;
+        structName = outerStructName;
+        return decoded;
     }
 
-    private List<Object> readList(List<?> elements, GoType.ListOf type) {
-        List<Object> read = new ArrayList<>();
+    private List<Object> readList(List<?> elements, GoType.SliceType type) {
+        List<Object> decodedElements = new ArrayList<>();
         for (Object element : elements) {
-            Object one = read(element, type.element());
-            if (one != null) {
-                read.add(one);
+            Object decoded = read(element, type.element());
+            if (decoded != null) {
+                decodedElements.add(decoded);
             }
         }
-        return read;
+        return decodedElements;
     }
 
     private JsonObject readMap(JsonObject object) {
-        Map<String, Object> members = new LinkedHashMap<>();
-        object.members().forEach((name, value) -> put(members, name, read(value, GoType.STRING)));
-        return new JsonObject(members);
+        Map<String, Object> fields = new LinkedHashMap<>();
+        object.fields().forEach((name, value) -> put(fields, name, read(value, GoType.STRING)));
+        return new JsonObject(fields);
     }
 
-    private static void put(Map<String, Object> members, String name, @Nullable Object value) {
+    private static void put(Map<String, Object> fields, String name, @Nullable Object value) {
         if (value != null) {
-            members.put(name, value);
+            fields.put(name, value);
         }
     }
 
-    private void save(String text) {
-        if (mistake == null) {
-            mistake = text;
+    private void recordError(String text) {
+        if (error == null) {
+            error = text;
         }
     }
 
     /** Go {@code UnmarshalTypeError}: the struct that holds the field, then the whole path down to it. */
-    private String wrongKind(String kind, GoType type) {
-        String place = path.isEmpty() ? "value" : "struct field " + struct + "." + String.join(".", path);
-        return "json: cannot unmarshal " + kind + " into Go " + place + " of type " + type.goName();
+    private String typeError(String kind, GoType type) {
+        String target = path.isEmpty() ? "value" : "struct field " + structName + "." + String.join(".", path);
+        return "json: cannot unmarshal " + kind + " into Go " + target + " of type " + type.goName();
     }
 
-    private static String kind(Object value) {
+    private static String jsonTypeOf(Object value) {
         if (value instanceof String) {
             return "string";
         }
@@ -231,7 +232,7 @@ final class GoDecoder {
     }
 
     /** A value's JSON text without blanks, for the errors that quote it. */
-    private static String json(Object value) {
+    private static String toCompactJson(Object value) {
         if (value instanceof String text) {
             return '"' + text + '"';
         }
@@ -239,11 +240,11 @@ final class GoDecoder {
             return number.literal();
         }
         if (value instanceof List<?> elements) {
-            return elements.stream().map(GoDecoder::json).collect(Collectors.joining(",", "[", "]"));
+            return elements.stream().map(GoDecoder::toCompactJson).collect(Collectors.joining(",", "[", "]"));
         }
         if (value instanceof JsonObject object) {
-            return object.members().entrySet().stream()
-                    .map(member -> json(member.getKey()) + ":" + json(member.getValue()))
+            return object.fields().entrySet().stream()
+                    .map(field -> toCompactJson(field.getKey()) + ":" + toCompactJson(field.getValue()))
                     .collect(Collectors.joining(",", "{", "}"));
         }
         return value == JsonNull.NULL ? "null" : value.toString();

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as texts: Go's own (see {@link wavetank.core.kernel.Durations}) and the server's for ages ({@code 1d2h3m4s}). */
+/** Durations as texts: Go's own (see {@link wavetank.core.kernel.DurationStrings}) and the server's for ages ({@code 1d2h3m4s}). */
 public final class GoDuration {
     private static final long MICROSECOND = 1_000;
     private static final long MILLISECOND = 1_000_000;
@@ -18,13 +18,13 @@ public final class GoDuration {
     private GoDuration() {}
 
     /** An age in whole seconds, years and days included (NATS {@code myUptime}). */
-    public static String age(long nanos) {
+    public static String formatUptime(long nanos) {
         long seconds = nanos / SECOND;
         StringBuilder text = new StringBuilder();
-        boolean begun = append(text, seconds / YEAR, 'y', false);
-        begun = append(text, seconds % YEAR / DAY, 'd', begun);
-        begun = append(text, seconds % DAY / HOUR, 'h', begun);
-        append(text, seconds % HOUR / MINUTE, 'm', begun);
+        boolean started = append(text, seconds / YEAR, 'y', false);
+        started = append(text, seconds % YEAR / DAY, 'd', started);
+        started = append(text, seconds % DAY / HOUR, 'h', started);
+        append(text, seconds % HOUR / MINUTE, 'm', started);
         return text.append(seconds % MINUTE).append('s').toString();
     }
 
@@ -46,7 +46,8 @@ public final class GoDuration {
         BigDecimal nanos = BigDecimal.ZERO;
         int end = 0;
         while (matcher.find() && matcher.start() == end) {
-            nanos = nanos.add(new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit(matcher.group(2)))));
+            nanos = nanos.add(
+                    new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unitNanos(matcher.group(2)))));
             end = matcher.end();
         }
         if (end == 0 || end != text.length()) {
@@ -55,7 +56,7 @@ public final class GoDuration {
         return nanos.longValue();
     }
 
-    private static long unit(String name) {
+    private static long unitNanos(String name) {
         return switch (name) {
             case "ns" -> 1;
             case "µs", "us" -> MICROSECOND;

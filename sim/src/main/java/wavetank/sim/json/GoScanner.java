@@ -9,8 +9,8 @@ final class GoScanner {
     static final int MAX_DEPTH = 400;
 
     private final byte[] bytes;
-    private int at;
-    private String mistake = "";
+    private int position;
+    private String error = "";
 
     GoScanner(byte[] bytes) {
         this.bytes = bytes;
@@ -18,28 +18,28 @@ final class GoScanner {
 
     /** Bytes behind which the last value ended or the mistake lies. */
     int offset() {
-        return at;
+        return position;
     }
 
     /** What is wrong at {@link #offset()}; empty when the body ended too early. */
-    String mistake() {
-        return mistake;
+    String error() {
+        return error;
     }
 
     /** Passes over blanks; true when nothing follows them. */
     boolean atEnd() {
-        while (at < bytes.length && isBlank(bytes[at])) {
-            at++;
+        while (position < bytes.length && isWhitespace(bytes[position])) {
+            position++;
         }
-        return at == bytes.length;
+        return position == bytes.length;
     }
 
     /** Passes over one value; false when it is malformed. */
     boolean skipValue() {
-        return value(0);
+        return scanValue(0);
     }
 
-    private static boolean isBlank(int c) {
+    private static boolean isWhitespace(int c) {
         return c == ' ' || c == '\t' || c == '\r' || c == '\n';
     }
 
@@ -47,184 +47,184 @@ final class GoScanner {
         return c >= '0' && c <= '9';
     }
 
-    private boolean wrong(String context) {
-        if (at < bytes.length) {
-            mistake = "invalid character " + GoText.quoteByte(bytes[at] & 0xff) + " " + context;
-            at++;
+    private boolean fail(String context) {
+        if (position < bytes.length) {
+            error = "invalid character " + GoText.quoteByte(bytes[position] & 0xff) + " " + context;
+            position++;
         }
         return false;
     }
 
     /** The next byte without taking it, 0 at the end: no byte that JSON allows outside of texts. */
     private int peek() {
-        return at < bytes.length ? bytes[at] : 0;
+        return position < bytes.length ? bytes[position] : 0;
     }
 
-    private boolean value(int depth) {
+    private boolean scanValue(int depth) {
         atEnd();
         int c = peek();
         if (c == '{' || c == '[') {
             if (depth == MAX_DEPTH) {
-                return wrong("exceeded max depth");
+                return fail("exceeded max depth");
             }
-            at++;
-            return c == '{' ? object(depth + 1) : list(depth + 1);
+            position++;
+            return c == '{' ? scanObject(depth + 1) : scanArray(depth + 1);
         }
         if (c == '"') {
-            at++;
-            return text();
+            position++;
+            return scanString();
         }
         if (c == '-' || isDigit(c)) {
-            return number();
+            return scanNumber();
         }
-        return literal(c);
+        return scanLiteral(c);
     }
 
-    private boolean literal(int first) {
+    private boolean scanLiteral(int first) {
         return switch (first) {
-            case 't' -> word("true");
-            case 'f' -> word("false");
-            case 'n' -> word("null");
-            default -> wrong("looking for beginning of value");
+            case 't' -> scanKeyword("true");
+            case 'f' -> scanKeyword("false");
+            case 'n' -> scanKeyword("null");
+            default -> fail("looking for beginning of value");
         };
     }
 
-    private boolean word(String word) {
-        at++;
-        for (int i = 1; i < word.length(); i++, at++) {
-            if (peek() != word.charAt(i)) {
-                return wrong("in literal " + word + " (expecting '" + word.charAt(i) + "')");
+    private boolean scanKeyword(String keyword) {
+        position++;
+        for (int i = 1; i < keyword.length(); i++, position++) {
+            if (peek() != keyword.charAt(i)) {
+                return fail("in literal " + keyword + " (expecting '" + keyword.charAt(i) + "')");
             }
         }
         return true;
     }
 
-    private boolean object(int depth) {
+    private boolean scanObject(int depth) {
         atEnd();
         if (peek() == '}') {
-            at++;
+            position++;
             return true;
         }
         while (true) {
             atEnd();
             if (peek() != '"') {
-                return wrong("looking for beginning of object key string");
+                return fail("looking for beginning of object key string");
             }
-            at++;
-            if (!text() || !colon() || !value(depth)) {
+            position++;
+            if (!scanString() || !scanColon() || !scanValue(depth)) {
                 return false;
             }
             atEnd();
             int c = peek();
             if (c != ',' && c != '}') {
-                return wrong("after object key:value pair");
+                return fail("after object key:value pair");
             }
-            at++;
+            position++;
             if (c == '}') {
                 return true;
             }
         }
     }
 
-    private boolean colon() {
+    private boolean scanColon() {
         atEnd();
         if (peek() != ':') {
-            return wrong("after object key");
+            return fail("after object key");
         }
-        at++;
+        position++;
         return true;
     }
 
-    private boolean list(int depth) {
+    private boolean scanArray(int depth) {
         atEnd();
         if (peek() == ']') {
-            at++;
+            position++;
             return true;
         }
         while (true) {
-            if (!value(depth)) {
+            if (!scanValue(depth)) {
                 return false;
             }
             atEnd();
             int c = peek();
             if (c != ',' && c != ']') {
-                return wrong("after array element");
+                return fail("after array element");
             }
-            at++;
+            position++;
             if (c == ']') {
                 return true;
             }
         }
     }
 
-    private boolean text() {
-        while (at < bytes.length) {
-            int c = bytes[at];
+    private boolean scanString() {
+        while (position < bytes.length) {
+            int c = bytes[position];
             if (c >= 0 && c < ' ') {
-                return wrong("in string literal");
+                return fail("in string literal");
             }
-            at++;
+            position++;
             if (c == '"') {
                 return true;
             }
-            if (c == '\\' && !escape()) {
+            if (c == '\\' && !scanEscape()) {
                 return false;
             }
         }
         return false;
     }
 
-    private boolean escape() {
+    private boolean scanEscape() {
         int c = peek();
         if (c == 0 || "\"\\/bfnrtu".indexOf(c) < 0) {
-            return wrong("in string escape code");
+            return fail("in string escape code");
         }
-        at++;
-        for (int i = 0; c == 'u' && i < 4; i++, at++) {
+        position++;
+        for (int i = 0; c == 'u' && i < 4; i++, position++) {
             if (peek() <= 0 || Character.digit(peek(), 16) < 0) {
-                return wrong("in \\u hexadecimal character escape");
+                return fail("in \\u hexadecimal character escape");
             }
         }
         return true;
     }
 
-    private boolean number() {
+    private boolean scanNumber() {
         if (peek() == '-') {
-            at++;
+            position++;
         }
         if (!isDigit(peek())) {
-            return wrong("in numeric literal");
+            return fail("in numeric literal");
         }
         if (peek() == '0') {
-            at++;
+            position++;
         } else {
-            digits();
+            scanDigits();
         }
-        return fraction() && exponent();
+        return scanFraction() && scanExponent();
     }
 
-    private boolean fraction() {
+    private boolean scanFraction() {
         if (peek() != '.') {
             return true;
         }
-        at++;
-        return isDigit(peek()) ? digits() : wrong("after decimal point in numeric literal");
+        position++;
+        return isDigit(peek()) ? scanDigits() : fail("after decimal point in numeric literal");
     }
 
-    private boolean exponent() {
+    private boolean scanExponent() {
         if (peek() != 'e' && peek() != 'E') {
             return true;
         }
-        at++;
+        position++;
         if (peek() == '+' || peek() == '-') {
-            at++;
+            position++;
         }
-        return isDigit(peek()) ? digits() : wrong("in exponent of numeric literal");
+        return isDigit(peek()) ? scanDigits() : fail("in exponent of numeric literal");
     }
 
-    private boolean digits() {
+    private boolean scanDigits() {
         while (isDigit(peek())) {
-            at++;
+            position++;
         }
         return true;
     }

@@ -5,22 +5,22 @@ import java.util.Locale;
 
 /** Texts as Go's {@code strconv.Quote} and {@code json.Indent} shape them. */
 final class GoText {
-    private static final int STEP = 2;
+    private static final int INDENT_WIDTH = 2;
 
     private GoText() {}
 
     /** The text in double quotes, with what cannot be printed escaped. */
     static String quote(String text) {
-        if (isPlain(text)) {
+        if (needsNoEscaping(text)) {
             return '"' + text + '"';
         }
         StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
-        text.codePoints().forEach(c -> quoted.append(c == '"' ? "\\\"" : escaped(c)));
+        text.codePoints().forEach(c -> quoted.append(c == '"' ? "\\\"" : escape(c)));
         return quoted.append('"').toString();
     }
 
     /** Whether nothing in it is escaped, as in most texts. */
-    private static boolean isPlain(String text) {
+    private static boolean needsNoEscaping(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c < ' ' || c == '"' || c == '\\' || c >= 0x7f) {
@@ -35,10 +35,10 @@ final class GoText {
         if (value == '\'') {
             return "'\\''";
         }
-        return value == '"' ? "'\"'" : "'" + escaped(value) + "'";
+        return value == '"' ? "'\"'" : "'" + escape(value) + "'";
     }
 
-    private static String escaped(int c) {
+    private static String escape(int c) {
         return switch (c) {
             case '\\' -> "\\\\";
             case 7 -> "\\a";
@@ -48,11 +48,11 @@ final class GoText {
             case '\r' -> "\\r";
             case '\t' -> "\\t";
             case 11 -> "\\v";
-            default -> unnamed(c);
+            default -> escapeNumeric(c);
         };
     }
 
-    private static String unnamed(int c) {
+    private static String escapeNumeric(int c) {
         if (c < ' ' || c == 0x7f) {
             return String.format(Locale.ROOT, "\\x%02x", c);
         }
@@ -66,16 +66,16 @@ final class GoText {
     static String indent(byte[] compact) {
         StringBuilder out = new StringBuilder(compact.length * 2);
         int depth = 0;
-        boolean inText = false;
+        boolean inString = false;
         String text = new String(compact, StandardCharsets.UTF_8);
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (inText) {
+            if (inString) {
                 out.append(c);
                 if (c == '\\') {
                     out.append(text.charAt(++i));
                 } else if (c == '"') {
-                    inText = false;
+                    inString = false;
                 }
             } else if (c == '{' || c == '[') {
                 if (text.charAt(i + 1) == c + 2) {
@@ -89,7 +89,7 @@ final class GoText {
             } else if (c == ',') {
                 newLine(out.append(c), depth);
             } else {
-                inText = c == '"';
+                inString = c == '"';
                 out.append(c);
                 if (c == ':') {
                     out.append(" ");
@@ -100,6 +100,6 @@ final class GoText {
     }
 
     private static void newLine(StringBuilder out, int depth) {
-        out.append('\n').append(" ".repeat(depth * STEP));
+        out.append('\n').append(" ".repeat(depth * INDENT_WIDTH));
     }
 }

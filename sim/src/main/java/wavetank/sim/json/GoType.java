@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 sealed interface GoType {
     String goName();
 
-    /** Text; {@code int} and so on would be {@link Whole}. */
-    record Text() implements GoType {
+    /** Text; {@code int} and so on would be {@link IntegerType}. */
+    record StringType() implements GoType {
         @Override
         public String goName() {
             return "string";
         }
     }
 
-    record Flag() implements GoType {
+    record BoolType() implements GoType {
         @Override
         public String goName() {
             return "bool";
@@ -30,9 +30,9 @@ sealed interface GoType {
     }
 
     /** A whole number within bounds, both included. */
-    record Whole(String goName, BigInteger min, BigInteger max) implements GoType {
+    record IntegerType(String goName, BigInteger min, BigInteger max) implements GoType {
         /** Go takes digits with a sign only, no fraction and no exponent. */
-        boolean holds(String literal) {
+        boolean accepts(String literal) {
             for (int i = 0; i < literal.length(); i++) {
                 if (literal.charAt(i) != '-' && !Character.isDigit(literal.charAt(i))) {
                     return false;
@@ -44,7 +44,7 @@ sealed interface GoType {
     }
 
     /** A list; {@code pointers} tells whether Go holds pointers in it. */
-    record ListOf(GoType element, boolean pointers) implements GoType {
+    record SliceType(GoType element, boolean pointers) implements GoType {
         @Override
         public String goName() {
             return (pointers ? "[]*" : "[]") + element.goName();
@@ -52,7 +52,7 @@ sealed interface GoType {
     }
 
     /** Texts by name. */
-    record TextMap() implements GoType {
+    record StringMapType() implements GoType {
         @Override
         public String goName() {
             return "map[string]string";
@@ -62,12 +62,13 @@ sealed interface GoType {
     /**
      * A type that reads itself ({@code UnmarshalJSON}); its errors end the reading at once.
      *
-     * @param mistake tells of a value's JSON text what is wrong with it, null when nothing is
+     * @param validator tells of a value's JSON text what is wrong with it, null when nothing is
      */
-    record Self(String goName, boolean nullable, Function<String, @Nullable String> mistake) implements GoType {}
+    record Unmarshaler(String goName, boolean nullable, Function<String, @Nullable String> validator)
+            implements GoType {}
 
     /** A type that reads itself but takes only texts, and says of other values what Go says of a text's place. */
-    record SelfText(Set<String> words, String mistake) implements GoType {
+    record StringEnum(Set<String> values, String unknownValueError) implements GoType {
         @Override
         public String goName() {
             return "string";
@@ -89,9 +90,9 @@ sealed interface GoType {
 
         /** The field for a member's name: the same name, else the same but for case. */
         @Nullable
-        Field field(String member) {
-            Field exact = fields.get(member);
-            return exact == null ? fields.get(member.toLowerCase(Locale.ROOT)) : exact;
+        Field field(String jsonName) {
+            Field exact = fields.get(jsonName);
+            return exact == null ? fields.get(jsonName.toLowerCase(Locale.ROOT)) : exact;
         }
     }
 
@@ -103,48 +104,48 @@ sealed interface GoType {
      */
     record Field(String embedded, String name, GoType type) {}
 
-    Text STRING = new Text();
-    Flag BOOL = new Flag();
-    Whole INT = signed("int", 64);
-    Whole INT32 = signed("int32", 32);
-    Whole INT64 = signed("int64", 64);
-    Whole DURATION = signed("time.Duration", 64);
-    Whole UINT64 =
-            new Whole("uint64", BigInteger.ZERO, BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE));
-    ListOf STRINGS = new ListOf(STRING, false);
-    TextMap METADATA = new TextMap();
-    Self TIME = new Self("time.Time", true, GoType::timeMistake);
+    StringType STRING = new StringType();
+    BoolType BOOL = new BoolType();
+    IntegerType INT = signed("int", 64);
+    IntegerType INT32 = signed("int32", 32);
+    IntegerType INT64 = signed("int64", 64);
+    IntegerType DURATION = signed("time.Duration", 64);
+    IntegerType UINT64 = new IntegerType(
+            "uint64", BigInteger.ZERO, BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE));
+    SliceType STRINGS = new SliceType(STRING, false);
+    StringMapType METADATA = new StringMapType();
+    Unmarshaler TIME = new Unmarshaler("time.Time", true, GoType::validateTime);
 
-    private static Whole signed(String goName, int bits) {
+    private static IntegerType signed(String goName, int bits) {
         BigInteger limit = BigInteger.ONE.shiftLeft(bits - 1);
-        return new Whole(goName, limit.negate(), limit.subtract(BigInteger.ONE));
+        return new IntegerType(goName, limit.negate(), limit.subtract(BigInteger.ONE));
     }
 
     /** An enumeration of the server: {@code can not unmarshal "\"x\""}. */
-    static Self words(String goName, String... words) {
-        return words(goName, json -> "can not unmarshal " + GoText.quote(json), words);
+    static Unmarshaler enumType(String goName, String... values) {
+        return enumType(goName, json -> "can not unmarshal " + GoText.quote(json), values);
     }
 
     /** An enumeration of the server that takes its words in capitals too. */
-    static Self wordsInAnyCase(String goName, String... words) {
-        Self exact = words(goName, words);
-        return new Self(goName, false, json -> {
-            boolean known = exact.mistake().apply(json.toLowerCase(Locale.ROOT)) == null;
-            return known ? null : exact.mistake().apply(json);
+    static Unmarshaler caseInsensitiveEnumType(String goName, String... values) {
+        Unmarshaler exact = enumType(goName, values);
+        return new Unmarshaler(goName, false, json -> {
+            boolean known = exact.validator().apply(json.toLowerCase(Locale.ROOT)) == null;
+            return known ? null : exact.validator().apply(json);
         });
     }
 
     /** An enumeration of the server with its own words for what it does not know. */
-    static Self words(String goName, Function<String, String> mistake, String... words) {
-        Set<String> known = new TreeSet<>(List.of(words));
-        return new Self(goName, false, json -> known.contains(json) ? null : mistake.apply(json));
+    static Unmarshaler enumType(String goName, Function<String, String> unknownValueError, String... values) {
+        Set<String> known = new TreeSet<>(List.of(values));
+        return new Unmarshaler(goName, false, json -> known.contains(json) ? null : unknownValueError.apply(json));
     }
 
-    private static @Nullable String timeMistake(String json) {
+    private static @Nullable String validateTime(String json) {
         if (json.length() < 2 || json.charAt(0) != '"') {
             return "Time.UnmarshalJSON: input is not a JSON string";
         }
         String text = json.substring(1, json.length() - 1);
-        return GoTime.tryParse(text) == null ? GoTime.mistake(text) : null;
+        return GoTime.tryParse(text) == null ? GoTime.parseError(text) : null;
     }
 }

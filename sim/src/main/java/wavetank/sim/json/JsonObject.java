@@ -39,11 +39,11 @@ final class JsonObject {
             try {
                 return Long.parseLong(literal);
             } catch (NumberFormatException e) {
-                return unsignedOrCut();
+                return parseUnsignedOrTruncate();
             }
         }
 
-        private long unsignedOrCut() {
+        private long parseUnsignedOrTruncate() {
             try {
                 return Long.parseUnsignedLong(literal);
             } catch (NumberFormatException e) {
@@ -64,10 +64,10 @@ final class JsonObject {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
-    private final Map<String, Object> members;
+    private final Map<String, Object> fields;
 
-    JsonObject(Map<String, Object> members) {
-        this.members = members;
+    JsonObject(Map<String, Object> fields) {
+        this.fields = fields;
     }
 
     /** Reads one object; of two members of one name the later wins. */
@@ -82,7 +82,7 @@ final class JsonObject {
     static Object parseValue(byte[] bytes, int from, int to) {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), bytes, from, to - from)) {
             parser.nextToken();
-            Object value = value(parser);
+            Object value = readValue(parser);
             if (parser.nextToken() != null) {
                 throw new JsonException("more than one JSON value");
             }
@@ -97,24 +97,26 @@ final class JsonObject {
         List<Object> values = new ArrayList<>();
         try (JsonParser parser = STRICT.createParser(ObjectReadContext.empty(), bytes)) {
             while (parser.nextToken() != null) {
-                values.add(value(parser));
+                values.add(readValue(parser));
             }
             return values;
         } catch (JacksonException e) {
-            TokenStreamLocation place = e.getLocation();
-            String where = place == null ? "" : "line " + place.getLineNr() + ", column " + place.getColumnNr() + ": ";
+            TokenStreamLocation location = e.getLocation();
+            String where = location == null
+                    ? ""
+                    : "line " + location.getLineNr() + ", column " + location.getColumnNr() + ": ";
             throw new JsonException(where + JsonException.reason(e));
         }
     }
 
-    private static Object value(JsonParser parser) {
+    private static Object readValue(JsonParser parser) {
         JsonToken token = parser.currentToken();
         if (token == null) {
             throw new JsonException("unexpected end of JSON input");
         }
         return switch (token) {
             case START_OBJECT -> object(parser);
-            case START_ARRAY -> list(parser);
+            case START_ARRAY -> readArray(parser);
             case VALUE_STRING -> parser.getString();
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new JsonNumber(parser.getString());
             case VALUE_TRUE -> true;
@@ -125,37 +127,37 @@ final class JsonObject {
     }
 
     private static JsonObject object(JsonParser parser) {
-        Map<String, Object> members = new LinkedHashMap<>();
+        Map<String, Object> fields = new LinkedHashMap<>();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
-            members.put(name, value(parser));
+            fields.put(name, readValue(parser));
         }
-        return new JsonObject(members);
+        return new JsonObject(fields);
     }
 
-    private static List<Object> list(JsonParser parser) {
+    private static List<Object> readArray(JsonParser parser) {
         List<Object> elements = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            elements.add(value(parser));
+            elements.add(readValue(parser));
         }
         return elements;
     }
 
     /** Members in the order in which they were written. */
-    Map<String, Object> members() {
-        return Collections.unmodifiableMap(members);
+    Map<String, Object> fields() {
+        return Collections.unmodifiableMap(fields);
     }
 
     boolean has(String name) {
-        return members.containsKey(name);
+        return fields.containsKey(name);
     }
 
-    String text(String name) {
-        return members.get(name) instanceof String text ? text : "";
+    String string(String name) {
+        return fields.get(name) instanceof String string ? string : "";
     }
 
     long number(String name) {
-        return members.get(name) instanceof JsonNumber number ? number.toLong() : 0;
+        return fields.get(name) instanceof JsonNumber number ? number.toLong() : 0;
     }
 
     int integer(String name) {
@@ -163,11 +165,11 @@ final class JsonObject {
     }
 
     double decimal(String name) {
-        return members.get(name) instanceof JsonNumber number ? number.toDouble() : 0;
+        return fields.get(name) instanceof JsonNumber number ? number.toDouble() : 0;
     }
 
-    boolean flag(String name) {
-        return Boolean.TRUE.equals(members.get(name));
+    boolean bool(String name) {
+        return Boolean.TRUE.equals(fields.get(name));
     }
 
     /** {@link ApiTime#ZERO} when missing. */
@@ -178,12 +180,12 @@ final class JsonObject {
 
     @Nullable
     Instant timeOrNull(String name) {
-        return members.get(name) instanceof String text ? GoTime.parse(text) : null;
+        return fields.get(name) instanceof String string ? GoTime.parse(string) : null;
     }
 
     @Nullable
     JsonObject object(String name) {
-        return members.get(name) instanceof JsonObject object ? object : null;
+        return fields.get(name) instanceof JsonObject object ? object : null;
     }
 
     /** An object without members when missing. */
@@ -196,7 +198,7 @@ final class JsonObject {
         return elements(name, JsonObject.class);
     }
 
-    List<String> texts(String name) {
+    List<String> strings(String name) {
         return elements(name, String.class);
     }
 
@@ -208,31 +210,31 @@ final class JsonObject {
         return numbers;
     }
 
-    private <T> List<T> elements(String name, Class<T> kind) {
+    private <T> List<T> elements(String name, Class<T> elementType) {
         List<T> elements = new ArrayList<>();
-        if (members.get(name) instanceof List<?> list) {
+        if (fields.get(name) instanceof List<?> list) {
             for (Object element : list) {
-                if (kind.isInstance(element)) {
-                    elements.add(kind.cast(element));
+                if (elementType.isInstance(element)) {
+                    elements.add(elementType.cast(element));
                 }
             }
         }
         return elements;
     }
 
-    SortedMap<String, String> textsByName(String name) {
-        SortedMap<String, String> texts = new TreeMap<>();
-        objectOrEmpty(name).members.forEach((key, value) -> {
-            if (value instanceof String text) {
-                texts.put(key, text);
+    SortedMap<String, String> stringMap(String name) {
+        SortedMap<String, String> strings = new TreeMap<>();
+        objectOrEmpty(name).fields.forEach((key, value) -> {
+            if (value instanceof String string) {
+                strings.put(key, string);
             }
         });
-        return texts;
+        return strings;
     }
 
-    SortedMap<String, Long> numbersByName(String name) {
+    SortedMap<String, Long> numberMap(String name) {
         SortedMap<String, Long> numbers = new TreeMap<>();
-        objectOrEmpty(name).members.forEach((key, value) -> {
+        objectOrEmpty(name).fields.forEach((key, value) -> {
             if (value instanceof JsonNumber number) {
                 numbers.put(key, number.toLong());
             }
@@ -242,11 +244,11 @@ final class JsonObject {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof JsonObject object && members.equals(object.members);
+        return other instanceof JsonObject object && fields.equals(object.fields);
     }
 
     @Override
     public int hashCode() {
-        return members.hashCode();
+        return fields.hashCode();
     }
 }

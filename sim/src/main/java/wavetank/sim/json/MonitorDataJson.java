@@ -17,7 +17,7 @@ import wavetank.core.api.SubscriptionList;
 final class MonitorDataJson {
     private MonitorDataJson() {}
 
-    static void write(JsonOut out, MonitorData data) {
+    static void write(GoJsonWriter out, MonitorData data) {
         if (data instanceof HealthStatus health) {
             RaftzJson.writeHealth(out, health);
         } else if (data instanceof RaftGroups raft) {
@@ -31,11 +31,11 @@ final class MonitorDataJson {
         } else if (data instanceof GatewayList gateways) {
             ConnzJson.writeGateways(out, gateways);
         } else {
-            writeMore(out, data);
+            writeRemaining(out, data);
         }
     }
 
-    private static void writeMore(JsonOut out, MonitorData data) {
+    private static void writeRemaining(GoJsonWriter out, MonitorData data) {
         if (data instanceof AccountReport accounts) {
             AccountzJson.write(out, accounts);
         } else if (data instanceof AccountReport.Detail detail) {
@@ -47,22 +47,22 @@ final class MonitorDataJson {
         } else if (data instanceof MonitorData.JetStreamAccount account) {
             MonitorJson.writeAccountDetail(out, account.detail());
         } else if (data instanceof MonitorData.LeafNodes leafs) {
-            out.text("server_id", leafs.serverId());
+            out.string("server_id", leafs.serverId());
             out.time("now", leafs.now());
             out.number("leafnodes", 0);
-            out.texts("leafs", java.util.List.of());
+            out.strings("leafs", java.util.List.of());
         } else if (data instanceof MonitorData.Queues queues) {
             queues.queues()
-                    .forEach((name, queue) -> out.object(name, into -> {
-                        into.number("pending", queue.pending());
-                        into.numberUnlessZero("in_progress", queue.inProgress());
+                    .forEach((name, queue) -> out.object(name, nested -> {
+                        nested.number("pending", queue.pending());
+                        nested.numberUnlessZero("in_progress", queue.inProgress());
                     }));
         } else if (data instanceof MonitorData.Identity identity) {
-            out.text("name", identity.name());
-            out.text("host", identity.host());
-            out.text("id", identity.id());
+            out.string("name", identity.name());
+            out.string("host", identity.host());
+            out.string("id", identity.id());
         } else {
-            assert data instanceof MonitorData.Nothing : data;
+            assert data instanceof MonitorData.NoData : data;
         }
     }
 
@@ -78,12 +78,14 @@ final class MonitorDataJson {
             return new MonitorData.JetStreamAccount(MonitorJson.readAccountDetail(in));
         }
         if (in.has("server_id")) {
-            return withServerId(in);
+            return readWithServerId(in);
         }
-        return in.has("id") ? new MonitorData.Identity(in.text("name"), in.text("host"), in.text("id")) : table(in);
+        return in.has("id")
+                ? new MonitorData.Identity(in.string("name"), in.string("host"), in.string("id"))
+                : readMap(in);
     }
 
-    private static MonitorData withServerId(JsonObject in) {
+    private static MonitorData readWithServerId(JsonObject in) {
         if (in.has("version")) {
             return VarzJson.read(in);
         }
@@ -103,16 +105,16 @@ final class MonitorDataJson {
             return AccountzJson.readStatz(in);
         }
         return in.has("leafs")
-                ? new MonitorData.LeafNodes(in.text("server_id"), in.time("now"))
+                ? new MonitorData.LeafNodes(in.string("server_id"), in.time("now"))
                 : AccountzJson.read(in);
     }
 
-    private static MonitorData table(JsonObject in) {
+    private static MonitorData readMap(JsonObject in) {
         SortedMap<String, MonitorData.Queue> queues = new TreeMap<>();
-        for (Map.Entry<String, Object> member : in.members().entrySet()) {
-            if (member.getValue() instanceof JsonObject queue && queue.has("pending")) {
+        for (Map.Entry<String, Object> field : in.fields().entrySet()) {
+            if (field.getValue() instanceof JsonObject queue && queue.has("pending")) {
                 queues.put(
-                        member.getKey(), new MonitorData.Queue(queue.integer("pending"), queue.integer("in_progress")));
+                        field.getKey(), new MonitorData.Queue(queue.integer("pending"), queue.integer("in_progress")));
             }
         }
         return queues.isEmpty() ? RaftzJson.readGroups(in) : new MonitorData.Queues(queues);

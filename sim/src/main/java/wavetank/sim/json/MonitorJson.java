@@ -21,50 +21,50 @@ import wavetank.core.api.StreamDetail;
 final class MonitorJson {
     private MonitorJson() {}
 
-    static void writeServer(JsonOut out, ServerInfo server) {
-        out.text("name", server.name());
-        out.text("host", server.host());
-        out.text("id", server.id());
-        out.textUnlessEmpty("cluster", server.cluster());
-        out.textUnlessEmpty("domain", server.domain());
-        out.text("ver", server.version());
-        out.textsUnlessEmpty("tags", server.tags());
+    static void writeServer(GoJsonWriter out, ServerInfo server) {
+        out.string("name", server.name());
+        out.string("host", server.host());
+        out.string("id", server.id());
+        out.stringUnlessEmpty("cluster", server.cluster());
+        out.stringUnlessEmpty("domain", server.domain());
+        out.string("ver", server.version());
+        out.stringsUnlessEmpty("tags", server.tags());
         out.object("feature_flags", MonitorJson::writeFeatureFlags);
-        out.flag("jetstream", server.jetStream());
+        out.bool("jetstream", server.jetStream());
         out.number("flags", server.flags());
         out.number("seq", server.seq());
         out.time("time", server.time());
     }
 
     /** Both are off in a server that was not told otherwise; the simulator has no way to turn them on. */
-    static void writeFeatureFlags(JsonOut out) {
-        out.flag("js_ack_fc_v2", false);
-        out.flag("js_raft_delete_range", false);
+    static void writeFeatureFlags(GoJsonWriter out) {
+        out.bool("js_ack_fc_v2", false);
+        out.bool("js_raft_delete_range", false);
     }
 
     static ServerInfo readServer(JsonObject in) {
         return new ServerInfo(
-                in.text("name"),
-                in.text("host"),
-                in.text("id"),
-                in.text("cluster"),
-                in.text("domain"),
-                in.text("ver"),
-                in.texts("tags"),
-                in.flag("jetstream"),
+                in.string("name"),
+                in.string("host"),
+                in.string("id"),
+                in.string("cluster"),
+                in.string("domain"),
+                in.string("ver"),
+                in.strings("tags"),
+                in.bool("jetstream"),
                 in.integer("flags"),
                 in.number("seq"),
                 in.time("time"));
     }
 
-    static void writeJetStream(JsonOut out, JetStreamInfo info) {
+    static void writeJetStream(GoJsonWriter out, JetStreamInfo info) {
         writeUsage(out, info.usage());
-        out.text("server_id", info.serverId());
+        out.string("server_id", info.serverId());
         out.time("now", info.now());
-        out.flagUnlessFalse("disabled", info.disabled());
-        out.object("config", into -> writeConfig(into, info.config()));
+        out.boolUnlessFalse("disabled", info.disabled());
+        out.object("config", nested -> writeConfig(nested, info.config()));
         if (!info.disabled()) {
-            out.object("limits", into -> writeLimits(into, info.limits()));
+            out.object("limits", nested -> writeLimits(nested, info.limits()));
         }
         out.number("streams", info.streams());
         out.numberUnlessZero("streams_leader", info.streamsLeader());
@@ -80,9 +80,9 @@ final class MonitorJson {
     static JetStreamInfo readJetStream(JsonObject in) {
         return new JetStreamInfo(
                 readUsage(in),
-                in.text("server_id"),
+                in.string("server_id"),
                 in.time("now"),
-                in.flag("disabled"),
+                in.bool("disabled"),
                 readConfig(in.objectOrEmpty("config")),
                 readLimits(in.objectOrEmpty("limits")),
                 in.integer("streams"),
@@ -96,14 +96,14 @@ final class MonitorJson {
                 in.integer("total"));
     }
 
-    static void writeUsage(JsonOut out, JetStreamUsage usage) {
+    static void writeUsage(GoJsonWriter out, JetStreamUsage usage) {
         out.unsigned("memory", usage.memory());
         out.unsigned("storage", usage.storage());
         out.unsigned("reserved_memory", usage.reservedMemory());
         out.unsigned("reserved_storage", usage.reservedStorage());
         out.number("accounts", usage.accounts());
         out.number("ha_assets", usage.haAssets());
-        out.object("api", into -> writeApi(into, usage.api()));
+        out.object("api", nested -> writeApi(nested, usage.api()));
     }
 
     static JetStreamUsage readUsage(JsonObject in) {
@@ -117,7 +117,7 @@ final class MonitorJson {
                 readApi(in.objectOrEmpty("api")));
     }
 
-    private static void writeApi(JsonOut out, ApiStats api) {
+    private static void writeApi(GoJsonWriter out, ApiStats api) {
         out.number("level", api.level());
         out.number("total", api.total());
         out.number("errors", api.errors());
@@ -128,32 +128,32 @@ final class MonitorJson {
         return new ApiStats(in.integer("level"), in.number("total"), in.number("errors"), in.number("inflight"));
     }
 
-    static void writeConfig(JsonOut out, JetStreamConfig config) {
+    static void writeConfig(GoJsonWriter out, JetStreamConfig config) {
         out.number("max_memory", config.maxMemory());
         out.number("max_storage", config.maxStorage());
-        out.textUnlessEmpty("store_dir", config.storeDir());
+        out.stringUnlessEmpty("store_dir", config.storeDir());
         out.numberUnlessZero("sync_interval", config.syncIntervalNanos());
-        out.flagUnlessFalse("sync_always", config.syncAlways());
-        out.textUnlessEmpty("domain", config.domain());
-        out.flagUnlessFalse("compress_ok", config.compressOk());
-        out.textUnlessEmpty("unique_tag", config.uniqueTag());
-        out.flagUnlessFalse("strict", config.strict());
+        out.boolUnlessFalse("sync_always", config.syncAlways());
+        out.stringUnlessEmpty("domain", config.domain());
+        out.boolUnlessFalse("compress_ok", config.compressOk());
+        out.stringUnlessEmpty("unique_tag", config.uniqueTag());
+        out.boolUnlessFalse("strict", config.strict());
     }
 
     static JetStreamConfig readConfig(JsonObject in) {
         return new JetStreamConfig(
                 in.number("max_memory"),
                 in.number("max_storage"),
-                in.text("store_dir"),
+                in.string("store_dir"),
                 in.number("sync_interval"),
-                in.flag("sync_always"),
-                in.text("domain"),
-                in.flag("compress_ok"),
-                in.text("unique_tag"),
-                in.flag("strict"));
+                in.bool("sync_always"),
+                in.string("domain"),
+                in.bool("compress_ok"),
+                in.string("unique_tag"),
+                in.bool("strict"));
     }
 
-    static void writeLimits(JsonOut out, JetStreamLimits limits) {
+    static void writeLimits(GoJsonWriter out, JetStreamLimits limits) {
         out.numberUnlessZero("max_request_batch", limits.maxRequestBatch());
         out.numberUnlessZero("max_ack_pending", limits.maxAckPending());
         out.numberUnlessZero("max_ha_assets", limits.maxHaAssets());
@@ -168,9 +168,9 @@ final class MonitorJson {
                 in.number("max_duplicate_window"));
     }
 
-    static void writeAccountDetail(JsonOut out, AccountDetail account) {
-        out.text("name", account.name());
-        out.text("id", account.id());
+    static void writeAccountDetail(GoJsonWriter out, AccountDetail account) {
+        out.string("name", account.name());
+        out.string("id", account.id());
         writeUsage(out, account.usage());
         List<StreamDetail> streams = account.streams();
         out.objectsUnlessEmpty("stream_detail", streams == null ? List.of() : streams, MonitorJson::writeStreamDetail);
@@ -178,27 +178,28 @@ final class MonitorJson {
 
     private static List<AccountDetail> readAccountDetails(JsonObject in) {
         List<AccountDetail> details = new ArrayList<>();
-        for (JsonObject each : in.objects("account_details")) {
-            details.add(readAccountDetail(each));
+        for (JsonObject json : in.objects("account_details")) {
+            details.add(readAccountDetail(json));
         }
         return details;
     }
 
     static AccountDetail readAccountDetail(JsonObject in) {
-        return new AccountDetail(in.text("name"), in.text("id"), readUsage(in), readStreamDetails(in, "stream_detail"));
+        return new AccountDetail(
+                in.string("name"), in.string("id"), readUsage(in), readStreamDetails(in, "stream_detail"));
     }
 
-    private static void writeStreamDetail(JsonOut out, StreamDetail stream) {
-        out.text("name", stream.name());
+    private static void writeStreamDetail(GoJsonWriter out, StreamDetail stream) {
+        out.string("name", stream.name());
         out.time("created", stream.created());
         out.objectUnlessNull("cluster", stream.cluster(), ClusterJson::writeCluster);
         out.objectUnlessNull("config", stream.config(), StreamJson::writeConfig);
-        out.object("state", into -> StreamJson.writeState(into, stream.state()));
+        out.object("state", nested -> StreamJson.writeState(nested, stream.state()));
         List<ConsumerInfo> consumers = stream.consumers();
         out.objectsUnlessEmpty("consumer_detail", consumers == null ? List.of() : consumers, ConsumerJson::writeInfo);
         out.objectUnlessNull("mirror", stream.mirror(), StreamJson::writeSourceInfo);
         out.objectsUnlessEmpty("sources", stream.sources(), StreamJson::writeSourceInfo);
-        out.textUnlessEmpty("stream_raft_group", stream.streamRaftGroup());
+        out.stringUnlessEmpty("stream_raft_group", stream.streamRaftGroup());
         out.objectsUnlessEmpty("consumer_raft_groups", stream.consumerRaftGroups(), MonitorJson::writeRaftGroup);
     }
 
@@ -207,49 +208,49 @@ final class MonitorJson {
             return null;
         }
         List<StreamDetail> details = new ArrayList<>();
-        in.objects(name).forEach(each -> details.add(readStreamDetail(each)));
+        in.objects(name).forEach(json -> details.add(readStreamDetail(json)));
         return details;
     }
 
     static StreamDetail readStreamDetail(JsonObject in) {
         JsonObject config = in.object("config");
-        StreamConfig read = config == null ? null : StreamJson.readConfig(config);
+        StreamConfig streamConfig = config == null ? null : StreamJson.readConfig(config);
         return new StreamDetail(
-                in.text("name"),
+                in.string("name"),
                 in.time("created"),
                 ClusterJson.readCluster(in.object("cluster")),
-                read,
+                streamConfig,
                 StreamJson.readState(in.objectOrEmpty("state")),
-                ConsumerJson.readInfosIfAny(in, "consumer_detail"),
+                ConsumerJson.readInfosOrNull(in, "consumer_detail"),
                 StreamJson.readSourceInfo(in.object("mirror")),
                 StreamJson.readSourceInfos(in),
-                in.text("stream_raft_group"),
+                in.string("stream_raft_group"),
                 readRaftGroups(in));
     }
 
-    private static void writeRaftGroup(JsonOut out, ConsumerRaftGroup group) {
-        out.text("name", group.name());
-        out.textUnlessEmpty("raft_group", group.raftGroup());
+    private static void writeRaftGroup(GoJsonWriter out, ConsumerRaftGroup group) {
+        out.string("name", group.name());
+        out.stringUnlessEmpty("raft_group", group.raftGroup());
     }
 
     private static List<ConsumerRaftGroup> readRaftGroups(JsonObject in) {
         List<ConsumerRaftGroup> groups = new ArrayList<>();
-        for (JsonObject each : in.objects("consumer_raft_groups")) {
-            groups.add(new ConsumerRaftGroup(each.text("name"), each.text("raft_group")));
+        for (JsonObject json : in.objects("consumer_raft_groups")) {
+            groups.add(new ConsumerRaftGroup(json.string("name"), json.string("raft_group")));
         }
         return groups;
     }
 
-    static void writeAccount(JsonOut out, AccountInfo account) {
+    static void writeAccount(GoJsonWriter out, AccountInfo account) {
         out.unsigned("memory", account.memory());
         out.unsigned("storage", account.storage());
         out.unsigned("reserved_memory", account.reservedMemory());
         out.unsigned("reserved_storage", account.reservedStorage());
         out.number("streams", account.streams());
         out.number("consumers", account.consumers());
-        out.object("limits", into -> writeAccountLimits(into, account.limits()));
-        out.textUnlessEmpty("domain", account.domain());
-        out.object("api", into -> writeApi(into, account.api()));
+        out.object("limits", nested -> writeAccountLimits(nested, account.limits()));
+        out.stringUnlessEmpty("domain", account.domain());
+        out.object("api", nested -> writeApi(nested, account.api()));
     }
 
     static AccountInfo readAccount(JsonObject in) {
@@ -261,11 +262,11 @@ final class MonitorJson {
                 in.integer("streams"),
                 in.integer("consumers"),
                 readAccountLimits(in.objectOrEmpty("limits")),
-                in.text("domain"),
+                in.string("domain"),
                 readApi(in.objectOrEmpty("api")));
     }
 
-    private static void writeAccountLimits(JsonOut out, AccountLimits limits) {
+    private static void writeAccountLimits(GoJsonWriter out, AccountLimits limits) {
         out.number("max_memory", limits.maxMemory());
         out.number("max_storage", limits.maxStorage());
         out.number("max_streams", limits.maxStreams());
@@ -273,7 +274,7 @@ final class MonitorJson {
         out.number("max_ack_pending", limits.maxAckPending());
         out.number("memory_max_stream_bytes", limits.memoryMaxStreamBytes());
         out.number("storage_max_stream_bytes", limits.storageMaxStreamBytes());
-        out.flag("max_bytes_required", limits.maxBytesRequired());
+        out.bool("max_bytes_required", limits.maxBytesRequired());
     }
 
     private static AccountLimits readAccountLimits(JsonObject in) {
@@ -285,6 +286,6 @@ final class MonitorJson {
                 in.integer("max_ack_pending"),
                 in.number("memory_max_stream_bytes"),
                 in.number("storage_max_stream_bytes"),
-                in.flag("max_bytes_required"));
+                in.bool("max_bytes_required"));
     }
 }

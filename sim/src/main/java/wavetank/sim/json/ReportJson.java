@@ -52,46 +52,46 @@ public final class ReportJson {
     private ReportJson() {}
 
     /** {@code server check}. */
-    public static String check(Check check) {
-        return GoText.indent(JsonOut.object(out -> {
-            out.text("status", check.status());
-            out.text("check_suite", check.suite());
-            out.text("check_name", check.name());
-            out.textsUnlessEmpty("warning", check.warnings());
-            out.textsUnlessEmpty("critical", check.criticals());
-            out.textsUnlessEmpty("ok", check.oks());
-            out.objects("perf_data", check.metrics(), (into, metric) -> {
-                into.text("name", metric.name());
-                into.decimal("value", metric.value());
-                into.decimal("warning", metric.warning());
-                into.decimal("critical", metric.critical());
-                into.textUnlessEmpty("unit", metric.unit());
+    public static String formatCheck(Check check) {
+        return GoText.indent(GoJsonWriter.object(out -> {
+            out.string("status", check.status());
+            out.string("check_suite", check.suite());
+            out.string("check_name", check.name());
+            out.stringsUnlessEmpty("warning", check.warnings());
+            out.stringsUnlessEmpty("critical", check.criticals());
+            out.stringsUnlessEmpty("ok", check.oks());
+            out.objects("perf_data", check.metrics(), (nested, metric) -> {
+                nested.string("name", metric.name());
+                nested.decimal("value", metric.value());
+                nested.decimal("warning", metric.warning());
+                nested.decimal("critical", metric.critical());
+                nested.stringUnlessEmpty("unit", metric.unit());
             });
         }));
     }
 
     /** {@code server report connections}. */
-    public static String connections(List<ServerConnection> connections) {
-        return list(connections, ReportJson::write);
+    public static String formatConnections(List<ServerConnection> connections) {
+        return formatArray(connections, ReportJson::write);
     }
 
-    private static void write(JsonOut out, ServerConnection each) {
-        ConnzJson.writeEntry(out, each.connection());
-        out.object("server", into -> MonitorJson.writeServer(into, each.server()));
+    private static void write(GoJsonWriter out, ServerConnection item) {
+        ConnzJson.writeEntry(out, item.connection());
+        out.object("server", nested -> MonitorJson.writeServer(nested, item.server()));
     }
 
     /** {@code server report accounts}. */
-    public static String accounts(List<Account> accounts) {
-        return list(accounts, ReportJson::write);
+    public static String formatAccounts(List<Account> accounts) {
+        return formatArray(accounts, ReportJson::write);
     }
 
     /** {@code server report accounts NAME}. */
-    public static String account(Account account) {
-        return GoText.indent(JsonOut.object(out -> write(out, account)));
+    public static String formatAccount(Account account) {
+        return GoText.indent(GoJsonWriter.object(out -> write(out, account)));
     }
 
-    private static void write(JsonOut out, Account account) {
-        out.text("account", account.name());
+    private static void write(GoJsonWriter out, Account account) {
+        out.string("account", account.name());
         out.number("connections", account.connections().size());
         out.objects("connection_info", account.connections(), ReportJson::write);
         out.number("in_msgs", account.inMessages());
@@ -103,34 +103,34 @@ public final class ReportJson {
     }
 
     /** {@code server report downgrade}. */
-    public static String assets(List<Asset> streams, List<Asset> consumers) {
-        return GoText.indent(JsonOut.object(out -> {
-            out.objectsUnlessEmpty("streams", streams, (into, each) -> {
-                into.text("account", each.account());
-                into.text("name", each.stream());
-                into.number("api_level", each.level());
+    public static String formatAssets(List<Asset> streams, List<Asset> consumers) {
+        return GoText.indent(GoJsonWriter.object(out -> {
+            out.objectsUnlessEmpty("streams", streams, (nested, item) -> {
+                nested.string("account", item.account());
+                nested.string("name", item.stream());
+                nested.number("api_level", item.level());
             });
-            out.objectsUnlessEmpty("consumers", consumers, (into, each) -> {
-                into.text("account", each.account());
-                into.text("name", each.consumer());
-                into.text("stream", each.stream());
-                into.number("api_level", each.level());
+            out.objectsUnlessEmpty("consumers", consumers, (nested, item) -> {
+                nested.string("account", item.account());
+                nested.string("name", item.consumer());
+                nested.string("stream", item.stream());
+                nested.number("api_level", item.level());
             });
         }));
     }
 
     /** {@code server report cpu} and {@code mem}: a number for each server. */
-    public static String numbers(SortedMap<String, Double> numbers) {
-        return GoText.indent(JsonOut.object(out -> numbers.forEach(out::decimal)));
+    public static String formatNumbers(SortedMap<String, Double> numbers) {
+        return GoText.indent(GoJsonWriter.object(out -> numbers.forEach(out::decimal)));
     }
 
-    private static <T> String list(List<T> elements, BiConsumer<JsonOut, T> writer) {
+    private static <T> String formatArray(List<T> elements, BiConsumer<GoJsonWriter, T> writer) {
         if (elements.isEmpty()) {
             return "null";
         }
         List<String> objects = new ArrayList<>();
-        for (T each : elements) {
-            objects.add(new String(JsonOut.object(out -> writer.accept(out, each)), StandardCharsets.UTF_8));
+        for (T item : elements) {
+            objects.add(new String(GoJsonWriter.object(out -> writer.accept(out, item)), StandardCharsets.UTF_8));
         }
         return GoText.indent(("[" + String.join(",", objects) + "]").getBytes(StandardCharsets.UTF_8));
     }

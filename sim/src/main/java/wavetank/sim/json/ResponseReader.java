@@ -29,13 +29,13 @@ public final class ResponseReader {
     public static ApiResponse read(Payload body) {
         JsonObject in = JsonObject.parse(body.toBytes());
         if (in.has("type")) {
-            return typed(in);
+            return readTyped(in);
         }
         if (in.has("server")) {
-            return system(in);
+            return readSystemResponse(in);
         }
         if (in.has("stream") || in.has("error")) {
-            return pubAck(in);
+            return readPubAck(in);
         }
         throw new JsonException("not an answer of the JetStream API");
     }
@@ -66,54 +66,57 @@ public final class ResponseReader {
         return MonitorDataJson.read(JsonObject.parse(body.toBytes()));
     }
 
-    private static ApiResponse typed(JsonObject in) {
-        String full = in.text("type");
-        String type = full.startsWith(ResponseWriter.TYPE_PREFIX)
-                ? full.substring(ResponseWriter.TYPE_PREFIX.length())
-                : full;
+    private static ApiResponse readTyped(JsonObject in) {
+        String fullType = in.string("type");
+        String type = fullType.startsWith(ResponseWriter.TYPE_PREFIX)
+                ? fullType.substring(ResponseWriter.TYPE_PREFIX.length())
+                : fullType;
         ApiError error = ClusterJson.readError(in.object("error"));
         if (error != null) {
-            return new ApiResponse.Failed(type, error, pageIfAny(in));
+            return new ApiResponse.Failed(type, error, readPageOrNull(in));
         }
         return switch (type) {
             case "stream_create_response", "stream_update_response", "stream_info_response" ->
-                new ApiResponse.Stream(type, StreamJson.readInfo(in), in.flag("did_create"), pageIfAny(in));
+                new ApiResponse.Stream(type, StreamJson.readInfo(in), in.bool("did_create"), readPageOrNull(in));
             case "consumer_create_response", "consumer_info_response" ->
                 new ApiResponse.Consumer(type, ConsumerJson.readInfo(in));
             case "consumer_reset_response" ->
                 new ApiResponse.ConsumerReset(ConsumerJson.readInfo(in), in.number("reset_seq"));
             case "consumer_unpin_response" -> new ApiResponse.Unpinned();
-            case "stream_names_response" -> new ApiResponse.StreamNames(page(in), in.texts("streams"));
-            case "consumer_names_response" -> new ApiResponse.ConsumerNames(page(in), in.texts("consumers"));
+            case "stream_names_response" -> new ApiResponse.StreamNames(readPage(in), in.strings("streams"));
+            case "consumer_names_response" -> new ApiResponse.ConsumerNames(readPage(in), in.strings("consumers"));
             case "stream_list_response" ->
                 new ApiResponse.StreamList(
-                        page(in), StreamJson.readInfos(in, "streams"), in.texts("missing"), in.textsByName("offline"));
+                        readPage(in),
+                        StreamJson.readInfos(in, "streams"),
+                        in.strings("missing"),
+                        in.stringMap("offline"));
             case "consumer_list_response" ->
                 new ApiResponse.ConsumerList(
-                        page(in),
+                        readPage(in),
                         ConsumerJson.readInfos(in, "consumers"),
-                        in.texts("missing"),
-                        in.textsByName("offline"));
+                        in.strings("missing"),
+                        in.stringMap("offline"));
             case "account_info_response" -> new ApiResponse.Account(MonitorJson.readAccount(in));
             case "stream_purge_response" -> new ApiResponse.Purged(in.number("purged"));
             case "stream_snapshot_response" ->
                 new ApiResponse.Backup(
                         StreamJson.readConfig(in.objectOrEmpty("config")),
                         StreamJson.readState(in.objectOrEmpty("state")));
-            case "stream_restore_response" -> new ApiResponse.Restore(in.text("deliver_subject"));
-            case "stream_msg_get_response" -> message(in.objectOrEmpty("message"));
-            default -> success(in, type);
+            case "stream_restore_response" -> new ApiResponse.Restore(in.string("deliver_subject"));
+            case "stream_msg_get_response" -> readMessage(in.objectOrEmpty("message"));
+            default -> readSuccess(in, type);
         };
     }
 
-    private static ApiResponse success(JsonObject in, String type) {
-        if (in.flag("success")) {
+    private static ApiResponse readSuccess(JsonObject in, String type) {
+        if (in.bool("success")) {
             return new ApiResponse.Success(type);
         }
-        throw new JsonException("unknown answer type " + GoText.quote(in.text("type")));
+        throw new JsonException("unknown answer type " + GoText.quote(in.string("type")));
     }
 
-    private static ApiResponse system(JsonObject in) {
+    private static ApiResponse readSystemResponse(JsonObject in) {
         var server = MonitorJson.readServer(in.objectOrEmpty("server"));
         JsonObject statsz = in.object("statsz");
         JsonObject error = in.object("error");
@@ -123,49 +126,49 @@ public final class ResponseReader {
         }
         if (error != null) {
             return new ApiResponse.SystemError(
-                    server, in.has("data"), error.integer("code"), error.text("description"));
+                    server, in.has("data"), error.integer("code"), error.string("description"));
         }
         if (data != null && data.has("server_id") && data.has("ha_assets")) {
             return new ApiResponse.Jsz(server, MonitorJson.readJetStream(data));
         }
         return data == null
-                ? new ApiResponse.Monitor(server, new MonitorData.Nothing())
+                ? new ApiResponse.Monitor(server, new MonitorData.NoData())
                 : new ApiResponse.Monitor(server, MonitorDataJson.read(data));
     }
 
-    private static ApiResponse pubAck(JsonObject in) {
+    private static ApiResponse readPubAck(JsonObject in) {
         ApiError error = ClusterJson.readError(in.object("error"));
         if (error != null) {
-            return new ApiResponse.PubFailed(in.text("stream"), error);
+            return new ApiResponse.PubFailed(in.string("stream"), error);
         }
         return new ApiResponse.PubAck(
-                in.text("stream"),
-                in.text("domain"),
+                in.string("stream"),
+                in.string("domain"),
                 in.number("seq"),
-                in.flag("duplicate"),
-                in.text("batch"),
+                in.bool("duplicate"),
+                in.string("batch"),
                 in.integer("count"),
-                in.text("val"));
+                in.string("val"));
     }
 
-    private static Page page(JsonObject in) {
+    private static Page readPage(JsonObject in) {
         return new Page(in.integer("total"), in.integer("offset"), in.integer("limit"));
     }
 
-    private static @Nullable Page pageIfAny(JsonObject in) {
-        return in.has("total") ? page(in) : null;
+    private static @Nullable Page readPageOrNull(JsonObject in) {
+        return in.has("total") ? readPage(in) : null;
     }
 
-    private static ApiResponse.StoredMessage message(JsonObject in) {
+    private static ApiResponse.StoredMessage readMessage(JsonObject in) {
         return new ApiResponse.StoredMessage(
-                in.text("subject"),
+                in.string("subject"),
                 in.number("seq"),
-                headers(new String(base64(in.text("hdrs")), StandardCharsets.UTF_8)),
-                Payload.of(base64(in.text("data"))),
+                parseHeaders(new String(decodeBase64(in.string("hdrs")), StandardCharsets.UTF_8)),
+                Payload.of(decodeBase64(in.string("data"))),
                 in.time("time"));
     }
 
-    private static byte[] base64(String text) {
+    private static byte[] decodeBase64(String text) {
         try {
             return Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException e) {
@@ -173,7 +176,7 @@ public final class ResponseReader {
         }
     }
 
-    private static Headers headers(String block) {
+    private static Headers parseHeaders(String block) {
         List<Headers.Header> fields = new ArrayList<>();
         for (String line : block.split("\r\n", -1)) {
             int colon = line.indexOf(':');

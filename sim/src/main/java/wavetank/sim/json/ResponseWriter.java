@@ -14,7 +14,7 @@ import wavetank.core.api.Payload;
 
 /** Writes answers as nats-server 2.14 does: its member order, its omissions, compact. */
 public final class ResponseWriter {
-    /** What precedes each name in {@code type}. */
+    /** What precedes each name in {@code writeType}. */
     static final String TYPE_PREFIX = "io.nats.jetstream.api.v1.";
 
     private static final String PAUSE = "consumer_pause_response";
@@ -27,48 +27,48 @@ public final class ResponseWriter {
     /** The body of the message that carries the answer. */
     public static Payload write(ApiResponse response) {
         if (response instanceof ApiResponse.PubAck ack) {
-            return Payload.of(pubAck(ack));
+            return Payload.of(formatPubAck(ack));
         }
-        if (response instanceof ApiResponse.Told told) {
-            return AdvisoryJson.write(told.notice());
+        if (response instanceof ApiResponse.AdvisoryEvent event) {
+            return AdvisoryJson.write(event.event());
         }
-        return Payload.of(JsonOut.object(out -> members(out, response)));
+        return Payload.of(GoJsonWriter.object(out -> writeFields(out, response)));
     }
 
-    private static void members(JsonOut out, ApiResponse response) {
+    private static void writeFields(GoJsonWriter out, ApiResponse response) {
         if (response instanceof ApiResponse.Jsz jsz) {
-            out.object("server", into -> MonitorJson.writeServer(into, jsz.server()));
-            out.object("data", into -> MonitorJson.writeJetStream(into, jsz.data()));
+            out.object("server", nested -> MonitorJson.writeServer(nested, jsz.server()));
+            out.object("data", nested -> MonitorJson.writeJetStream(nested, jsz.data()));
         } else if (response instanceof ApiResponse.Statsz statsz) {
-            out.object("server", into -> MonitorJson.writeServer(into, statsz.server()));
-            out.object("statsz", into -> StatszJson.write(into, statsz.stats()));
+            out.object("server", nested -> MonitorJson.writeServer(nested, statsz.server()));
+            out.object("statsz", nested -> StatszJson.write(nested, statsz.stats()));
         } else if (response instanceof ApiResponse.Monitor monitor) {
-            monitor(out, monitor);
+            writeMonitor(out, monitor);
         } else if (response instanceof ApiResponse.SystemError error) {
-            systemError(out, error);
+            writeSystemError(out, error);
         } else if (response instanceof ApiResponse.PubFailed failed) {
-            out.object("error", into -> ClusterJson.writeError(into, failed.error()));
-            out.text("stream", failed.stream());
+            out.object("error", nested -> ClusterJson.writeError(nested, failed.error()));
+            out.string("stream", failed.stream());
             out.number("seq", 0);
-        } else if (!isFlow(out, response)) {
-            typed(out, response);
+        } else if (!tryWriteFlowControl(out, response)) {
+            writeTyped(out, response);
         }
     }
 
     /** Writes what clients hear of their fast batches. */
-    private static boolean isFlow(JsonOut out, ApiResponse response) {
+    private static boolean tryWriteFlowControl(GoJsonWriter out, ApiResponse response) {
         if (response instanceof ApiResponse.FlowAck ack) {
-            out.text("type", "ack");
+            out.string("type", "ack");
             out.number("seq", ack.seq());
             out.number("msgs", ack.messages());
         } else if (response instanceof ApiResponse.FlowGap gap) {
-            out.text("type", "gap");
+            out.string("type", "gap");
             out.number("last_seq", gap.expected());
             out.number("seq", gap.seq());
         } else if (response instanceof ApiResponse.FlowError error) {
-            out.text("type", "err");
+            out.string("type", "err");
             out.number("seq", error.seq());
-            out.object("error", into -> ClusterJson.writeError(into, error.error()));
+            out.object("error", nested -> ClusterJson.writeError(nested, error.error()));
         } else {
             return false;
         }
@@ -77,168 +77,169 @@ public final class ResponseWriter {
 
     /** Data as the monitoring port serves it, compact. */
     public static Payload write(MonitorData data) {
-        return Payload.of(JsonOut.object(out -> MonitorDataJson.write(out, data)));
+        return Payload.of(GoJsonWriter.object(out -> MonitorDataJson.write(out, data)));
     }
 
     /** Who a server is comes without an envelope. */
-    private static void monitor(JsonOut out, ApiResponse.Monitor monitor) {
+    private static void writeMonitor(GoJsonWriter out, ApiResponse.Monitor monitor) {
         if (monitor.data() instanceof MonitorData.Identity identity) {
             MonitorDataJson.write(out, identity);
             return;
         }
-        out.object("server", into -> MonitorJson.writeServer(into, monitor.server()));
-        if (!(monitor.data() instanceof MonitorData.Nothing)) {
-            out.object("data", into -> MonitorDataJson.write(into, monitor.data()));
+        out.object("server", nested -> MonitorJson.writeServer(nested, monitor.server()));
+        if (!(monitor.data() instanceof MonitorData.NoData)) {
+            out.object("data", nested -> MonitorDataJson.write(nested, monitor.data()));
         }
     }
 
-    private static void systemError(JsonOut out, ApiResponse.SystemError error) {
-        out.object("server", into -> MonitorJson.writeServer(into, error.server()));
+    private static void writeSystemError(GoJsonWriter out, ApiResponse.SystemError error) {
+        out.object("server", nested -> MonitorJson.writeServer(nested, error.server()));
         if (error.nullData()) {
-            out.nothing("data");
+            out.nullValue("data");
         }
-        out.object("error", into -> {
-            into.number("code", error.code());
-            into.textUnlessEmpty("description", error.description());
+        out.object("error", nested -> {
+            nested.number("code", error.code());
+            nested.stringUnlessEmpty("description", error.description());
         });
     }
 
     /** Answers of {@code $JS.API}: the type comes first. */
-    private static void typed(JsonOut out, ApiResponse response) {
+    private static void writeTyped(GoJsonWriter out, ApiResponse response) {
         if (response instanceof ApiResponse.Failed failed) {
-            failed(out, failed);
+            writeFailed(out, failed);
         } else if (response instanceof ApiResponse.Stream stream) {
-            type(out, stream.type());
+            writeType(out, stream.type());
             Page page = stream.page();
             if (page != null) {
-                page(out, page);
+                writePage(out, page);
             }
             StreamJson.writeInfo(out, stream.info());
-            out.flagUnlessFalse("did_create", stream.didCreate());
+            out.boolUnlessFalse("did_create", stream.didCreate());
         } else if (response instanceof ApiResponse.Consumer consumer) {
-            type(out, consumer.type());
+            writeType(out, consumer.type());
             ConsumerJson.writeInfo(out, consumer.info());
         } else if (response instanceof ApiResponse.Success success) {
-            type(out, success.type());
-            out.flag("success", true);
+            writeType(out, success.type());
+            out.bool("success", true);
         } else if (response instanceof ApiResponse.Initiated initiated) {
-            type(out, initiated.type());
-            out.flag("initiated", true);
+            writeType(out, initiated.type());
+            out.bool("initiated", true);
         } else if (response instanceof ApiResponse.Purged purged) {
-            type(out, "stream_purge_response");
-            out.flag("success", true);
+            writeType(out, "stream_purge_response");
+            out.bool("success", true);
             out.number("purged", purged.purged());
         } else if (response instanceof ApiResponse.Backup backup) {
-            type(out, "stream_snapshot_response");
-            out.object("config", into -> StreamJson.writeConfig(into, backup.config()));
-            out.object("state", into -> StreamJson.writeState(into, backup.state()));
+            writeType(out, "stream_snapshot_response");
+            out.object("config", nested -> StreamJson.writeConfig(nested, backup.config()));
+            out.object("state", nested -> StreamJson.writeState(nested, backup.state()));
         } else if (response instanceof ApiResponse.Restore restore) {
-            type(out, RESTORE);
-            out.text(DELIVER_SUBJECT, restore.deliverSubject());
+            writeType(out, RESTORE);
+            out.string(DELIVER_SUBJECT, restore.deliverSubject());
         } else if (response instanceof ApiResponse.StoredMessage message) {
-            type(out, "stream_msg_get_response");
-            out.object("message", into -> message(into, message));
+            writeType(out, "stream_msg_get_response");
+            out.object("message", nested -> writeMessage(nested, message));
         } else if (response instanceof ApiResponse.ConsumerPause pause) {
-            type(out, PAUSE);
-            pause(out, pause);
+            writeType(out, PAUSE);
+            writePause(out, pause);
         } else if (response instanceof ApiResponse.ConsumerReset reset) {
-            type(out, "consumer_reset_response");
+            writeType(out, "consumer_reset_response");
             ConsumerJson.writeInfo(out, reset.info());
             out.number("reset_seq", reset.seq());
         } else if (response instanceof ApiResponse.Unpinned) {
-            type(out, "consumer_unpin_response");
+            writeType(out, "consumer_unpin_response");
         } else if (response instanceof ApiResponse.Account account) {
-            type(out, "account_info_response");
+            writeType(out, "account_info_response");
             MonitorJson.writeAccount(out, account.info());
         } else {
-            lists(out, response);
+            writeList(out, response);
         }
     }
 
-    private static void pause(JsonOut out, ApiResponse.ConsumerPause pause) {
-        out.flag("paused", pause.remainingNanos() > 0);
+    private static void writePause(GoJsonWriter out, ApiResponse.ConsumerPause pause) {
+        out.bool("paused", pause.remainingNanos() > 0);
         out.time("pause_until", pause.until());
         out.numberUnlessZero("pause_remaining", pause.remainingNanos());
     }
 
-    private static void lists(JsonOut out, ApiResponse response) {
+    private static void writeList(GoJsonWriter out, ApiResponse response) {
         if (response instanceof ApiResponse.StreamNames names) {
-            type(out, "stream_names_response");
-            page(out, names.page());
+            writeType(out, "stream_names_response");
+            writePage(out, names.page());
             if (names.page().total() == 0) {
-                out.nothing("streams"); // A slice that nobody made, in Go; of all lists only this one stays so.
+                out.nullValue("streams"); // A slice that nobody made, in Go; of all lists only this one stays so.
             } else {
-                out.texts("streams", names.streams());
+                out.strings("streams", names.streams());
             }
         } else if (response instanceof ApiResponse.ConsumerNames names) {
-            type(out, "consumer_names_response");
-            page(out, names.page());
-            out.texts("consumers", names.consumers());
+            writeType(out, "consumer_names_response");
+            writePage(out, names.page());
+            out.strings("consumers", names.consumers());
         } else if (response instanceof ApiResponse.StreamList list) {
-            type(out, "stream_list_response");
-            page(out, list.page());
+            writeType(out, "stream_list_response");
+            writePage(out, list.page());
             out.objects("streams", list.streams(), StreamJson::writeInfo);
-            lackingAssets(out, list.missing(), list.offline());
+            writeUnavailableAssets(out, list.missing(), list.offline());
         } else if (response instanceof ApiResponse.ConsumerList list) {
-            type(out, "consumer_list_response");
-            page(out, list.page());
+            writeType(out, "consumer_list_response");
+            writePage(out, list.page());
             out.objects("consumers", list.consumers(), ConsumerJson::writeInfo);
-            lackingAssets(out, list.missing(), list.offline());
+            writeUnavailableAssets(out, list.missing(), list.offline());
         } else {
             throw new AssertionError(response);
         }
     }
 
-    private static void lackingAssets(JsonOut out, List<String> missing, SortedMap<String, String> offline) {
-        out.textsUnlessEmpty("missing", missing);
-        out.textsByNameUnlessEmpty("offline", offline);
+    private static void writeUnavailableAssets(
+            GoJsonWriter out, List<String> missing, SortedMap<String, String> offline) {
+        out.stringsUnlessEmpty("missing", missing);
+        out.stringMapUnlessEmpty("offline", offline);
     }
 
     /** Paging fields and lists stay beside an error, in the calls that have them (seen in captures). */
-    private static void failed(JsonOut out, ApiResponse.Failed failed) {
-        type(out, failed.type());
-        out.object("error", into -> ClusterJson.writeError(into, failed.error()));
-        Page told = failed.page();
-        Page page = told == null ? Page.NONE : told;
+    private static void writeFailed(GoJsonWriter out, ApiResponse.Failed failed) {
+        writeType(out, failed.type());
+        out.object("error", nested -> ClusterJson.writeError(nested, failed.error()));
+        Page reportedPage = failed.page();
+        Page page = reportedPage == null ? Page.NONE : reportedPage;
         switch (failed.type()) {
-            case "stream_names_response" -> paged(out, page, into -> into.nothing("streams"));
-            case "stream_list_response" -> paged(out, page, into -> into.texts("streams", List.of()));
+            case "stream_names_response" -> writePaged(out, page, nested -> nested.nullValue("streams"));
+            case "stream_list_response" -> writePaged(out, page, nested -> nested.strings("streams", List.of()));
             case "consumer_names_response", "consumer_list_response" ->
-                paged(out, page, into -> into.texts("consumers", List.of()));
-            case "stream_info_response" -> page(out, page);
+                writePaged(out, page, nested -> nested.strings("consumers", List.of()));
+            case "stream_info_response" -> writePage(out, page);
             case "stream_purge_response" -> out.number("purged", 0);
-            case RESTORE -> out.text(DELIVER_SUBJECT, "");
+            case RESTORE -> out.string(DELIVER_SUBJECT, "");
             case "consumer_reset_response" -> out.number("reset_seq", 0);
-            case PAUSE -> pause(out, new ApiResponse.ConsumerPause(ApiTime.ZERO, 0));
+            case PAUSE -> writePause(out, new ApiResponse.ConsumerPause(ApiTime.ZERO, 0));
             default -> {
                 // Nothing beside the error.
             }
         }
     }
 
-    private static void paged(JsonOut out, Page page, Consumer<JsonOut> list) {
-        page(out, page);
+    private static void writePaged(GoJsonWriter out, Page page, Consumer<GoJsonWriter> list) {
+        writePage(out, page);
         list.accept(out);
     }
 
-    private static void type(JsonOut out, String type) {
-        out.text("type", TYPE_PREFIX + type);
+    private static void writeType(GoJsonWriter out, String type) {
+        out.string("type", TYPE_PREFIX + type);
     }
 
-    private static void page(JsonOut out, Page page) {
+    private static void writePage(GoJsonWriter out, Page page) {
         out.number("total", page.total());
         out.number("offset", page.offset());
         out.number("limit", page.limit());
     }
 
-    static void message(JsonOut out, ApiResponse.StoredMessage message) {
-        out.text("subject", message.subject());
+    static void writeMessage(GoJsonWriter out, ApiResponse.StoredMessage message) {
+        out.string("subject", message.subject());
         out.number("seq", message.seq());
         if (!message.headers().isEmpty()) {
-            out.text("hdrs", base64(headerBlock(message.headers())));
+            out.string("hdrs", base64(headerBlock(message.headers())));
         }
         if (message.data().size() > 0) {
-            out.text("data", base64(message.data().toBytes()));
+            out.string("data", base64(message.data().toBytes()));
         }
         out.time("time", message.time());
     }
@@ -257,7 +258,7 @@ public final class ResponseWriter {
     }
 
     /** Put together from pieces in the server, which is why a blank stands before {@code true} (NATS {@code processJetStreamMsg}). */
-    private static String pubAck(ApiResponse.PubAck ack) {
+    private static String formatPubAck(ApiResponse.PubAck ack) {
         String domain = ack.domain().isEmpty() ? "" : ",\"domain\":" + GoText.quote(ack.domain());
         String duplicate = ack.duplicate() ? ",\"duplicate\": true" : "";
         String batch =

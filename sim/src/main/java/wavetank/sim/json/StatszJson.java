@@ -13,7 +13,7 @@ import wavetank.core.api.ServerStats;
 final class StatszJson {
     private StatszJson() {}
 
-    static void write(JsonOut out, ServerStats stats) {
+    static void write(GoJsonWriter out, ServerStats stats) {
         out.time("start", stats.start());
         out.number("mem", stats.mem());
         out.number("cores", stats.cores());
@@ -22,10 +22,10 @@ final class StatszJson {
         out.number("total_connections", stats.totalConnections());
         out.number("active_accounts", stats.activeAccounts());
         out.number("subscriptions", stats.subscriptions());
-        out.object("sent", into -> writeData(into, stats.sent()));
-        out.object("sent_to_clients", into -> writeData(into, stats.sentToClients()));
-        out.object("received", into -> writeData(into, stats.received()));
-        out.object("received_from_clients", into -> writeData(into, stats.receivedFromClients()));
+        out.object("sent", nested -> writeData(nested, stats.sent()));
+        out.object("sent_to_clients", nested -> writeData(nested, stats.sentToClients()));
+        out.object("received", nested -> writeData(nested, stats.received()));
+        out.object("received_from_clients", nested -> writeData(nested, stats.receivedFromClients()));
         out.number("slow_consumers", stats.slowConsumers());
         out.objectsUnlessEmpty("routes", stats.routes(), StatszJson::writeRoute);
         out.objectsUnlessEmpty("gateways", stats.gateways(), StatszJson::writeGateway);
@@ -35,16 +35,16 @@ final class StatszJson {
     }
 
     /** The block is there only with JetStream enabled. */
-    private static void writeJetStream(JsonOut out, ServerStats stats) {
+    private static void writeJetStream(GoJsonWriter out, ServerStats stats) {
         JetStreamConfig config = stats.jetStreamConfig();
         if (config == null) {
             return;
         }
-        out.object("jetstream", into -> {
-            into.object("config", block -> MonitorJson.writeConfig(block, config));
-            into.objectUnlessNull("stats", stats.jetStreamStats(), MonitorJson::writeUsage);
-            into.objectUnlessNull("meta", stats.meta(), ClusterJson::writeMeta);
-            into.object("limits", block -> MonitorJson.writeLimits(block, stats.limits()));
+        out.object("jetstream", nested -> {
+            nested.object("config", block -> MonitorJson.writeConfig(block, config));
+            nested.objectUnlessNull("stats", stats.jetStreamStats(), MonitorJson::writeUsage);
+            nested.objectUnlessNull("meta", stats.meta(), ClusterJson::writeMeta);
+            nested.object("limits", block -> MonitorJson.writeLimits(block, stats.limits()));
         });
     }
 
@@ -52,7 +52,7 @@ final class StatszJson {
         JsonObject jetStream = in.objectOrEmpty("jetstream");
         JsonObject config = jetStream.object("config");
         JsonObject usage = jetStream.object("stats");
-        JetStreamUsage readUsage = usage == null ? null : MonitorJson.readUsage(usage);
+        JetStreamUsage usageStats = usage == null ? null : MonitorJson.readUsage(usage);
         return new ServerStats(
                 in.time("start"),
                 in.number("mem"),
@@ -71,54 +71,54 @@ final class StatszJson {
                 readGateways(in),
                 in.integer("active_servers"),
                 config == null ? null : MonitorJson.readConfig(config),
-                readUsage,
+                usageStats,
                 ClusterJson.readMeta(jetStream.object("meta")),
                 MonitorJson.readLimits(jetStream.objectOrEmpty("limits")));
     }
 
-    private static void writeRoute(JsonOut out, RouteStat route) {
+    private static void writeRoute(GoJsonWriter out, RouteStat route) {
         out.number("rid", route.rid());
-        out.textUnlessEmpty("name", route.name());
-        out.object("sent", into -> writeData(into, route.sent()));
-        out.object("received", into -> writeData(into, route.received()));
+        out.stringUnlessEmpty("name", route.name());
+        out.object("sent", nested -> writeData(nested, route.sent()));
+        out.object("received", nested -> writeData(nested, route.received()));
         out.number("pending", route.pending());
     }
 
     private static List<RouteStat> readRoutes(JsonObject in) {
         List<RouteStat> routes = new ArrayList<>();
-        for (JsonObject each : in.objects("routes")) {
+        for (JsonObject json : in.objects("routes")) {
             routes.add(new RouteStat(
-                    each.integer("rid"),
-                    each.text("name"),
-                    readData(each.objectOrEmpty("sent")),
-                    readData(each.objectOrEmpty("received")),
-                    each.integer("pending")));
+                    json.integer("rid"),
+                    json.string("name"),
+                    readData(json.objectOrEmpty("sent")),
+                    readData(json.objectOrEmpty("received")),
+                    json.integer("pending")));
         }
         return routes;
     }
 
-    private static void writeGateway(JsonOut out, GatewayStat gateway) {
+    private static void writeGateway(GoJsonWriter out, GatewayStat gateway) {
         out.number("gwid", gateway.gwid());
-        out.text("name", gateway.name());
-        out.object("sent", into -> writeData(into, gateway.sent()));
-        out.object("received", into -> writeData(into, gateway.received()));
+        out.string("name", gateway.name());
+        out.object("sent", nested -> writeData(nested, gateway.sent()));
+        out.object("received", nested -> writeData(nested, gateway.received()));
         out.number("inbound_connections", gateway.inboundConnections());
     }
 
     private static List<GatewayStat> readGateways(JsonObject in) {
         List<GatewayStat> gateways = new ArrayList<>();
-        for (JsonObject each : in.objects("gateways")) {
+        for (JsonObject json : in.objects("gateways")) {
             gateways.add(new GatewayStat(
-                    each.integer("gwid"),
-                    each.text("name"),
-                    readData(each.objectOrEmpty("sent")),
-                    readData(each.objectOrEmpty("received")),
-                    each.integer("inbound_connections")));
+                    json.integer("gwid"),
+                    json.string("name"),
+                    readData(json.objectOrEmpty("sent")),
+                    readData(json.objectOrEmpty("received")),
+                    json.integer("inbound_connections")));
         }
         return gateways;
     }
 
-    private static void writeData(JsonOut out, DataStats data) {
+    private static void writeData(GoJsonWriter out, DataStats data) {
         out.number("msgs", data.msgs());
         out.number("bytes", data.bytes());
     }

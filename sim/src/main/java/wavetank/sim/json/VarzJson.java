@@ -9,57 +9,57 @@ import wavetank.core.api.ServerVariables;
 final class VarzJson {
     private VarzJson() {}
 
-    static void write(JsonOut out, ServerVariables v) {
+    static void write(GoJsonWriter out, ServerVariables v) {
         writeIdentity(out, v);
-        out.object("cluster", into -> writeCluster(into, v.cluster()));
-        out.object("gateway", into -> writeGateway(into, v.gateway()));
-        for (String absent : new String[] {"leaf", "mqtt", "websocket"}) {
-            out.object(absent, into -> {});
+        out.object("cluster", nested -> writeCluster(nested, v.cluster()));
+        out.object("gateway", nested -> writeGateway(nested, v.gateway()));
+        for (String unsupported : new String[] {"leaf", "mqtt", "websocket"}) {
+            out.object(unsupported, nested -> {});
         }
-        out.object("jetstream", into -> writeJetStream(into, v));
+        out.object("jetstream", nested -> writeJetStream(nested, v));
         out.decimal("tls_timeout", v.limits().tlsTimeout());
         out.number("write_deadline", v.limits().writeDeadlineNanos());
         out.time("start", v.start());
         out.time("now", v.now());
-        out.text("uptime", GoDuration.age(v.uptimeNanos()));
+        out.string("uptime", GoDuration.formatUptime(v.uptimeNanos()));
         out.number("mem", v.process().mem());
         out.number("cores", v.process().cores());
         out.number("gomaxprocs", v.process().maxProcs());
         out.decimal("cpu", v.process().cpu());
         writeCounters(out, v.counters());
-        out.object("http_req_stats", into -> v.http().requests().forEach(into::number));
+        out.object("http_req_stats", nested -> v.http().requests().forEach(nested::number));
         out.time("config_load_time", v.configLoadTime());
-        out.text("config_digest", v.configDigest());
-        out.textsUnlessEmpty("tags", v.tags());
+        out.string("config_digest", v.configDigest());
+        out.stringsUnlessEmpty("tags", v.tags());
         out.object("feature_flags", MonitorJson::writeFeatureFlags);
-        out.textUnlessEmpty("system_account", v.systemAccount());
-        out.object("slow_consumer_stats", VarzJson::writeNoneOfEach);
-        out.object("stale_connection_stats", VarzJson::writeNoneOfEach);
-        out.object("disk_io_wait_stats", into -> {
-            into.number("waiters", 0);
-            into.number("waits", 0);
-            into.number("wait_time", 0);
-            into.number("max_wait_time", 0);
+        out.stringUnlessEmpty("system_account", v.systemAccount());
+        out.object("slow_consumer_stats", VarzJson::writeZeroPerConnectionKind);
+        out.object("stale_connection_stats", VarzJson::writeZeroPerConnectionKind);
+        out.object("disk_io_wait_stats", nested -> {
+            nested.number("waiters", 0);
+            nested.number("waits", 0);
+            nested.number("wait_time", 0);
+            nested.number("max_wait_time", 0);
         });
     }
 
-    private static void writeIdentity(JsonOut out, ServerVariables v) {
-        out.text("server_id", v.serverId());
-        out.text("server_name", v.serverName());
-        out.text("version", v.version());
+    private static void writeIdentity(GoJsonWriter out, ServerVariables v) {
+        out.string("server_id", v.serverId());
+        out.string("server_name", v.serverName());
+        out.string("version", v.version());
         out.number("proto", v.proto());
-        out.textUnlessEmpty("git_commit", v.gitCommit());
-        out.text("go", v.go());
-        out.text("host", v.host());
+        out.stringUnlessEmpty("git_commit", v.gitCommit());
+        out.string("go", v.go());
+        out.string("host", v.host());
         out.number("port", v.port());
-        out.flagUnlessFalse("auth_required", v.authRequired());
-        out.textsUnlessEmpty("connect_urls", v.connectUrls());
+        out.boolUnlessFalse("auth_required", v.authRequired());
+        out.stringsUnlessEmpty("connect_urls", v.connectUrls());
         out.number("max_connections", v.limits().maxConnections());
         out.number("ping_interval", v.limits().pingIntervalNanos());
         out.number("ping_max", v.limits().pingMax());
-        out.text("http_host", v.http().host());
+        out.string("http_host", v.http().host());
         out.number("http_port", v.http().port());
-        out.text("http_base_path", "");
+        out.string("http_base_path", "");
         out.number("https_port", 0);
         out.decimal("auth_timeout", v.limits().authTimeout());
         out.number("max_control_line", v.limits().maxControlLine());
@@ -67,64 +67,64 @@ final class VarzJson {
         out.number("max_pending", v.limits().maxPending());
     }
 
-    private static void writeCluster(JsonOut out, ServerVariables.Cluster cluster) {
-        out.textUnlessEmpty("name", cluster.name());
-        out.textUnlessEmpty("addr", cluster.host());
+    private static void writeCluster(GoJsonWriter out, ServerVariables.Cluster cluster) {
+        out.stringUnlessEmpty("name", cluster.name());
+        out.stringUnlessEmpty("addr", cluster.host());
         out.numberUnlessZero("cluster_port", cluster.port());
         decimalUnlessZero(out, "auth_timeout", cluster.authTimeout());
-        out.textsUnlessEmpty("urls", cluster.urls());
+        out.stringsUnlessEmpty("urls", cluster.urls());
         decimalUnlessZero(out, "tls_timeout", cluster.tlsTimeout());
         out.numberUnlessZero("pool_size", cluster.poolSize());
     }
 
-    private static void decimalUnlessZero(JsonOut out, String name, double value) {
+    private static void decimalUnlessZero(GoJsonWriter out, String name, double value) {
         if (value != 0) {
             out.decimal(name, value);
         }
     }
 
-    private static void writeGateway(JsonOut out, ServerVariables.Gateway gateway) {
-        out.textUnlessEmpty("name", gateway.name());
-        out.textUnlessEmpty("host", gateway.host());
+    private static void writeGateway(GoJsonWriter out, ServerVariables.Gateway gateway) {
+        out.stringUnlessEmpty("name", gateway.name());
+        out.stringUnlessEmpty("host", gateway.host());
         out.numberUnlessZero("port", gateway.port());
         decimalUnlessZero(out, "auth_timeout", gateway.authTimeout());
         decimalUnlessZero(out, "tls_timeout", gateway.tlsTimeout());
-        out.objectsUnlessEmpty("gateways", gateway.gateways(), (into, remote) -> {
-            into.text("name", remote.name());
-            decimalUnlessZero(into, "tls_timeout", remote.tlsTimeout());
-            into.textsUnlessEmpty("urls", remote.urls());
+        out.objectsUnlessEmpty("gateways", gateway.gateways(), (nested, remote) -> {
+            nested.string("name", remote.name());
+            decimalUnlessZero(nested, "tls_timeout", remote.tlsTimeout());
+            nested.stringsUnlessEmpty("urls", remote.urls());
         });
     }
 
-    private static void writeJetStream(JsonOut out, ServerVariables v) {
+    private static void writeJetStream(GoJsonWriter out, ServerVariables v) {
         out.objectUnlessNull("config", v.jetStreamConfig(), MonitorJson::writeConfig);
         out.objectUnlessNull("stats", v.jetStreamStats(), MonitorJson::writeUsage);
         out.objectUnlessNull("meta", v.meta(), ClusterJson::writeMeta);
         out.objectUnlessNull("limits", v.jetStreamLimits(), MonitorJson::writeLimits);
     }
 
-    private static void writeCounters(JsonOut out, ServerVariables.Counters counters) {
+    private static void writeCounters(GoJsonWriter out, ServerVariables.Counters counters) {
         out.number("connections", counters.connections());
         out.number("total_connections", counters.totalConnections());
         out.number("routes", counters.routes());
         out.number("remotes", counters.remotes());
         out.number("leafnodes", 0);
-        traffic(out, "in", counters.in());
-        traffic(out, "in_client", counters.inClients());
-        traffic(out, "out", counters.out());
-        traffic(out, "out_client", counters.outClients());
+        writeTraffic(out, "in", counters.in());
+        writeTraffic(out, "in_client", counters.inClients());
+        writeTraffic(out, "out", counters.out());
+        writeTraffic(out, "out_client", counters.outClients());
         out.number("slow_consumers", counters.slowConsumers());
         out.number("stale_connections", 0);
         out.number("stalled_clients", 0);
         out.number("subscriptions", counters.subscriptions());
     }
 
-    private static void traffic(JsonOut out, String prefix, DataStats data) {
+    private static void writeTraffic(GoJsonWriter out, String prefix, DataStats data) {
         out.number(prefix + "_msgs", data.msgs());
         out.number(prefix + "_bytes", data.bytes());
     }
 
-    private static void writeNoneOfEach(JsonOut out) {
+    private static void writeZeroPerConnectionKind(GoJsonWriter out) {
         for (String kind : new String[] {"clients", "routes", "gateways", "leafs"}) {
             out.number(kind, 0);
         }
@@ -138,19 +138,19 @@ final class VarzJson {
         JsonObject stats = jetStream.object("stats");
         JsonObject limits = jetStream.object("limits");
         return new ServerVariables(
-                in.text("server_id"),
-                in.text("server_name"),
-                in.text("version"),
+                in.string("server_id"),
+                in.string("server_name"),
+                in.string("version"),
                 in.integer("proto"),
-                in.text("git_commit"),
-                in.text("go"),
-                in.text("host"),
+                in.string("git_commit"),
+                in.string("go"),
+                in.string("host"),
                 in.integer("port"),
-                in.flag("auth_required"),
-                in.texts("connect_urls"),
+                in.bool("auth_required"),
+                in.strings("connect_urls"),
                 readLimits(in),
                 new ServerVariables.Http(
-                        in.text("http_host"), in.integer("http_port"), in.numbersByName("http_req_stats")),
+                        in.string("http_host"), in.integer("http_port"), in.numberMap("http_req_stats")),
                 readCluster(in.objectOrEmpty("cluster")),
                 readGateway(in.objectOrEmpty("gateway")),
                 readConfig(config),
@@ -159,14 +159,14 @@ final class VarzJson {
                 limits == null ? null : MonitorJson.readLimits(limits),
                 in.time("start"),
                 in.time("now"),
-                GoDuration.parse(in.text("uptime")),
-                new ServerVariables.Machine(
+                GoDuration.parse(in.string("uptime")),
+                new ServerVariables.ProcessStats(
                         in.number("mem"), in.integer("cores"), in.integer("gomaxprocs"), in.decimal("cpu")),
                 readCounters(in),
                 in.time("config_load_time"),
-                in.text("config_digest"),
-                in.texts("tags"),
-                in.text("system_account"));
+                in.string("config_digest"),
+                in.strings("tags"),
+                in.string("system_account"));
     }
 
     private static @Nullable JetStreamConfig readConfig(@Nullable JsonObject in) {
@@ -188,25 +188,25 @@ final class VarzJson {
 
     private static ServerVariables.Cluster readCluster(JsonObject in) {
         return new ServerVariables.Cluster(
-                in.text("name"),
-                in.text("addr"),
+                in.string("name"),
+                in.string("addr"),
                 in.integer("cluster_port"),
                 in.decimal("auth_timeout"),
-                in.texts("urls"),
+                in.strings("urls"),
                 in.decimal("tls_timeout"),
                 in.integer("pool_size"));
     }
 
     private static ServerVariables.Gateway readGateway(JsonObject in) {
         return new ServerVariables.Gateway(
-                in.text("name"),
-                in.text("host"),
+                in.string("name"),
+                in.string("host"),
                 in.integer("port"),
                 in.decimal("auth_timeout"),
                 in.decimal("tls_timeout"),
                 in.objects("gateways").stream()
-                        .map(each -> new ServerVariables.RemoteGateway(
-                                each.text("name"), each.decimal("tls_timeout"), each.texts("urls")))
+                        .map(json -> new ServerVariables.RemoteGateway(
+                                json.string("name"), json.decimal("tls_timeout"), json.strings("urls")))
                         .toList());
     }
 

@@ -11,36 +11,36 @@ public final class WireJson {
     /** NATS {@code JSApiLevel}. */
     private static final int API_LEVEL = 4;
 
-    private static final String GO = "go1.26.8";
+    private static final String GO_VERSION = "go1.26.8";
 
     private WireJson() {}
 
     /** The object of {@code INFO}, in the server's order of members. */
-    public static byte[] info(ServerGreeting greeting) {
-        return JsonOut.object(out -> {
-            out.text("server_id", greeting.serverId());
-            out.text("server_name", greeting.serverName());
-            out.text("version", greeting.version());
+    public static byte[] info(InfoMessage message) {
+        return GoJsonWriter.object(out -> {
+            out.string("server_id", message.serverId());
+            out.string("server_name", message.serverName());
+            out.string("version", message.version());
             out.number("proto", 1);
-            out.text("go", GO);
-            out.text("host", greeting.host());
-            out.number("port", greeting.port());
-            out.flag("headers", true);
-            out.flag("auth_required", true);
-            out.number("max_payload", greeting.maxPayload());
-            out.flag("jetstream", true);
-            out.numberUnlessZero("client_id", greeting.clientId());
-            out.text("client_ip", "127.0.0.1");
-            out.text("cluster", greeting.cluster());
-            out.textsUnlessEmpty("connect_urls", greeting.connectUrls());
-            out.flagUnlessFalse("ldm", greeting.lameDuck());
-            if (!greeting.account().isEmpty()) {
-                out.flag("connect_info", true);
-                out.text("remote_account", greeting.account());
-                out.flagUnlessFalse("acc_is_sys", greeting.systemAccount());
+            out.string("go", GO_VERSION);
+            out.string("host", message.host());
+            out.number("port", message.port());
+            out.bool("headers", true);
+            out.bool("auth_required", true);
+            out.number("max_payload", message.maxPayload());
+            out.bool("jetstream", true);
+            out.numberUnlessZero("client_id", message.clientId());
+            out.string("client_ip", "127.0.0.1");
+            out.string("cluster", message.cluster());
+            out.stringsUnlessEmpty("connect_urls", message.connectUrls());
+            out.boolUnlessFalse("ldm", message.lameDuck());
+            if (!message.account().isEmpty()) {
+                out.bool("connect_info", true);
+                out.string("remote_account", message.account());
+                out.boolUnlessFalse("acc_is_sys", message.systemAccount());
             }
             out.number("api_lvl", API_LEVEL);
-            out.text("xkey", exchangeKey(greeting.serverId()));
+            out.string("xkey", exchangeKey(message.serverId()));
         });
     }
 
@@ -56,82 +56,82 @@ public final class WireJson {
         try {
             in = JsonObject.parse(body);
             return new ConnectOptions(
-                    flag(in, "verbose", true),
-                    flag(in, "pedantic", true),
-                    flag(in, "echo", true),
-                    flag(in, "headers", false),
-                    flag(in, "no_responders", false),
-                    in.text("user"),
-                    in.text("pass"),
-                    in.text("account"),
-                    in.flag("new_account"),
-                    in.text("name"),
-                    in.text("lang"),
-                    in.text("version"),
+                    boolOrDefault(in, "verbose", true),
+                    boolOrDefault(in, "pedantic", true),
+                    boolOrDefault(in, "echo", true),
+                    boolOrDefault(in, "headers", false),
+                    boolOrDefault(in, "no_responders", false),
+                    in.string("user"),
+                    in.string("pass"),
+                    in.string("account"),
+                    in.bool("new_account"),
+                    in.string("name"),
+                    in.string("lang"),
+                    in.string("version"),
                     in.integer("protocol"));
         } catch (JsonException e) {
             return null;
         }
     }
 
-    private static boolean flag(JsonObject in, String name, boolean otherwise) {
-        return in.has(name) ? in.flag(name) : otherwise;
+    private static boolean boolOrDefault(JsonObject in, String name, boolean defaultValue) {
+        return in.has(name) ? in.bool(name) : defaultValue;
     }
 
     /** The answer of {@code $SYS.REQ.USER.INFO}. */
     public static byte[] userInfo(ServerInfo server, String user, String account) {
-        return JsonOut.object(out -> {
-            out.object("server", into -> MonitorJson.writeServer(into, server));
-            out.object("data", into -> {
-                into.text("user", user);
-                into.text("account", account);
-                into.text("account_name", account);
+        return GoJsonWriter.object(out -> {
+            out.object("server", nested -> MonitorJson.writeServer(nested, server));
+            out.object("data", nested -> {
+                nested.string("user", user);
+                nested.string("account", account);
+                nested.string("account_name", account);
             });
         });
     }
 
     /** An answer of a control request: what went wrong. */
     public static byte[] error(String text) {
-        return JsonOut.object(out -> out.text("error", text));
+        return GoJsonWriter.object(out -> out.string("error", text));
     }
 
     /** An answer of a control request: its lines. */
-    public static byte[] done(String text) {
-        return JsonOut.object(out -> out.text("ok", text));
+    public static byte[] ok(String text) {
+        return GoJsonWriter.object(out -> out.string("ok", text));
     }
 
     /** An answer of a control request, read: what was done, or null when it was refused. */
-    public static @Nullable String readDone(byte[] body) {
+    public static @Nullable String readOk(byte[] body) {
         JsonObject in = JsonObject.parse(body);
-        return in.has("ok") ? in.text("ok") : null;
+        return in.has("ok") ? in.string("ok") : null;
     }
 
     /** An answer of a control request, read: why it was refused. */
     public static String readError(byte[] body) {
-        return JsonObject.parse(body).text("error");
+        return JsonObject.parse(body).string("error");
     }
 
     /** What {@code CONNECT} says, as {@link #connect} reads it. */
     public static byte[] connect(ConnectOptions options) {
-        return JsonOut.object(out -> {
-            out.flag("verbose", options.verbose());
-            out.flag("pedantic", options.pedantic());
-            out.flag("echo", options.echo());
-            out.flag("headers", options.headers());
-            out.flag("no_responders", options.noResponders());
-            out.textUnlessEmpty("user", options.user());
-            out.textUnlessEmpty("pass", options.password());
-            out.textUnlessEmpty("account", options.account());
-            out.flagUnlessFalse("new_account", options.newAccount());
-            out.text("name", options.name());
-            out.text("lang", options.language());
-            out.text("version", options.version());
+        return GoJsonWriter.object(out -> {
+            out.bool("verbose", options.verbose());
+            out.bool("pedantic", options.pedantic());
+            out.bool("echo", options.echo());
+            out.bool("headers", options.headers());
+            out.bool("no_responders", options.noResponders());
+            out.stringUnlessEmpty("user", options.user());
+            out.stringUnlessEmpty("pass", options.password());
+            out.stringUnlessEmpty("account", options.account());
+            out.boolUnlessFalse("new_account", options.newAccount());
+            out.string("name", options.name());
+            out.string("lang", options.language());
+            out.string("version", options.version());
             out.number("protocol", options.protocol());
         });
     }
 
     /** A body as text. */
-    public static String text(byte[] body) {
+    public static String utf8(byte[] body) {
         return new String(body, StandardCharsets.UTF_8);
     }
 }

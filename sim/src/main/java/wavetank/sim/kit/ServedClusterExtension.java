@@ -14,10 +14,12 @@ final class ServedClusterExtension implements BeforeAllCallback, ParameterResolv
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        WavetankCluster wanted = AnnotationSupport.findAnnotation(context.getRequiredTestClass(), WavetankCluster.class)
+        WavetankCluster annotation = AnnotationSupport.findAnnotation(
+                        context.getRequiredTestClass(), WavetankCluster.class)
                 .orElseThrow();
-        String topology = wanted.topology().isEmpty() ? "C1:" + wanted.servers() : wanted.topology();
-        ServedCluster cluster = ServedCluster.start(ServedCluster.Settings.of(topology, wanted.seed(), wanted.speed()));
+        String topology = annotation.topology().isEmpty() ? "C1:" + annotation.servers() : annotation.topology();
+        ServedCluster cluster =
+                ServedCluster.start(ServedCluster.Settings.of(topology, annotation.seed(), annotation.speed()));
         context.getStore(NAMESPACE).put(ServedCluster.class, cluster);
     }
 

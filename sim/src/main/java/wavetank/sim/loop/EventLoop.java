@@ -14,10 +14,10 @@ public final class EventLoop {
         void handle(Event event);
 
         /** A task is done: what it has set off is to happen. */
-        void settled();
+        void afterTask();
 
         /** Events that have happened so far without being handed over. */
-        default long skipped() {
+        default long skippedEvents() {
             return 0;
         }
 
@@ -26,13 +26,13 @@ public final class EventLoop {
             return false;
         }
 
-        /** Whether nothing waits for the next event, whichever that is, to be {@link #settled}. */
+        /** Whether nothing waits for the next event, whichever that is, to be {@link #afterTask}. */
         default boolean isSettled() {
             return true;
         }
 
         /** Somebody is going to look between two events: from now on, and until the run is over, none is skipped. */
-        default void expand() {}
+        default void stopSkipping() {}
     }
 
     private final EventQueue queue = new EventQueue();
@@ -44,23 +44,23 @@ public final class EventLoop {
     private final Handler handler;
     private final BooleanSupplier settled;
     private long now;
-    private long steps;
+    private long handledEvents;
 
     private boolean running;
 
     /** When the event of the present was scheduled; NEVER: everything up to {@link #now} has happened. */
-    private long turn;
+    private long currentScheduledAt;
 
     /** The group of the event of the present. */
-    private int turnOf;
+    private int currentGroup;
 
     /** Whether somebody looks between two events, or has done so last. */
-    private boolean closeUp;
+    private boolean singleStepping;
 
     /** Whether a group is being played that others may be ahead of, or behind. */
     private boolean inTurn;
 
-    private @Nullable Runnable afterEach;
+    private @Nullable Runnable afterEachEvent;
 
     public EventLoop(Handler handler) {
         this.handler = handler;
@@ -73,47 +73,50 @@ public final class EventLoop {
     }
 
     /** Events that have happened, those that the handler skipped among them. */
-    public long steps() {
-        return steps + handler.skipped();
+    public long eventCount() {
+        return handledEvents + handler.skippedEvents();
     }
 
-    /** Whether an event of that group and time that was scheduled at {@code made} has happened by now. */
-    public boolean isPast(long time, long made, int group) {
-        return time < now || (time == now && (made < turn || (made == turn && group < turnOf)));
+    /** Whether an event of that group and time that was scheduled at {@code scheduledAt} has happened by now. */
+    public boolean isPast(long time, long scheduledAt, int group) {
+        return time < now
+                || (time == now
+                        && (scheduledAt < currentScheduledAt
+                                || (scheduledAt == currentScheduledAt && group < currentGroup)));
     }
 
     /** Whether somebody looks between two events, so that none may be skipped. */
-    public boolean isCloseUp() {
-        return closeUp;
+    public boolean isSingleStepping() {
+        return singleStepping;
     }
 
     /** Sets what looks at the world after each event; it must change nothing. */
-    public void afterEach(Runnable look) {
-        afterEach = look;
+    public void setAfterEachEvent(Runnable observer) {
+        afterEachEvent = observer;
     }
 
     /** Adds an event, at its own {@link Event#time}. */
     public void schedule(Event event) {
-        event.made = now;
-        place(event);
+        event.schedulingOrder = now;
+        enqueue(event);
     }
 
-    /** Adds an event where it would be if it had been scheduled at {@code made}, which is past. */
-    public void scheduleAsOf(long made, Event event) {
-        assert made <= now : made + " is not past at " + now;
-        event.made = made;
-        place(event);
+    /** Adds an event where it would be if it had been scheduled at {@code scheduledAt}, which is past. */
+    public void scheduleAsOf(long scheduledAt, Event event) {
+        assert scheduledAt <= now : scheduledAt + " is not past at " + now;
+        event.schedulingOrder = scheduledAt;
+        enqueue(event);
     }
 
     /** An event that has had to wait goes on at {@code time}, before all of that time that have not come as far. */
-    public void release(Event event, long time, Waited where) {
+    public void release(Event event, long time, WaitStage stage) {
         event.time = time;
-        event.made = now - where.headStart;
-        place(event);
+        event.schedulingOrder = now - stage.headStart;
+        enqueue(event);
     }
 
-    private void place(Event event) {
-        assert event.time >= now : past(event);
+    private void enqueue(Event event) {
+        assert event.time >= now : describePastEvent(event);
         if (apart) {
             placeApart(event);
         } else {
@@ -121,7 +124,7 @@ public final class EventLoop {
         }
     }
 
-    private String past(Event event) {
+    private String describePastEvent(Event event) {
         return event.time + " < " + now;
     }
 
@@ -134,27 +137,27 @@ public final class EventLoop {
         }
     }
 
-    /** Runs {@code body} at {@code time}. */
-    public void at(long time, Runnable body) {
-        schedule(new Task(time, body));
+    /** Runs {@code action} at {@code time}. */
+    public void at(long time, Runnable action) {
+        schedule(new TaskEvent(time, action));
     }
 
     /** A task that is kept somewhere before it is scheduled. */
-    public static Event task(Runnable body) {
-        return new Task(0, body);
+    public static Event task(Runnable action) {
+        return new TaskEvent(0, action);
     }
 
     /**
-     * Runs {@code body}, which touches nothing of other groups, every {@code period} µs from {@code first} on, after what was scheduled before that
+     * Runs {@code action}, which touches nothing of other groups, every {@code period} µs from {@code first} on, after what was scheduled before that
      * time.
      */
-    public void every(long first, long period, int group, Runnable body) {
-        repeat(new Task(first, period, group, body));
+    public void every(long first, long period, int group, Runnable action) {
+        scheduleRepeating(new TaskEvent(first, period, group, action));
     }
 
-    private void repeat(Task task) {
-        task.made = task.time;
-        place(task);
+    private void scheduleRepeating(TaskEvent task) {
+        task.schedulingOrder = task.time;
+        enqueue(task);
     }
 
     /** Lets everything happen up to and at {@code time}, which then is the present. A time that has passed changes nothing. */
@@ -166,7 +169,7 @@ public final class EventLoop {
     }
 
     private boolean mayPart() {
-        return afterEach == null && handler.isApart();
+        return afterEachEvent == null && handler.isApart();
     }
 
     private static boolean notBefore() {
@@ -181,14 +184,14 @@ public final class EventLoop {
         try {
             part();
             for (Event shared = queue.poll(time); shared != null; shared = queue.poll(time)) {
-                playGroups(shared.time, shared.made);
-                happen(shared);
+                playGroups(shared.time, shared.schedulingOrder);
+                dispatch(shared);
                 if (!mayPart()) {
                     return false;
                 }
             }
             playGroups(time, NEVER);
-            reach(time);
+            advanceClock(time);
             return true;
         } finally {
             running = false;
@@ -196,13 +199,15 @@ public final class EventLoop {
         }
     }
 
-    /** Lets what belongs to groups happen up to {@code time}, and at it what was made at {@code made} or before. */
-    private void playGroups(long time, long made) {
+    /** Lets what belongs to groups happen up to {@code time}, and at it what was made at {@code scheduledAt} or before. */
+    private void playGroups(long time, long scheduledAt) {
         inTurn = true;
         for (int group = groups.nextGroup(0, time); group >= 0; group = groups.nextGroup(group + 1, time)) {
-            for (Event event = groups.poll(group, time, made); event != null; event = groups.poll(group, time, made)) {
+            for (Event event = groups.poll(group, time, scheduledAt);
+                    event != null;
+                    event = groups.poll(group, time, scheduledAt)) {
                 assert event.group == group : event;
-                happen(event);
+                dispatch(event);
             }
         }
         inTurn = false;
@@ -218,7 +223,7 @@ public final class EventLoop {
         while (event != null) {
             Event rest = event.next;
             event.next = null;
-            place(event);
+            enqueue(event);
             event = rest;
         }
     }
@@ -234,48 +239,48 @@ public final class EventLoop {
     // ---- one event after the other
 
     /**
-     * Lets things happen until {@code done} holds, looked at after each event, or until {@code time}.
+     * Lets things happen until {@code condition} holds, looked at after each event, or until {@code time}.
      *
      * @return whether it holds
      */
-    public boolean runUntil(long time, BooleanSupplier done) {
-        if (done.getAsBoolean()) {
+    public boolean runUntil(long time, BooleanSupplier condition) {
+        if (condition.getAsBoolean()) {
             return true;
         }
-        lookClosely();
-        return runUntilDone(time, done);
+        enterSingleStepping();
+        return runUntilDone(time, condition);
     }
 
     /** From now on no event is skipped, and all come in the order of time. */
-    private void lookClosely() {
-        if (!closeUp) {
-            closeUp = true;
-            handler.expand();
+    private void enterSingleStepping() {
+        if (!singleStepping) {
+            singleStepping = true;
+            handler.stopSkipping();
             join();
         }
     }
 
-    /** As {@link #runUntil(long, BooleanSupplier)}, where neither time alone nor an event that may be skipped can make {@code done} true. */
-    public boolean runUntilHandled(long time, BooleanSupplier done) {
-        closeUp = false;
-        return runUntilDone(time, done);
+    /** As {@link #runUntil(long, BooleanSupplier)}, where neither time alone nor an event that may be skipped can make {@code condition} true. */
+    public boolean runUntilHandled(long time, BooleanSupplier condition) {
+        singleStepping = false;
+        return runUntilDone(time, condition);
     }
 
-    private boolean runUntilDone(long time, BooleanSupplier done) {
+    private boolean runUntilDone(long time, BooleanSupplier condition) {
         assert !running : "the loop is running already";
         running = true;
         try {
-            if (done.getAsBoolean()) {
+            if (condition.getAsBoolean()) {
                 return true;
             }
             join();
             for (Event event = queue.poll(time); event != null; event = queue.poll(time)) {
-                happen(event);
-                if (done.getAsBoolean()) {
+                dispatch(event);
+                if (condition.getAsBoolean()) {
                     return true;
                 }
             }
-            reach(time);
+            advanceClock(time);
             return false;
         } finally {
             running = false;
@@ -284,47 +289,48 @@ public final class EventLoop {
 
     /** Lets one event happen, if there is one up to {@code time}; else {@code time} is the present. */
     public boolean step(long time) {
-        lookClosely();
+        enterSingleStepping();
         @Nullable Event event = queue.poll(time);
         if (event == null) {
-            reach(time);
+            advanceClock(time);
         } else {
-            happen(event);
+            dispatch(event);
         }
         return event != null;
     }
 
-    private void reach(long time) {
+    private void advanceClock(long time) {
         if (time >= now) {
             now = time;
-            turn = NEVER;
+            currentScheduledAt = NEVER;
         }
     }
 
-    private void happen(Event event) {
-        if (event.made >= 0 || event.time != now) { // what is released into the present does not undo what is past
+    private void dispatch(Event event) {
+        if (event.schedulingOrder >= 0
+                || event.time != now) { // what is released into the present does not undo what is past
             now = event.time;
-            turn = event.made;
-            turnOf = event.group;
+            currentScheduledAt = event.schedulingOrder;
+            currentGroup = event.group;
         }
-        steps++;
-        if (event instanceof Task task) {
+        handledEvents++;
+        if (event instanceof TaskEvent task) {
             run(task);
-            handler.settled();
+            handler.afterTask();
         } else {
             handler.handle(event);
         }
-        Runnable look = afterEach;
-        if (look != null) {
-            look.run();
+        Runnable observer = afterEachEvent;
+        if (observer != null) {
+            observer.run();
         }
     }
 
-    private void run(Task task) {
+    private void run(TaskEvent task) {
         task.run();
         if (task.period > 0) {
             task.time += task.period;
-            repeat(task);
+            scheduleRepeating(task);
         }
     }
 }

@@ -9,33 +9,33 @@ import wavetank.core.kernel.Event;
  *
  * <p>Most events are messages, of which a handful are under way, and chance decides which comes first: a processor guesses wrong at every other comparison of two. So they are
  * not sorted. Each takes one of sixteen seats with a key that says all about its place, and the least key is found without a branch. Timers, crowds and whatever else has
- * no key lie in a {@link Wheel}.
+ * no key lie in a {@link TimingWheel}.
  *
  * <p>Keys hold for one round, which covers 65 ms. Events that are seated in it come in the order of (made, group), so that a serial number can stand for both. What falls into
  * a round and cannot be seated ends it, and all move to the wheel: of two equals, that in the wheel is always the older.
  */
 public final class EventQueue {
-    private static final int SEATS = 16;
+    private static final int SLOTS = 16;
 
     /** A key is, from its high bits down: µs since the round began (16 bits), serial number (11), seat (4). */
     private static final int TIME_SHIFT = 15;
 
-    private static final int VACANT = Integer.MAX_VALUE;
-    private static final long ROUND = VACANT >> TIME_SHIFT;
+    private static final int EMPTY_KEY = Integer.MAX_VALUE;
+    private static final long WINDOW = EMPTY_KEY >> TIME_SHIFT;
 
     /** What happens within so many µs is worth a new round. */
-    private static final long SOON = ROUND / 4;
+    private static final long SHORT_DELAY = WINDOW / 4;
 
-    private final Wheel wheel = new Wheel();
-    private final Event[] seats = new Event[SEATS];
-    private final int[] keys = new int[SEATS];
-    private int least = VACANT;
+    private final TimingWheel wheel = new TimingWheel();
+    private final Event[] slots = new Event[SLOTS];
+    private final int[] keys = new int[SLOTS];
+    private int minKey = EMPTY_KEY;
 
     /** The seats that are free, a bit each. */
-    private int free = -1;
+    private int freeSlots = -1;
 
     /** When the round began. */
-    private long start;
+    private long windowStart;
 
     /** The next serial number, as it stands in a key. */
     private int serial;
@@ -44,20 +44,20 @@ public final class EventQueue {
     private long lastRank;
 
     /** What has a key below that comes before all in the wheel. */
-    private int beforeWheel;
+    private int wheelKeyBound;
 
     /** Behind it, linked by their {@code next}: those that wait for the next {@link #poll} to find a place, in the order of scheduling. */
-    private final Event standing = new Wheel.Head();
+    private final Event deferred = new TimingWheel.Sentinel();
 
-    private Event lastStanding = standing;
+    private Event lastDeferred = deferred;
 
     public EventQueue() {
-        Arrays.fill(keys, VACANT);
+        Arrays.fill(keys, EMPTY_KEY);
     }
 
     public long size() {
-        long size = wheel.size() + Integer.bitCount(~free);
-        for (Event event = standing.next; event != null; event = event.next) {
+        long size = wheel.size() + Integer.bitCount(~freeSlots);
+        for (Event event = deferred.next; event != null; event = event.next) {
             size++;
         }
         return size;
@@ -65,112 +65,114 @@ public final class EventQueue {
 
     /** Adds an event; its time must not lie before that of the last event taken, nor before it was made. */
     public void schedule(Event event) {
-        if (!seat(event)) {
-            lastStanding.next = event;
-            lastStanding = event;
-            beforeWheel = 0;
+        if (!tryInsertIntoSlot(event)) {
+            lastDeferred.next = event;
+            lastDeferred = event;
+            wheelKeyBound = 0;
         }
     }
 
     /** Whether it has got a seat. If not, no equal of it gets one before the next {@link #poll} either. */
-    private boolean seat(Event event) {
-        long offset = event.time - start;
+    private boolean tryInsertIntoSlot(Event event) {
+        long offset = event.time - windowStart;
         long rank = rank(event);
-        int seat = Integer.numberOfTrailingZeros(free);
-        if (offset >= ROUND
-                || event.made < start
+        int slot = Integer.numberOfTrailingZeros(freeSlots);
+        if (offset >= WINDOW
+                || event.schedulingOrder < windowStart
                 || rank < lastRank
                 || serial == 1 << TIME_SHIFT
-                || seat >= keys.length) {
+                || slot >= keys.length) {
             return false;
         }
-        int key = (int) offset << TIME_SHIFT | serial | seat;
-        keys[seat] = key;
-        least = Math.min(least, key);
+        int key = (int) offset << TIME_SHIFT | serial | slot;
+        keys[slot] = key;
+        minKey = Math.min(minKey, key);
         lastRank = rank;
-        serial += SEATS;
-        free &= free - 1;
-        seats[seat] = event;
+        serial += SLOTS;
+        freeSlots &= freeSlots - 1;
+        slots[slot] = event;
         return true;
     }
 
     /** (made, group) as one number, of an event that was made in this round. */
     private long rank(Event event) {
-        return (event.made - start << Integer.SIZE) + event.group;
+        return (event.schedulingOrder - windowStart << Integer.SIZE) + event.group;
     }
 
     /** Here, not where they are scheduled: a call, however rare, makes the compiled code of every sender save its registers. */
-    private void placeStanding() {
-        Event event = standing.next;
-        standing.next = null;
-        lastStanding = standing;
+    private void placeDeferred() {
+        Event event = deferred.next;
+        deferred.next = null;
+        lastDeferred = deferred;
         while (event != null) {
             Event rest = event.next;
             event.next = null;
-            if (!seat(event)) {
-                placeUnseated(event);
+            if (!tryInsertIntoSlot(event)) {
+                placeWithoutSlot(event);
             }
             event = rest;
         }
     }
 
-    private void placeUnseated(Event event) {
-        boolean soon = event.made < event.time && event.time - event.made < SOON;
-        boolean later = event.time - start >= ROUND;
-        if (event.made < start || (later && !soon)) {
+    private void placeWithoutSlot(Event event) {
+        boolean shortDelay = event.schedulingOrder < event.time && event.time - event.schedulingOrder < SHORT_DELAY;
+        boolean beyondWindow = event.time - windowStart >= WINDOW;
+        if (event.schedulingOrder < windowStart || (beyondWindow && !shortDelay)) {
             wheel.schedule(event);
-        } else if (Integer.bitCount(~free) == SEATS || (!later && rank(event) < lastRank)) {
-            beginRound(event.time); // a crowd: until it has come, more would only be seated to be moved
+        } else if (Integer.bitCount(~freeSlots) == SLOTS || (!beyondWindow && rank(event) < lastRank)) {
+            startWindow(event.time); // a crowd: until it has come, more would only be seated to be moved
             wheel.schedule(event);
         } else {
-            beginRound(event.made);
-            boolean seated = seat(event);
-            assert seated : event;
+            startWindow(event.schedulingOrder);
+            boolean slotted = tryInsertIntoSlot(event);
+            assert slotted : event;
         }
     }
 
-    private void beginRound(long time) {
-        while (least != VACANT) {
-            wheel.schedule(unseat());
+    private void startWindow(long time) {
+        while (minKey != EMPTY_KEY) {
+            wheel.schedule(removeFirstSlotted());
         }
-        start = time;
+        windowStart = time;
         serial = 0;
         lastRank = 0;
     }
 
     private int firstKeyAt(long time) {
-        return (int) Math.max(0, Math.min(time - start, ROUND)) << TIME_SHIFT;
+        return (int) Math.max(0, Math.min(time - windowStart, WINDOW)) << TIME_SHIFT;
     }
 
     /** Takes the next event if it happens at {@code limit} or before, else null. */
     public @Nullable Event poll(long limit) {
-        return least < beforeWheel && seats[least & (SEATS - 1)].time <= limit ? unseat() : pollBoth(limit);
+        return minKey < wheelKeyBound && slots[minKey & (SLOTS - 1)].time <= limit
+                ? removeFirstSlotted()
+                : pollBoth(limit);
     }
 
     private @Nullable Event pollBoth(long limit) {
-        placeStanding();
-        Event seated = seats[least & (SEATS - 1)];
-        if (least == VACANT || seated.time > limit) {
+        placeDeferred();
+        Event slotted = slots[minKey & (SLOTS - 1)];
+        if (minKey == EMPTY_KEY || slotted.time > limit) {
             return wheel.poll(limit);
         }
-        Event other = wheel.peek(seated.time);
-        Event next = other == null || Wheel.isBefore(seated, other) ? unseat() : wheel.take(other);
-        beforeWheel = firstKeyAt(wheel.notBefore());
+        Event other = wheel.peek(slotted.time);
+        Event next = other == null || TimingWheel.isBefore(slotted, other) ? removeFirstSlotted() : wheel.take(other);
+        wheelKeyBound = firstKeyAt(wheel.earliestPossibleTime());
         return next;
     }
 
     /** Takes the first of those that are seated. */
-    private Event unseat() {
-        int seat = least & (SEATS - 1);
-        keys[seat] = VACANT;
-        free |= 1 << seat;
-        int front = leastOfEight(keys, 0);
-        least = free >> SEATS / 2 == -1 ? front : Math.min(front, leastOfEight(keys, SEATS / 2));
-        return seats[seat];
+    private Event removeFirstSlotted() {
+        int slot = minKey & (SLOTS - 1);
+        keys[slot] = EMPTY_KEY;
+        freeSlots |= 1 << slot;
+        int front = minOfEight(keys, 0);
+        minKey = freeSlots >> SLOTS / 2 == -1 ? front : Math.min(front, minOfEight(keys, SLOTS / 2));
+        return slots[slot];
     }
 
     /** In pairs, so that no step waits for more than three others. */
-    private static int leastOfEight(int[] k, int i) {
+    private static int minOfEight(int[] k, int i) {
         return Math.min(
                 Math.min(Math.min(k[i + 7], k[i + 6]), Math.min(k[i + 5], k[i + 4])),
                 Math.min(Math.min(k[i + 3], k[i + 2]), Math.min(k[i + 1], k[i])));
@@ -179,8 +181,8 @@ public final class EventQueue {
     /** Takes all events, in order, linked by their {@code next}; time is what it was. */
     @Nullable
     Event takeAll() {
-        placeStanding();
-        beginRound(start);
+        placeDeferred();
+        startWindow(windowStart);
         return wheel.takeAll();
     }
 }

@@ -24,7 +24,7 @@ final class GroupQueues {
     private long[] next = {};
 
     /** Where the events of the last crowded group lie; its list is empty. */
-    private final Wheel wheel = new Wheel();
+    private final TimingWheel wheel = new TimingWheel();
 
     private int crowded = NOBODY;
 
@@ -53,15 +53,15 @@ final class GroupQueues {
     private void insert(Event head, Event event) {
         Event before = head;
         Event after = head.next;
-        int looks = 0;
+        int comparisons = 0;
         while (after != null && !isBefore(event, after)) {
             before = after;
             after = after.next;
-            looks++;
+            comparisons++;
         }
         event.next = after;
         before.next = event;
-        if (looks > CROWD) {
+        if (comparisons > CROWD) {
             crowd(event.group);
         }
     }
@@ -86,7 +86,7 @@ final class GroupQueues {
     }
 
     private static boolean isBefore(Event event, Event that) {
-        return event.time < that.time || (event.time == that.time && event.made < that.made);
+        return event.time < that.time || (event.time == that.time && event.schedulingOrder < that.schedulingOrder);
     }
 
     private void grow(int group) {
@@ -107,18 +107,18 @@ final class GroupQueues {
         return NOBODY;
     }
 
-    /** Takes the next event of a group if it happens before {@code time}, or at it and was made at {@code made} or before; else null. */
+    /** Takes the next event of a group if it happens before {@code time}, or at it and was made at {@code scheduledAt} or before; else null. */
     @Nullable
-    Event poll(int group, long time, long made) {
+    Event poll(int group, long time, long scheduledAt) {
         if (group == crowded) {
-            Event event = wheel.poll(made == NEVER ? time : time - 1);
+            Event event = wheel.poll(scheduledAt == NEVER ? time : time - 1);
             if (event != null) {
                 return event;
             }
             disperse();
         }
         Event event = first[group];
-        if (event == null || event.time > time || (event.time == time && event.made > made)) {
+        if (event == null || event.time > time || (event.time == time && event.schedulingOrder > scheduledAt)) {
             return null;
         }
         first[group] = event.next;

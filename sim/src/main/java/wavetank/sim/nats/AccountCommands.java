@@ -1,33 +1,33 @@
 package wavetank.sim.nats;
 
-import wavetank.sim.nats.cli.Command;
+import wavetank.sim.nats.cli.CliCommand;
 
 /** {@code nats account …}: names, flags and help. */
 final class AccountCommands {
     private AccountCommands() {}
 
-    static Command<Action> command() {
-        return Command.<Action>named("account", "Account information and status")
+    static CliCommand<CliAction> command() {
+        return CliCommand.<CliAction>named("account", "Account information and status")
                 .aliases("a")
-                .under(info())
-                .under(report())
-                .under(BackupCommands.accountBackup())
-                .under(BackupCommands.accountRestore())
-                .under(Unavailable.command("tls", "Report TLS chain for connected server"));
+                .subcommand(info())
+                .subcommand(report())
+                .subcommand(BackupCommands.accountBackup())
+                .subcommand(BackupCommands.accountRestore())
+                .subcommand(UnsimulatedCommands.command("tls", "Report TLS chain for connected server"));
     }
 
-    private static Command<Action> report() {
-        return Command.<Action>named("report", "Report on account metrics")
+    private static CliCommand<CliAction> report() {
+        return CliCommand.<CliAction>named("report", "Report on account metrics")
                 .aliases("rep")
-                .under(MonitorCommands.ownConnections())
-                .under(Command.<Action>named("statistics", "Report on server statistics")
+                .subcommand(MonitorCommands.accountConnections())
+                .subcommand(CliCommand.<CliAction>named("statistics", "Report on server statistics")
                         .aliases("stats", "statsz")
-                        .runs(ConnectionReports::statistics));
+                        .action(ConnectionReportActions::statistics));
     }
 
-    private static Command<Action> info() {
-        return Command.<Action>named("info", "Account information")
+    private static CliCommand<CliAction> info() {
+        return CliCommand.<CliAction>named("info", "Account information")
                 .aliases("nfo")
-                .runs(Accounts::info);
+                .action(AccountInfoAction::info);
     }
 }

@@ -13,8 +13,8 @@ import wavetank.core.api.ConsumerInfo;
 import wavetank.core.api.PeerInfo;
 import wavetank.core.api.StreamInfo;
 import wavetank.core.api.StreamSourceInfo;
-import wavetank.core.kernel.Durations;
-import wavetank.sim.nats.cli.Values;
+import wavetank.core.kernel.DurationStrings;
+import wavetank.sim.nats.cli.ParsedArgs;
 import wavetank.sim.report.CheckResult;
 
 /** {@code server check} of streams, a consumer or a message. Thresholds may stand in the asset's metadata. */
@@ -26,45 +26,49 @@ final class AssetChecks {
 
     // ---- stream
 
-    static int stream(Session session) throws Failure {
-        Values values = session.values();
-        String name = values.text("stream");
-        return Check.run(session, "stream", name, result -> {
-            StreamInfo info = load(session, api -> api.stream(name));
-            SortedMap<String, String> own = info.config().metadata();
-            if (cluster(result, values, info)) {
-                peers(result, values, info);
+    static int checkStream(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String name = args.string("stream");
+        return CheckRunner.run(session, "stream", name, result -> {
+            StreamInfo info = load(session, api -> api.streamInfo(name));
+            SortedMap<String, String> metadata = info.config().metadata();
+            if (checkCluster(result, args, info)) {
+                checkPeers(result, args, info);
             }
-            messages(result, Check.number(values, own, "msgs-warn"), Check.number(values, own, "msgs-critical"), info);
-            subjects(
+            checkMessageCount(
                     result,
-                    Check.number(values, own, "subjects-warn"),
-                    Check.number(values, own, "subjects-critical"),
+                    CheckRunner.threshold(args, metadata, "msgs-warn"),
+                    CheckRunner.threshold(args, metadata, "msgs-critical"),
+                    info);
+            checkSubjectCount(
+                    result,
+                    CheckRunner.threshold(args, metadata, "subjects-warn"),
+                    CheckRunner.threshold(args, metadata, "subjects-critical"),
                     info.state().numSubjects());
-            sources(result, values, info);
+            checkSources(result, args, info);
             if (info.sources().isEmpty()) {
-                mirror(result, values, info);
+                checkMirror(result, args, info);
             }
         });
     }
 
-    private interface Load<T> {
-        T from(JetStreamApi api) throws Failure;
+    private interface Loader<T> {
+        T load(JsmClient api) throws CommandException;
     }
 
-    private static <T> T load(Session session, Load<T> load) throws Failure {
-        JetStreamApi api = session.jetStream(NO_INFO);
+    private static <T> T load(CliSession session, Loader<T> loader) throws CommandException {
+        JsmClient api = session.jetStream(NO_INFO);
         try {
-            return load.from(api);
-        } catch (Failure e) {
-            throw e.during(NO_INFO);
+            return loader.load(api);
+        } catch (CommandException e) {
+            throw e.withContext(NO_INFO);
         }
     }
 
     /** Whether there are peers to look at. */
-    private static boolean cluster(CheckResult result, Values values, StreamInfo info) {
+    private static boolean checkCluster(CheckResult result, ParsedArgs args, StreamInfo info) {
         ClusterInfo cluster = info.cluster();
-        long expected = Check.number(values, info.config().metadata(), "peer-expect");
+        long expected = CheckRunner.threshold(args, info.config().metadata(), "peer-expect");
         if (cluster == null || info.config().numReplicas() <= 1) {
             if (expected > 0) {
                 result.critical("Stream is not clustered");
@@ -84,38 +88,38 @@ final class AssetChecks {
         return true;
     }
 
-    private static void peers(CheckResult result, Values values, StreamInfo info) {
-        SortedMap<String, String> own = info.config().metadata();
+    private static void checkPeers(CheckResult result, ParsedArgs args, StreamInfo info) {
+        SortedMap<String, String> metadata = info.config().metadata();
         ClusterInfo cluster = info.cluster();
         List<PeerInfo> replicas = cluster == null ? List.of() : cluster.replicas();
-        long lag = Check.number(values, own, "peer-lag-critical");
-        double seen = Check.seconds(values, own, "peer-seen-critical");
+        long lag = CheckRunner.threshold(args, metadata, "peer-lag-critical");
+        double maxInactiveSeconds = CheckRunner.seconds(args, metadata, "peer-seen-critical");
         long offline = replicas.stream().filter(PeerInfo::offline).count();
         if (offline > 0) {
             result.critical(offline + " replicas offline");
         }
         if (lag > 0) {
-            long behind = replicas.stream().filter(peer -> peer.lag() > lag).count();
-            judge(result, behind, " replicas lagged", "replicas are current");
+            long lagging = replicas.stream().filter(peer -> peer.lag() > lag).count();
+            reportCount(result, lagging, " replicas lagged", "replicas are current");
         }
-        if (seen > 0) {
-            long silent = replicas.stream()
-                    .filter(peer -> Check.seconds(peer.activeNanos()) > seen)
+        if (maxInactiveSeconds > 0) {
+            long inactive = replicas.stream()
+                    .filter(peer -> CheckRunner.seconds(peer.activeNanos()) > maxInactiveSeconds)
                     .count();
-            judge(result, silent, " replicas inactive", "replicas are active");
+            reportCount(result, inactive, " replicas inactive", "replicas are active");
         }
     }
 
-    private static void judge(CheckResult result, long bad, String what, String fine) {
-        if (bad > 0) {
-            result.critical(bad + what);
+    private static void reportCount(CheckResult result, long unhealthy, String criticalSuffix, String okMessage) {
+        if (unhealthy > 0) {
+            result.critical(unhealthy + criticalSuffix);
         } else {
-            result.ok(fine);
+            result.ok(okMessage);
         }
     }
 
     /** Too few are wrong. */
-    private static void messages(CheckResult result, long warning, long critical, StreamInfo info) {
+    private static void checkMessageCount(CheckResult result, long warning, long critical, StreamInfo info) {
         long messages = info.state().messages();
         if (warning <= 0 && critical <= 0) {
             return;
@@ -132,57 +136,58 @@ final class AssetChecks {
     }
 
     /** Too many are wrong, or too few where the critical number is not above the warning. */
-    private static void subjects(CheckResult result, long warning, long critical, int subjects) {
+    private static void checkSubjectCount(CheckResult result, long warning, long critical, int subjects) {
         if (warning <= 0 && critical <= 0) {
             return;
         }
         result.metric("subjects", subjects, warning, critical, "", "Number of subjects stored in the stream");
-        boolean many = warning < critical;
-        if (many ? subjects >= critical : subjects <= critical) {
+        boolean upperBound = warning < critical;
+        if (upperBound ? subjects >= critical : subjects <= critical) {
             result.critical(subjects + " subjects");
-        } else if (many ? subjects >= warning : subjects <= warning) {
+        } else if (upperBound ? subjects >= warning : subjects <= warning) {
             result.warn(subjects + " subjects");
         } else {
             result.ok(subjects + " subjects");
         }
     }
 
-    private static void sources(CheckResult result, Values values, StreamInfo info) {
-        SortedMap<String, String> own = info.config().metadata();
+    private static void checkSources(CheckResult result, ParsedArgs args, StreamInfo info) {
+        SortedMap<String, String> metadata = info.config().metadata();
         List<StreamSourceInfo> sources = info.sources();
-        long least = Check.number(values, own, "min-sources");
-        long most = Check.number(values, own, "max-sources");
+        long min = CheckRunner.threshold(args, metadata, "min-sources");
+        long max = CheckRunner.threshold(args, metadata, "max-sources");
         String count = sources.size() + " sources";
-        result.metric("sources", sources.size(), least, most, "", "Number of sources being consumed by this stream");
-        if ((least > 0 && sources.size() < least) || (most > 0 && sources.size() > most)) {
+        result.metric("sources", sources.size(), min, max, "", "Number of sources being consumed by this stream");
+        if ((min > 0 && sources.size() < min) || (max > 0 && sources.size() > max)) {
             result.critical(count);
         } else {
             result.ok(count);
         }
-        long lag = Check.number(values, own, "lag-critical");
-        double seen = Check.seconds(values, own, "seen-critical");
-        if (lag > 0 || seen > 0) {
-            long behind = sources.stream()
-                    .filter(each -> lag > 0 && each.lag() >= lag)
+        long lag = CheckRunner.threshold(args, metadata, "lag-critical");
+        double maxInactiveSeconds = CheckRunner.seconds(args, metadata, "seen-critical");
+        if (lag > 0 || maxInactiveSeconds > 0) {
+            long lagging = sources.stream()
+                    .filter(source -> lag > 0 && source.lag() >= lag)
                     .count();
-            long silent = sources.stream()
-                    .filter(each -> seen > 0 && Check.seconds(each.activeNanos()) >= seen)
+            long inactive = sources.stream()
+                    .filter(source ->
+                            maxInactiveSeconds > 0 && CheckRunner.seconds(source.activeNanos()) >= maxInactiveSeconds)
                     .count();
             result.metric(
                     "sources_lagged",
-                    behind,
+                    lagging,
                     "",
                     "Number of sources that are behind more than the configured threshold");
-            result.metric("sources_inactive", silent, "", "Number of sources that are inactive");
-            judge(result, behind, " sources are lagged", count + " current");
-            judge(result, silent, " sources are inactive", count + " active");
+            result.metric("sources_inactive", inactive, "", "Number of sources that are inactive");
+            reportCount(result, lagging, " sources are lagged", count + " current");
+            reportCount(result, inactive, " sources are inactive", count + " active");
         }
     }
 
-    private static void mirror(CheckResult result, Values values, StreamInfo info) {
-        long lag = Check.number(values, info.config().metadata(), "lag-critical");
-        double seen = Check.seconds(values, info.config().metadata(), "seen-critical");
-        if (lag <= 0 && seen <= 0) {
+    private static void checkMirror(CheckResult result, ParsedArgs args, StreamInfo info) {
+        long lag = CheckRunner.threshold(args, info.config().metadata(), "lag-critical");
+        double maxInactiveSeconds = CheckRunner.seconds(args, info.config().metadata(), "seen-critical");
+        if (lag <= 0 && maxInactiveSeconds <= 0) {
             return;
         }
         StreamSourceInfo mirror = info.mirror();
@@ -190,18 +195,24 @@ final class AssetChecks {
             result.critical(info.config().mirror() == null ? "not mirrored" : "invalid state");
             return;
         }
-        double active = Check.seconds(mirror.activeNanos());
+        double active = CheckRunner.seconds(mirror.activeNanos());
         result.metric("lag", mirror.lag(), 0, lag, "", "Number of operations this peer is behind its origin");
-        result.metric("active", active, 0, seen, "s", "Indicates if this peer is active and catching up if lagged");
-        boolean behind = lag > 0 && mirror.lag() >= lag;
-        boolean silent = seen > 0 && active >= seen;
-        if (behind) {
+        result.metric(
+                "active",
+                active,
+                0,
+                maxInactiveSeconds,
+                "s",
+                "Indicates if this peer is active and catching up if lagged");
+        boolean lagging = lag > 0 && mirror.lag() >= lag;
+        boolean inactive = maxInactiveSeconds > 0 && active >= maxInactiveSeconds;
+        if (lagging) {
             result.critical("Mirror Lag " + mirror.lag());
         }
-        if (silent) {
-            result.critical("Mirror Seen " + Durations.format(mirror.activeNanos()));
+        if (inactive) {
+            result.critical("Mirror Seen " + DurationStrings.format(mirror.activeNanos()));
         }
-        if (!behind && !silent) {
+        if (!lagging && !inactive) {
             result.ok("Mirror " + mirror.name());
         }
     }
@@ -209,103 +220,109 @@ final class AssetChecks {
     // ---- all streams of an account
 
     /** How many of them have a leader and all their replicas, in good order. */
-    static void replicas(CheckResult result, Values values, List<StreamInfo> streams) {
-        long lag = values.number("replica-lag-critical");
-        double seen = Check.seconds(values, "replica-seen-critical");
-        List<State> found = streams.stream()
-                .flatMap(stream -> states(stream, lag, seen).stream())
+    static void checkReplicas(CheckResult result, ParsedArgs args, List<StreamInfo> streams) {
+        long lag = args.number("replica-lag-critical");
+        double maxInactiveSeconds = CheckRunner.seconds(args, "replica-seen-critical");
+        List<ReplicaHealth> states = streams.stream()
+                .flatMap(stream -> classifyStream(stream, lag, maxInactiveSeconds).stream())
                 .toList();
         result.metric(
-                "replicas_ok", Collections.frequency(found, State.FINE), "", "Streams with healthy cluster state");
+                "replicas_ok",
+                Collections.frequency(states, ReplicaHealth.HEALTHY),
+                "",
+                "Streams with healthy cluster state");
         result.metric(
                 "replicas_no_leader",
-                Collections.frequency(found, State.LEADERLESS),
+                Collections.frequency(states, ReplicaHealth.LEADERLESS),
                 "",
                 "Streams with no leader elected");
         result.metric(
                 "replicas_missing_replicas",
-                Collections.frequency(found, State.INCOMPLETE),
+                Collections.frequency(states, ReplicaHealth.INCOMPLETE),
                 "",
                 "Streams where there are fewer known replicas than configured");
         result.metric(
                 "replicas_lagged",
-                Collections.frequency(found, State.LAGGED),
+                Collections.frequency(states, ReplicaHealth.LAGGED),
                 0,
                 lag,
                 "",
                 "Streams with > " + lag + " lagged replicas");
         result.metric(
                 "replicas_not_seen",
-                Collections.frequency(found, State.SILENT),
+                Collections.frequency(states, ReplicaHealth.INACTIVE),
                 0,
-                seen,
+                maxInactiveSeconds,
                 "s",
-                "Streams with replicas seen > " + Check.duration(seen) + " ago");
+                "Streams with replicas seen > " + CheckRunner.formatSeconds(maxInactiveSeconds) + " ago");
         result.metric(
-                "replicas_fail", Collections.frequency(found, State.BROKEN), "", "Streams unhealthy cluster state");
-        int bad = found.size() - Collections.frequency(found, State.FINE);
-        if (bad > 0) {
-            result.critical(bad + " unhealthy streams");
+                "replicas_fail",
+                Collections.frequency(states, ReplicaHealth.FAILED),
+                "",
+                "Streams unhealthy cluster state");
+        int unhealthy = states.size() - Collections.frequency(states, ReplicaHealth.HEALTHY);
+        if (unhealthy > 0) {
+            result.critical(unhealthy + " unhealthy streams");
         }
     }
 
-    private enum State {
-        FINE,
+    private enum ReplicaHealth {
+        HEALTHY,
         LEADERLESS,
         INCOMPLETE,
         LAGGED,
-        SILENT,
-        BROKEN
+        INACTIVE,
+        FAILED
     }
 
     /** One for the stream, or one for each replica that is not well. */
-    private static List<State> states(StreamInfo stream, long lag, double seen) {
+    private static List<ReplicaHealth> classifyStream(StreamInfo stream, long lag, double maxInactiveSeconds) {
         ClusterInfo cluster = stream.cluster();
         if (stream.config().numReplicas() == 1) {
-            return List.of(State.FINE);
+            return List.of(ReplicaHealth.HEALTHY);
         }
         if (cluster == null) {
-            return List.of(State.BROKEN);
+            return List.of(ReplicaHealth.FAILED);
         }
         if (cluster.leader().isEmpty()) {
-            return List.of(State.LEADERLESS);
+            return List.of(ReplicaHealth.LEADERLESS);
         }
         if (cluster.replicas().size() != stream.config().numReplicas() - 1) {
-            return List.of(State.INCOMPLETE);
+            return List.of(ReplicaHealth.INCOMPLETE);
         }
-        List<State> bad = cluster.replicas().stream()
-                .map(peer -> state(peer, lag, seen))
-                .filter(state -> state != State.FINE)
+        List<ReplicaHealth> unhealthy = cluster.replicas().stream()
+                .map(peer -> classifyPeer(peer, lag, maxInactiveSeconds))
+                .filter(state -> state != ReplicaHealth.HEALTHY)
                 .toList();
-        return bad.isEmpty() ? List.of(State.FINE) : bad;
+        return unhealthy.isEmpty() ? List.of(ReplicaHealth.HEALTHY) : unhealthy;
     }
 
-    private static State state(PeerInfo peer, long lag, double seen) {
+    private static ReplicaHealth classifyPeer(PeerInfo peer, long lag, double maxInactiveSeconds) {
         if (peer.offline()) {
-            return State.BROKEN;
+            return ReplicaHealth.FAILED;
         }
-        if (seen > 0 && Check.seconds(peer.activeNanos()) > seen) {
-            return State.SILENT;
+        if (maxInactiveSeconds > 0 && CheckRunner.seconds(peer.activeNanos()) > maxInactiveSeconds) {
+            return ReplicaHealth.INACTIVE;
         }
-        return lag > 0 && peer.lag() > lag ? State.LAGGED : State.FINE;
+        return lag > 0 && peer.lag() > lag ? ReplicaHealth.LAGGED : ReplicaHealth.HEALTHY;
     }
 
     // ---- consumer
 
-    static int consumer(Session session) throws Failure {
-        Values values = session.values();
-        String stream = values.text("stream");
-        String name = values.text("consumer");
-        return Check.run(session, "consumer", stream + "_" + name, result -> {
-            ConsumerInfo info = load(session, api -> api.consumer(stream, name));
+    static int checkConsumer(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String stream = args.string("stream");
+        String name = args.string("consumer");
+        return CheckRunner.run(session, "consumer", stream + "_" + name, result -> {
+            ConsumerInfo info = load(session, api -> api.consumerInfo(stream, name));
             Instant now = session.now();
-            SortedMap<String, String> own = info.config().metadata();
-            long pending = Check.number(values, own, "outstanding-ack-critical");
-            long waiting = Check.number(values, own, "waiting-critical");
-            long unprocessed = Check.number(values, own, "unprocessed-critical");
-            long redelivered = Check.number(values, own, "redelivery-critical");
-            double delivery = Check.seconds(values, own, "last-delivery-critical");
-            double ack = Check.seconds(values, own, "last-ack-critical");
+            SortedMap<String, String> metadata = info.config().metadata();
+            long pending = CheckRunner.threshold(args, metadata, "outstanding-ack-critical");
+            long waiting = CheckRunner.threshold(args, metadata, "waiting-critical");
+            long unprocessed = CheckRunner.threshold(args, metadata, "unprocessed-critical");
+            long redelivered = CheckRunner.threshold(args, metadata, "redelivery-critical");
+            double delivery = CheckRunner.seconds(args, metadata, "last-delivery-critical");
+            double ack = CheckRunner.seconds(args, metadata, "last-ack-critical");
             result.metric(
                     "ack_pending",
                     info.numAckPending(),
@@ -328,100 +345,102 @@ final class AssetChecks {
                     redelivered,
                     "",
                     "The number of messages currently being redelivered");
-            age(result, "last_delivery", info.delivered().lastActive(), now, delivery, "delivered");
-            age(result, "last_ack", info.ackFloor().lastActive(), now, ack, "acknowledged");
-            atMost(result, pending, "Ack Pending: ", info.numAckPending());
-            atMost(result, waiting, "Waiting Pulls: ", info.numWaiting());
-            atMost(result, unprocessed, "Unprocessed Messages: ", info.numPending());
-            atMost(result, redelivered, "Redelivered: ", info.numRedelivered());
-            lately(
+            addAgeMetric(result, "last_delivery", info.delivered().lastActive(), now, delivery, "delivered");
+            addAgeMetric(result, "last_ack", info.ackFloor().lastActive(), now, ack, "acknowledged");
+            checkUpperBound(result, pending, "Ack Pending: ", info.numAckPending());
+            checkUpperBound(result, waiting, "Waiting Pulls: ", info.numWaiting());
+            checkUpperBound(result, unprocessed, "Unprocessed Messages: ", info.numPending());
+            checkUpperBound(result, redelivered, "Redelivered: ", info.numRedelivered());
+            checkRecency(
                     result,
                     delivery,
                     "Last delivery ",
                     "No deliveries",
                     info.delivered().lastActive(),
                     now);
-            lately(result, ack, "Last ack ", "No acks", info.ackFloor().lastActive(), now);
-            if (values.on("pinned")) {
+            checkRecency(result, ack, "Last ack ", "No acks", info.ackFloor().lastActive(), now);
+            if (args.isTrue("pinned")) {
                 result.critical("Not pinned client priority mode");
             }
         });
     }
 
-    private static void age(
-            CheckResult result, String metric, Instant last, Instant now, double critical, String what) {
+    private static void addAgeMetric(
+            CheckResult result, String metric, Instant last, Instant now, double critical, String verb) {
         if (!ApiTime.isZero(last)) {
-            double seconds = Check.seconds(Duration.between(last, now).toNanos());
-            result.metric(metric, seconds, 0, critical, "s", "Seconds since the last message was " + what);
+            double seconds = CheckRunner.seconds(Duration.between(last, now).toNanos());
+            result.metric(metric, seconds, 0, critical, "s", "Seconds since the last message was " + verb);
         }
     }
 
-    private static void atMost(CheckResult result, long critical, String what, long value) {
+    private static void checkUpperBound(CheckResult result, long critical, String label, long value) {
         if (critical > 0 && value >= critical) {
-            result.critical(what + value);
+            result.critical(label + value);
         } else if (critical > 0) {
-            result.ok(what + value);
+            result.ok(label + value);
         }
     }
 
-    private static void lately(
-            CheckResult result, double critical, String what, String never, Instant last, Instant now) {
+    private static void checkRecency(
+            CheckResult result, double critical, String label, String neverMessage, Instant last, Instant now) {
         if (critical <= 0) {
             return;
         }
         if (ApiTime.isZero(last)) {
-            result.critical(never);
+            result.critical(neverMessage);
             return;
         }
         long age = Duration.between(last, now).toNanos();
-        if (Check.seconds(age) >= critical) {
-            result.critical(what + Durations.format(age) + " ago");
+        if (CheckRunner.seconds(age) >= critical) {
+            result.critical(label + DurationStrings.format(age) + " ago");
         } else {
-            result.ok(what + last);
+            result.ok(label + last);
         }
     }
 
     // ---- message
 
-    static int message(Session session) throws Failure {
-        Values values = session.values();
-        String stream = values.text("stream");
-        String subject = values.text("subject");
-        return Check.run(session, "message", "Stream Message", result -> {
+    static int checkMessage(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String stream = args.string("stream");
+        String subject = args.string("subject");
+        return CheckRunner.run(session, "message", "Stream Message", result -> {
             ApiResponse.StoredMessage message;
-            JetStreamApi api = session.jetStream(NO_INFO);
+            JsmClient api = session.jetStream(NO_INFO);
             try {
-                message = api.message(stream, 0, subject);
-            } catch (Failure e) {
-                throw e.text().endsWith(NO_MESSAGE) ? Failure.of("no message found") : e.during("msg load failed");
+                message = api.getMessage(stream, 0, subject);
+            } catch (CommandException e) {
+                throw e.message().endsWith(NO_MESSAGE)
+                        ? CommandException.of("no message found")
+                        : e.withContext("msg load failed");
             }
             String body = message.data().text();
-            Instant time = values.on("body-timestamp") ? timestamp(body) : message.time();
+            Instant time = args.isTrue("body-timestamp") ? parseTimestamp(body) : message.time();
             double age = Math.round(Duration.between(time, session.now()).toNanos() / 1e6) / 1e3;
-            double warning = Check.seconds(values, "age-warn");
-            double critical = Check.seconds(values, "age-critical");
+            double warning = CheckRunner.seconds(args, "age-warn");
+            double critical = CheckRunner.seconds(args, "age-critical");
             result.metric("age", age, warning, critical, "s", "The age of the message");
             result.metric("size", message.data().size(), "B", "The size of the message");
             if (critical > 0 && age > critical) {
-                result.critical(Check.duration(age) + " old");
+                result.critical(CheckRunner.formatSeconds(age) + " old");
             } else if (warning > 0 && age > warning) {
-                result.warn(Check.duration(age) + " old");
+                result.warn(CheckRunner.formatSeconds(age) + " old");
             }
-            if (!Pattern.compile(values.text("content")).matcher(body).find()) {
-                result.critical("does not match regex: " + values.text("content"));
+            if (!Pattern.compile(args.string("content")).matcher(body).find()) {
+                result.critical("does not match regex: " + args.string("content"));
             }
-            if (result.isFine()) {
+            if (result.isOk()) {
                 result.ok("Valid message on " + stream + " > " + subject);
             }
         });
     }
 
-    private static Instant timestamp(String body) throws Failure {
+    private static Instant parseTimestamp(String body) throws CommandException {
         try {
             return Instant.ofEpochSecond(Long.parseLong(body.strip()));
         } catch (NumberFormatException e) {
-            throw Failure.of("invalid timestamp body: strconv.ParseInt: parsing " + Names.quote(body.strip())
-                    + ": invalid syntax");
+            throw CommandException.of("invalid timestamp body: strconv.ParseInt: parsing "
+                    + AssetNames.quote(body.strip()) + ": invalid syntax");
         }
     }
 }

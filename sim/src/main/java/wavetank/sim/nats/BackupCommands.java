@@ -1,80 +1,85 @@
 package wavetank.sim.nats;
 
-import wavetank.sim.nats.cli.Argument;
-import wavetank.sim.nats.cli.Command;
-import wavetank.sim.nats.cli.Flag;
-import wavetank.sim.nats.cli.Kind;
+import wavetank.sim.nats.cli.CliCommand;
+import wavetank.sim.nats.cli.CliFlag;
+import wavetank.sim.nats.cli.PositionalArgument;
+import wavetank.sim.nats.cli.ValueType;
 
 /** Backups of one stream and of all: names, flags and help. */
 final class BackupCommands {
     private BackupCommands() {}
 
-    static Command<Action> backup() {
-        return Command.<Action>named("backup", "Creates a backup of a stream over the NATS network")
+    static CliCommand<CliAction> backup() {
+        return CliCommand.<CliAction>named("backup", "Creates a backup of a stream over the NATS network")
                 .aliases("snapshot")
-                .takes(Argument.text("stream", "Stream to backup").needed(), target())
+                .arguments(
+                        PositionalArgument.string("stream", "Stream to backup").asRequired(), target())
                 .flags(
                         progress(),
-                        Flag.toggle("check", "Checks the stream for health prior to backup"),
+                        CliFlag.bool("check", "Checks the stream for health prior to backup"),
                         consumers(),
-                        Flag.text("chunk-size", "Sets a specific chunk size that the server will send"),
-                        Flag.text("window-size", "Sets a specific window size that the server will send"))
-                .runs(StreamBackups::backup);
+                        CliFlag.string("chunk-size", "Sets a specific chunk size that the server will send"),
+                        CliFlag.string("window-size", "Sets a specific window size that the server will send"))
+                .action(BackupActions::backupStream);
     }
 
-    static Command<Action> restore() {
-        return Command.<Action>named("restore", "Restore a stream over the NATS network")
-                .takes(Argument.text("file", "The directory holding the backup to restore")
-                        .needed())
+    static CliCommand<CliAction> restore() {
+        return CliCommand.<CliAction>named("restore", "Restore a stream over the NATS network")
+                .arguments(PositionalArgument.string("file", "The directory holding the backup to restore")
+                        .asRequired())
                 .flags(
                         progress(),
-                        Flag.of(Kind.FILE, "config", "Load a different configuration when restoring the stream"),
+                        CliFlag.of(
+                                ValueType.FILE, "config", "Load a different configuration when restoring the stream"),
                         cluster(),
                         tag(),
-                        Flag.of(Kind.INT64, "replicas", "Override how many replicas of the data to create"))
-                .runs(StreamRestores::restore);
+                        CliFlag.of(ValueType.INT64, "replicas", "Override how many replicas of the data to create"))
+                .action(RestoreActions::restore);
     }
 
-    static Command<Action> accountBackup() {
-        return Command.<Action>named("backup", "Creates a backup of all JetStream Streams over the NATS network")
+    static CliCommand<CliAction> accountBackup() {
+        return CliCommand.<CliAction>named("backup", "Creates a backup of all JetStream Streams over the NATS network")
                 .aliases("snapshot")
-                .takes(target())
+                .arguments(target())
                 .flags(
-                        Flag.toggle("check", "Checks the Stream for health prior to backup"),
+                        CliFlag.bool("check", "Checks the Stream for health prior to backup"),
                         consumers(),
-                        Flag.toggle("force", "Perform backup without prompting").letter('f'),
-                        Flag.toggle("critical-warnings", "Treat warnings as failures")
-                                .letter('w'))
-                .runs(StreamBackups::all);
+                        CliFlag.bool("force", "Perform backup without prompting")
+                                .withShortName('f'),
+                        CliFlag.bool("critical-warnings", "Treat warnings as failures")
+                                .withShortName('w'))
+                .action(BackupActions::backupAccount);
     }
 
-    static Command<Action> accountRestore() {
-        return Command.<Action>named("restore", "Restore an account backup over the NATS network")
-                .takes(Argument.text("directory", "The directory holding the account backup to restore")
-                        .needed())
+    static CliCommand<CliAction> accountRestore() {
+        return CliCommand.<CliAction>named("restore", "Restore an account backup over the NATS network")
+                .arguments(PositionalArgument.string("directory", "The directory holding the account backup to restore")
+                        .asRequired())
                 .flags(cluster(), tag())
-                .runs(StreamRestores::all);
+                .action(RestoreActions::restoreAccount);
     }
 
-    private static Argument target() {
-        return Argument.text("target", "Directory to create the backup in").needed();
+    private static PositionalArgument target() {
+        return PositionalArgument.string("target", "Directory to create the backup in")
+                .asRequired();
     }
 
-    private static Flag progress() {
-        return Flag.onOff("progress", "Enables or disables progress reporting using a progress bar")
-                .preset("true");
+    private static CliFlag progress() {
+        return CliFlag.negatable("progress", "Enables or disables progress reporting using a progress bar")
+                .withDefault("true");
     }
 
-    private static Flag consumers() {
-        return Flag.onOff("consumers", "Enable or disable consumer backups").preset("true");
+    private static CliFlag consumers() {
+        return CliFlag.negatable("consumers", "Enable or disable consumer backups")
+                .withDefault("true");
     }
 
-    private static Flag cluster() {
-        return Flag.text("cluster", "Place the stream in a specific cluster");
+    private static CliFlag cluster() {
+        return CliFlag.string("cluster", "Place the stream in a specific cluster");
     }
 
-    private static Flag tag() {
-        return Flag.text("tag", "Place the stream on servers that has specific tags (pass multiple times)")
-                .many();
+    private static CliFlag tag() {
+        return CliFlag.string("tag", "Place the stream on servers that has specific tags (pass multiple times)")
+                .asRepeatable();
     }
 }

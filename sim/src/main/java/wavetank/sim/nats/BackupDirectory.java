@@ -2,104 +2,104 @@ package wavetank.sim.nats;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import wavetank.sim.json.BackupMetadata;
 import wavetank.sim.json.JsonException;
-import wavetank.sim.json.KeptBackup;
 
 /** The directory of a stream's backup: an archive, and a file that tells of the stream. Errors are the real tool's. */
 final class BackupDirectory {
-    private static final String ABOUT = "backup.json";
-    private static final String ARCHIVE = "stream.tar.s2";
+    private static final String METADATA_FILE = "backup.json";
+    private static final String ARCHIVE_FILE = "stream.tar.s2";
 
-    private final Files files;
+    private final CliFileSystem files;
     private final String path;
 
-    BackupDirectory(Files files, String path) {
+    BackupDirectory(CliFileSystem files, String path) {
         this.files = files;
         this.path = path;
     }
 
     /** The path of something in a directory. */
-    static String inside(String directory, String name) {
+    static String resolve(String directory, String name) {
         return Path.of(directory, name).normalize().toString();
     }
 
     /** Refuses what is no directory, as the command line's parser does. */
-    static void check(Files files, String path) throws Failure {
+    static void requireDirectory(CliFileSystem files, String path) throws CommandException {
         if (!files.exists(path)) {
-            throw Failure.of("path '" + path + "' does not exist");
+            throw CommandException.of("path '" + path + "' does not exist");
         }
         if (!files.isDirectory(path)) {
-            throw Failure.of("'" + path + "' is a file");
+            throw CommandException.of("'" + path + "' is a file");
         }
     }
 
-    static void make(Files files, String path) throws Failure {
+    static void createDirectory(CliFileSystem files, String path) throws CommandException {
         if (files.exists(path) && !files.isDirectory(path)) {
-            throw Failure.of("mkdir " + path + ": not a directory");
+            throw CommandException.of("mkdir " + path + ": not a directory");
         }
         try {
-            files.makeDirectory(path);
+            files.createDirectories(path);
         } catch (IOException e) {
-            throw Failure.of("mkdir " + path + ": " + e.getMessage());
+            throw CommandException.of("mkdir " + path + ": " + e.getMessage());
         }
     }
 
     /** Makes it, and both files empty: so they stay where there is no backup. */
-    void begin() throws Failure {
-        make(files, path);
-        write(ABOUT, new byte[0]);
-        write(ARCHIVE, new byte[0]);
+    void initialize() throws CommandException {
+        createDirectory(files, path);
+        write(METADATA_FILE, new byte[0]);
+        write(ARCHIVE_FILE, new byte[0]);
     }
 
-    void writeArchive(byte[] content) throws Failure {
-        write(ARCHIVE, content);
+    void writeArchive(byte[] content) throws CommandException {
+        write(ARCHIVE_FILE, content);
     }
 
-    void writeAbout(KeptBackup backup) throws Failure {
-        write(ABOUT, backup.file());
+    void writeMetadata(BackupMetadata backup) throws CommandException {
+        write(METADATA_FILE, backup.toFileBytes());
     }
 
-    private void write(String name, byte[] content) throws Failure {
-        String file = inside(path, name);
+    private void write(String name, byte[] content) throws CommandException {
+        String file = resolve(path, name);
         try {
             files.writeBytes(file, content);
         } catch (IOException e) {
-            throw Failure.of("open " + file + ": " + e.getMessage());
+            throw CommandException.of("open " + file + ": " + e.getMessage());
         }
     }
 
     String archivePath() {
-        return inside(path, ARCHIVE);
+        return resolve(path, ARCHIVE_FILE);
     }
 
-    byte[] archive() throws Failure {
+    byte[] readArchive() throws CommandException {
         return read(archivePath(), "stat ");
     }
 
-    KeptBackup about() throws Failure {
+    BackupMetadata readMetadata() throws CommandException {
         try {
-            return KeptBackup.read(read(inside(path, ABOUT), "open "));
+            return BackupMetadata.read(read(resolve(path, METADATA_FILE), "open "));
         } catch (JsonException e) {
-            throw Failure.of(String.valueOf(e.getMessage()));
+            throw CommandException.of(String.valueOf(e.getMessage()));
         }
     }
 
     /** Ends the command where the file that tells of the stream is not there. */
-    void needsAbout() throws Failure {
-        String file = inside(path, ABOUT);
+    void requireMetadata() throws CommandException {
+        String file = resolve(path, METADATA_FILE);
         if (!files.exists(file)) {
-            throw Failure.of("expected " + ABOUT + ": stat " + file + ": no such file or directory");
+            throw CommandException.of("expected " + METADATA_FILE + ": stat " + file + ": no such file or directory");
         }
     }
 
-    private byte[] read(String file, String first) throws Failure {
+    private byte[] read(String file, String errorPrefix) throws CommandException {
         if (!files.exists(file)) {
-            throw Failure.of(first + file + ": no such file or directory");
+            throw CommandException.of(errorPrefix + file + ": no such file or directory");
         }
         try {
             return files.readBytes(file);
         } catch (IOException e) {
-            throw Failure.of("open " + file + ": " + e.getMessage());
+            throw CommandException.of("open " + file + ": " + e.getMessage());
         }
     }
 }

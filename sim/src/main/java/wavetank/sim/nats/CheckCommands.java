@@ -1,46 +1,48 @@
 package wavetank.sim.nats;
 
 import java.util.List;
-import wavetank.sim.nats.cli.Command;
-import wavetank.sim.nats.cli.Flag;
-import wavetank.sim.nats.cli.Kind;
+import wavetank.sim.nats.cli.CliCommand;
+import wavetank.sim.nats.cli.CliFlag;
+import wavetank.sim.nats.cli.ValueType;
 
 /** {@code nats server check …}: names, flags and help. */
 final class CheckCommands {
-    private static final String SEVERAL = "Multiple checks and thresholds can be passed in one command\n\n";
-    private static final String BOTH = "You should set both warn and critical thresholds where applicable\n\n";
-    private static final String INVERSION =
+    private static final String MULTIPLE_CHECKS_HELP =
+            "Multiple checks and thresholds can be passed in one command\n\n";
+    private static final String THRESHOLDS_HELP =
+            "You should set both warn and critical thresholds where applicable\n\n";
+    private static final String INVERSION_HELP =
             "For most flags setting critical to a smaller value than warn will invert the check from >= to <=\n\n";
 
     /** Checks that look at what every user of an account may see. */
-    private static final List<String> OF_USERS =
+    private static final List<String> ACCOUNT_CHECKS =
             List.of("connection", "stream", "consumer", "message", "request", "jetstream", "kv");
 
     private CheckCommands() {}
 
     /** Whether that command, by its words, is not for those who run servers although it is one of {@code server …}. */
-    static boolean isOfUser(List<String> words) {
-        return words.size() > 2 && words.get(1).equals("check") && OF_USERS.contains(words.get(2));
+    static boolean isAccountCheck(List<String> path) {
+        return path.size() > 2 && path.get(1).equals("check") && ACCOUNT_CHECKS.contains(path.get(2));
     }
 
-    static Command<Action> command() {
-        return Command.<Action>named("check", "Health check for NATS servers")
+    static CliCommand<CliAction> command() {
+        return CliCommand.<CliAction>named("check", "Health check for NATS servers")
                 .flags(
-                        Flag.choice(
+                        CliFlag.choice(
                                         "format",
                                         "Render the check in a specific format (nagios, json, prometheus, text)",
                                         "nagios",
                                         "json",
                                         "prometheus",
                                         "text")
-                                .preset("nagios"),
-                        Flag.text("namespace", "The prometheus namespace to use in output")
-                                .preset("nats_server_check"),
-                        Flag.text("outfile", "Save output to a file rather than STDOUT"))
-                .under(CheckCommands::commands);
+                                .withDefault("nagios"),
+                        CliFlag.string("namespace", "The prometheus namespace to use in output")
+                                .withDefault("nats_server_check"),
+                        CliFlag.string("outfile", "Save output to a file rather than STDOUT"))
+                .subcommand(CheckCommands::commands);
     }
 
-    private static List<Command<Action>> commands() {
+    private static List<CliCommand<CliAction>> commands() {
         return List.of(
                 connection(),
                 stream(),
@@ -51,36 +53,36 @@ final class CheckCommands {
                 jetStream(),
                 server(),
                 bucket(),
-                Unavailable.command("credential", "Checks the validity of a NATS credential file"));
+                UnsimulatedCommands.command("credential", "Checks the validity of a NATS credential file"));
     }
 
-    private static Command<Action> connection() {
-        return Command.<Action>named("connection", "Checks basic server connection")
+    private static CliCommand<CliAction> connection() {
+        return CliCommand.<CliAction>named("connection", "Checks basic server connection")
                 .aliases("conn")
-                .explained(SEVERAL + BOTH)
+                .longHelp(MULTIPLE_CHECKS_HELP + THRESHOLDS_HELP)
                 .flags(
-                        period("connect-warn", "Warning threshold to allow for establishing connections")
-                                .preset("500ms"),
-                        period("connect-critical", "Critical threshold to allow for establishing connections")
-                                .preset("1s"),
-                        period("rtt-warn", "Warning threshold to allow for server RTT")
-                                .preset("500ms"),
-                        period("rtt-critical", "Critical threshold to allow for server RTT")
-                                .preset("1s"),
-                        period("req-warn", "Warning threshold to allow for full round trip test")
-                                .preset("500ms"),
-                        period("req-critical", "Critical threshold to allow for full round trip test")
-                                .preset("1s"))
-                .runs(Checks::connection);
+                        durationFlag("connect-warn", "Warning threshold to allow for establishing connections")
+                                .withDefault("500ms"),
+                        durationFlag("connect-critical", "Critical threshold to allow for establishing connections")
+                                .withDefault("1s"),
+                        durationFlag("rtt-warn", "Warning threshold to allow for server RTT")
+                                .withDefault("500ms"),
+                        durationFlag("rtt-critical", "Critical threshold to allow for server RTT")
+                                .withDefault("1s"),
+                        durationFlag("req-warn", "Warning threshold to allow for full round trip test")
+                                .withDefault("500ms"),
+                        durationFlag("req-critical", "Critical threshold to allow for full round trip test")
+                                .withDefault("1s"))
+                .action(ServerChecks::checkConnection);
     }
 
-    private static Command<Action> stream() {
-        return Command.<Action>named(
+    private static CliCommand<CliAction> stream() {
+        return CliCommand.<CliAction>named(
                         "stream", "Checks the health of mirrored streams, streams with sources or clustered streams")
-                .explained(
-                        SEVERAL
-                                + BOTH
-                                + INVERSION
+                .longHelp(
+                        MULTIPLE_CHECKS_HELP
+                                + THRESHOLDS_HELP
+                                + INVERSION_HELP
                                 + """
                         These settings can be set using Stream Metadata in the following form:
 
@@ -89,42 +91,42 @@ final class CheckCommands {
                         When set these settings will be used, but can be overridden using --lag-critical.
                         """)
                 .flags(
-                        Flag.text("stream", "The streams to check"),
-                        number("lag-critical", "Critical threshold to allow for lag on any source or mirror")
-                                .holder("MSGS"),
-                        period(
+                        CliFlag.string("stream", "The streams to check"),
+                        intFlag("lag-critical", "Critical threshold to allow for lag on any source or mirror")
+                                .withPlaceholder("MSGS"),
+                        durationFlag(
                                         "seen-critical",
                                         "Critical threshold for how long ago the source or mirror should have been"
                                                 + " seen")
-                                .holder("DURATION"),
-                        number("min-sources", "Minimum number of sources to expect")
-                                .holder("SOURCES"),
-                        number("max-sources", "Maximum number of sources to expect")
-                                .holder("SOURCES"),
-                        number("peer-expect", "Number of cluster replicas to expect")
-                                .holder("SERVERS"),
-                        number("peer-lag-critical", "Critical threshold to allow for cluster peer lag")
-                                .holder("OPS"),
-                        period(
+                                .withPlaceholder("DURATION"),
+                        intFlag("min-sources", "Minimum number of sources to expect")
+                                .withPlaceholder("SOURCES"),
+                        intFlag("max-sources", "Maximum number of sources to expect")
+                                .withPlaceholder("SOURCES"),
+                        intFlag("peer-expect", "Number of cluster replicas to expect")
+                                .withPlaceholder("SERVERS"),
+                        intFlag("peer-lag-critical", "Critical threshold to allow for cluster peer lag")
+                                .withPlaceholder("OPS"),
+                        durationFlag(
                                         "peer-seen-critical",
                                         "Critical threshold for how long ago a cluster peer should have been seen")
-                                .holder("DURATION"),
-                        number("msgs-warn", "Warn if there are fewer than this many messages in the stream")
-                                .holder("MSGS"),
-                        number("msgs-critical", "Critical if there are fewer than this many messages in the stream")
-                                .holder("MSGS"),
-                        number("subjects-warn", "Critical threshold for subjects in the stream")
-                                .holder("SUBJECTS"),
-                        number("subjects-critical", "Warning threshold for subjects in the stream")
-                                .holder("SUBJECTS"))
-                .needs("stream")
-                .runs(AssetChecks::stream);
+                                .withPlaceholder("DURATION"),
+                        intFlag("msgs-warn", "Warn if there are fewer than this many messages in the stream")
+                                .withPlaceholder("MSGS"),
+                        intFlag("msgs-critical", "Critical if there are fewer than this many messages in the stream")
+                                .withPlaceholder("MSGS"),
+                        intFlag("subjects-warn", "Critical threshold for subjects in the stream")
+                                .withPlaceholder("SUBJECTS"),
+                        intFlag("subjects-critical", "Warning threshold for subjects in the stream")
+                                .withPlaceholder("SUBJECTS"))
+                .requireFlags("stream")
+                .action(AssetChecks::checkStream);
     }
 
-    private static Command<Action> consumer() {
-        return Command.<Action>named("consumer", "Checks the health of a consumer")
-                .explained(
-                        SEVERAL
+    private static CliCommand<CliAction> consumer() {
+        return CliCommand.<CliAction>named("consumer", "Checks the health of a consumer")
+                .longHelp(
+                        MULTIPLE_CHECKS_HELP
                                 + """
                                 These settings can be set using Consumer Metadata in the following form:
 
@@ -133,154 +135,161 @@ final class CheckCommands {
                                 When set these settings will be used, but can be overridden using --waiting-critical.
                                 """)
                 .flags(
-                        Flag.text("stream", "The streams to check"),
-                        Flag.text("consumer", "The consumer to check"),
-                        number("outstanding-ack-critical", "Maximum number of outstanding acks to allow")
-                                .preset("-1"),
-                        number("waiting-critical", "Maximum number of waiting pulls to allow")
-                                .preset("-1"),
-                        number("unprocessed-critical", "Maximum number of unprocessed messages to allow")
-                                .preset("-1"),
-                        period("last-delivery-critical", "Time to allow since the last delivery")
-                                .preset("0s"),
-                        period("last-ack-critical", "Time to allow since the last ack")
-                                .preset("0s"),
-                        number("redelivery-critical", "Maximum number of redeliveries to allow")
-                                .preset("-1"),
-                        Flag.toggle("pinned", "Requires Pinned Client priority with all groups having a pinned client"))
-                .needs("stream", "consumer")
-                .runs(AssetChecks::consumer);
+                        CliFlag.string("stream", "The streams to check"),
+                        CliFlag.string("consumer", "The consumer to check"),
+                        intFlag("outstanding-ack-critical", "Maximum number of outstanding acks to allow")
+                                .withDefault("-1"),
+                        intFlag("waiting-critical", "Maximum number of waiting pulls to allow")
+                                .withDefault("-1"),
+                        intFlag("unprocessed-critical", "Maximum number of unprocessed messages to allow")
+                                .withDefault("-1"),
+                        durationFlag("last-delivery-critical", "Time to allow since the last delivery")
+                                .withDefault("0s"),
+                        durationFlag("last-ack-critical", "Time to allow since the last ack")
+                                .withDefault("0s"),
+                        intFlag("redelivery-critical", "Maximum number of redeliveries to allow")
+                                .withDefault("-1"),
+                        CliFlag.bool(
+                                "pinned", "Requires Pinned Client priority with all groups having a pinned client"))
+                .requireFlags("stream", "consumer")
+                .action(AssetChecks::checkConsumer);
     }
 
-    private static Command<Action> message() {
-        return Command.<Action>named("message", "Checks properties of a message stored in a stream")
-                .explained(SEVERAL + BOTH)
+    private static CliCommand<CliAction> message() {
+        return CliCommand.<CliAction>named("message", "Checks properties of a message stored in a stream")
+                .longHelp(MULTIPLE_CHECKS_HELP + THRESHOLDS_HELP)
                 .flags(
-                        Flag.text("stream", "The streams to check"),
-                        Flag.text("subject", "The subject to fetch a message from")
-                                .preset(">"),
-                        period("age-warn", "Warning threshold for message age as a duration")
-                                .holder("DURATION"),
-                        period("age-critical", "Critical threshold for message age as a duration")
-                                .holder("DURATION"),
-                        Flag.of(Kind.PATTERN, "content", "Regular expression to check the content against")
-                                .preset("."),
-                        Flag.toggle(
+                        CliFlag.string("stream", "The streams to check"),
+                        CliFlag.string("subject", "The subject to fetch a message from")
+                                .withDefault(">"),
+                        durationFlag("age-warn", "Warning threshold for message age as a duration")
+                                .withPlaceholder("DURATION"),
+                        durationFlag("age-critical", "Critical threshold for message age as a duration")
+                                .withPlaceholder("DURATION"),
+                        CliFlag.of(ValueType.PATTERN, "content", "Regular expression to check the content against")
+                                .withDefault("."),
+                        CliFlag.bool(
                                 "body-timestamp", "Use message body as a unix timestamp instead of message metadata"))
-                .needs("stream")
-                .runs(AssetChecks::message);
+                .requireFlags("stream")
+                .action(AssetChecks::checkMessage);
     }
 
-    private static Command<Action> meta() {
-        return Command.<Action>named("meta", "Check JetStream cluster state")
+    private static CliCommand<CliAction> meta() {
+        return CliCommand.<CliAction>named("meta", "Check JetStream cluster state")
                 .aliases("raft")
-                .explained(SEVERAL)
+                .longHelp(MULTIPLE_CHECKS_HELP)
                 .flags(
-                        number("expect", "Number of servers to expect").holder("SERVERS"),
-                        number("lag-critical", "Critical threshold to allow for lag")
-                                .holder("OPS"),
-                        period("seen-critical", "Critical threshold for how long ago a peer should have been seen")
-                                .holder("DURATION"))
-                .needs("expect", "lag-critical", "seen-critical")
-                .runs(Checks::meta);
+                        intFlag("expect", "Number of servers to expect").withPlaceholder("SERVERS"),
+                        intFlag("lag-critical", "Critical threshold to allow for lag")
+                                .withPlaceholder("OPS"),
+                        durationFlag(
+                                        "seen-critical",
+                                        "Critical threshold for how long ago a peer should have been seen")
+                                .withPlaceholder("DURATION"))
+                .requireFlags("expect", "lag-critical", "seen-critical")
+                .action(ServerChecks::checkMeta);
     }
 
-    private static Command<Action> request() {
-        return Command.<Action>named("request", "Checks a request-reply service")
+    private static CliCommand<CliAction> request() {
+        return CliCommand.<CliAction>named("request", "Checks a request-reply service")
                 .aliases("req")
-                .explained(SEVERAL + BOTH)
+                .longHelp(MULTIPLE_CHECKS_HELP + THRESHOLDS_HELP)
                 .flags(
-                        Flag.text("subject", "The subject to send the request to"),
-                        Flag.text("payload", "Payload to send in the request"),
-                        Flag.of(Kind.PAIR, "headers", "Headers to publish in the request"),
-                        Flag.of(Kind.PATTERN, "match-payload", "Regular expression the response should match"),
-                        Flag.of(Kind.PAIR, "match-headers", "Headers to publish in the request"),
-                        period("response-critical", "Critical threshold for response time"),
-                        period("response-warn", "Warning threshold for response time"))
-                .needs("subject")
-                .runs(Checks::request);
+                        CliFlag.string("subject", "The subject to send the request to"),
+                        CliFlag.string("payload", "Payload to send in the request"),
+                        CliFlag.of(ValueType.KEY_VALUE, "headers", "Headers to publish in the request"),
+                        CliFlag.of(ValueType.PATTERN, "match-payload", "Regular expression the response should match"),
+                        CliFlag.of(ValueType.KEY_VALUE, "match-headers", "Headers to publish in the request"),
+                        durationFlag("response-critical", "Critical threshold for response time"),
+                        durationFlag("response-warn", "Warning threshold for response time"))
+                .requireFlags("subject")
+                .action(ServerChecks::checkRequest);
     }
 
-    private static Command<Action> jetStream() {
-        return Command.<Action>named("jetstream", "Check JetStream account state")
+    private static CliCommand<CliAction> jetStream() {
+        return CliCommand.<CliAction>named("jetstream", "Check JetStream account state")
                 .aliases("js")
-                .explained(SEVERAL + BOTH + INVERSION)
+                .longHelp(MULTIPLE_CHECKS_HELP + THRESHOLDS_HELP + INVERSION_HELP)
                 .flags(
-                        percent("mem-warn", "Warning", "memory storage").preset("75"),
-                        percent("mem-critical", "Critical", "memory storage").preset("90"),
-                        percent("store-warn", "Warning", "disk storage").preset("75"),
-                        percent("store-critical", "Critical", "disk storage").preset("90"),
-                        percent("streams-warn", "Warning", "number of streams used")
-                                .preset("-1"),
-                        percent("streams-critical", "Critical", "number of streams used")
-                                .preset("-1"),
-                        percent("consumers-warn", "Warning", "number of consumers used")
-                                .preset("-1"),
-                        percent("consumers-critical", "Critical", "number of consumers used")
-                                .preset("-1"),
-                        Flag.onOff("replicas", "Checks if all streams have healthy replicas")
-                                .preset("true"),
-                        period(
+                        percentFlag("mem-warn", "Warning", "memory storage").withDefault("75"),
+                        percentFlag("mem-critical", "Critical", "memory storage")
+                                .withDefault("90"),
+                        percentFlag("store-warn", "Warning", "disk storage").withDefault("75"),
+                        percentFlag("store-critical", "Critical", "disk storage")
+                                .withDefault("90"),
+                        percentFlag("streams-warn", "Warning", "number of streams used")
+                                .withDefault("-1"),
+                        percentFlag("streams-critical", "Critical", "number of streams used")
+                                .withDefault("-1"),
+                        percentFlag("consumers-warn", "Warning", "number of consumers used")
+                                .withDefault("-1"),
+                        percentFlag("consumers-critical", "Critical", "number of consumers used")
+                                .withDefault("-1"),
+                        CliFlag.negatable("replicas", "Checks if all streams have healthy replicas")
+                                .withDefault("true"),
+                        durationFlag(
                                         "replica-seen-critical",
                                         "Critical threshold for when a stream replica should have been seen, as a"
                                                 + " duration")
-                                .preset("5s"),
-                        number(
+                                .withDefault("5s"),
+                        intFlag(
                                         "replica-lag-critical",
                                         "Critical threshold for how many operations behind a peer can be")
-                                .preset("200"))
-                .runs(Checks::jetStream);
+                                .withDefault("200"))
+                .action(ServerChecks::checkJetStream);
     }
 
-    private static Command<Action> server() {
-        return Command.<Action>named("server", "Checks a NATS Server health")
-                .explained(SEVERAL + BOTH + INVERSION)
+    private static CliCommand<CliAction> server() {
+        return CliCommand.<CliAction>named("server", "Checks a NATS Server health")
+                .longHelp(MULTIPLE_CHECKS_HELP + THRESHOLDS_HELP + INVERSION_HELP)
                 .flags(
-                        Flag.text("name", "Server name to require in the result"),
-                        number("cpu-warn", "Warning threshold for CPU usage, in percent"),
-                        number("cpu-critical", "Critical threshold for CPU usage, in percent"),
-                        number("mem-warn", "Warning threshold for Memory usage, in bytes"),
-                        number("mem-critical", "Critical threshold Memory CPU usage, in bytes"),
-                        number("conn-warn", "Warning threshold for connections, supports inversion"),
-                        number("conn-critical", "Critical threshold for connections, supports inversion"),
-                        number("subs-warn", "Warning threshold for number of active subscriptions, supports inversion"),
-                        number(
+                        CliFlag.string("name", "Server name to require in the result"),
+                        intFlag("cpu-warn", "Warning threshold for CPU usage, in percent"),
+                        intFlag("cpu-critical", "Critical threshold for CPU usage, in percent"),
+                        intFlag("mem-warn", "Warning threshold for Memory usage, in bytes"),
+                        intFlag("mem-critical", "Critical threshold Memory CPU usage, in bytes"),
+                        intFlag("conn-warn", "Warning threshold for connections, supports inversion"),
+                        intFlag("conn-critical", "Critical threshold for connections, supports inversion"),
+                        intFlag(
+                                "subs-warn",
+                                "Warning threshold for number of active subscriptions, supports inversion"),
+                        intFlag(
                                 "subs-critical",
                                 "Critical threshold for number of active subscriptions, supports inversion"),
-                        period("uptime-warn", "Warning threshold for server uptime as duration"),
-                        period("uptime-critical", "Critical threshold for server uptime as duration"),
-                        Flag.toggle("auth-required", "Checks that authentication is enabled"),
-                        Flag.toggle("tls-required", "Checks that TLS is required"),
-                        Flag.toggle("js-required", "Checks that JetStream is enabled"),
-                        period("tls-cert-warn", "Warning threshold for TLS certificate expiry like 1d3h5m"),
-                        period("tls-cert-crit", "Critical threshold for TLS certificate expiry like 1d3h5m"))
-                .needs("name")
-                .runs(Checks::server);
+                        durationFlag("uptime-warn", "Warning threshold for server uptime as duration"),
+                        durationFlag("uptime-critical", "Critical threshold for server uptime as duration"),
+                        CliFlag.bool("auth-required", "Checks that authentication is enabled"),
+                        CliFlag.bool("tls-required", "Checks that TLS is required"),
+                        CliFlag.bool("js-required", "Checks that JetStream is enabled"),
+                        durationFlag("tls-cert-warn", "Warning threshold for TLS certificate expiry like 1d3h5m"),
+                        durationFlag("tls-cert-crit", "Critical threshold for TLS certificate expiry like 1d3h5m"))
+                .requireFlags("name")
+                .action(ServerChecks::checkServer);
     }
 
-    private static Command<Action> bucket() {
-        return Command.<Action>named("kv", "Checks a NATS KV Bucket")
-                .explained(SEVERAL + "# " + BOTH + INVERSION)
+    private static CliCommand<CliAction> bucket() {
+        return CliCommand.<CliAction>named("kv", "Checks a NATS KV Bucket")
+                .longHelp(MULTIPLE_CHECKS_HELP + "# " + THRESHOLDS_HELP + INVERSION_HELP)
                 .flags(
-                        Flag.text("bucket", "Checks a specific bucket"),
-                        number("values-critical", "Critical threshold for number of values in the bucket")
-                                .preset("-1"),
-                        number("values-warn", "Warning threshold for number of values in the bucket")
-                                .preset("-1"),
-                        Flag.text("key", "Requires a key to have any non-delete value set"))
-                .needs("bucket")
-                .runs(BucketCheck::run);
+                        CliFlag.string("bucket", "Checks a specific bucket"),
+                        intFlag("values-critical", "Critical threshold for number of values in the bucket")
+                                .withDefault("-1"),
+                        intFlag("values-warn", "Warning threshold for number of values in the bucket")
+                                .withDefault("-1"),
+                        CliFlag.string("key", "Requires a key to have any non-delete value set"))
+                .requireFlags("bucket")
+                .action(KvCheck::run);
     }
 
-    private static Flag number(String name, String help) {
-        return Flag.of(Kind.INT, name, help);
+    private static CliFlag intFlag(String name, String help) {
+        return CliFlag.of(ValueType.INT, name, help);
     }
 
-    private static Flag period(String name, String help) {
-        return Flag.of(Kind.DURATION, name, help);
+    private static CliFlag durationFlag(String name, String help) {
+        return CliFlag.of(ValueType.DURATION, name, help);
     }
 
-    private static Flag percent(String name, String severity, String what) {
-        return number(name, severity + " threshold for " + what + ", in percent of limit");
+    private static CliFlag percentFlag(String name, String severity, String resource) {
+        return intFlag(name, severity + " threshold for " + resource + ", in percent of limit");
     }
 }

@@ -23,25 +23,25 @@ final class ConfigEditor {
 
     private ConfigEditor() {}
 
-    static StreamConfig edited(Session session, StreamConfig config) throws Failure {
-        return ConfigFiles.stream(edited(session, ConfigFiles.text(config)));
+    static StreamConfig edit(CliSession session, StreamConfig config) throws CommandException {
+        return ConfigFiles.streamConfig(edit(session, ConfigFiles.toJson(config)));
     }
 
-    static ConsumerConfig edited(Session session, ConsumerConfig config) throws Failure {
-        return ConfigFiles.consumer(edited(session, ConfigFiles.text(config)));
+    static ConsumerConfig edit(CliSession session, ConsumerConfig config) throws CommandException {
+        return ConfigFiles.parseConsumerConfig(edit(session, ConfigFiles.toJson(config)));
     }
 
-    private static String edited(Session session, String json) throws Failure {
-        String editor = session.variable("EDITOR");
+    private static String edit(CliSession session, String json) throws CommandException {
+        String editor = session.getenv("EDITOR");
         if (editor.isEmpty()) {
-            throw Failure.of("set EDITOR environment variable to your chosen editor");
+            throw CommandException.of("set EDITOR environment variable to your chosen editor");
         }
         Load load = new Load(LoadSettings.builder().build());
         try {
             String text = session.programs().edit(editor, new Dump(YAML).dumpToString(load.loadFromString(json)));
             return new Dump(JSON).dumpToString(load.loadFromString(text));
         } catch (IOException | YamlEngineException e) {
-            throw Failure.of(String.valueOf(e.getMessage()));
+            throw CommandException.of(String.valueOf(e.getMessage()));
         }
     }
 }

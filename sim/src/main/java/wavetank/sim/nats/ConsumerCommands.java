@@ -1,15 +1,15 @@
 package wavetank.sim.nats;
 
 import java.util.List;
-import wavetank.sim.nats.cli.Argument;
-import wavetank.sim.nats.cli.Command;
-import wavetank.sim.nats.cli.Flag;
-import wavetank.sim.nats.cli.Kind;
+import wavetank.sim.nats.cli.CliCommand;
+import wavetank.sim.nats.cli.CliFlag;
+import wavetank.sim.nats.cli.PositionalArgument;
+import wavetank.sim.nats.cli.ValueType;
 
 /** {@code nats consumer …}: names, flags and help. */
 final class ConsumerCommands {
     /** Flags of {@code consumer add} that an edit knows, too. */
-    private static final List<String> EDITABLE = List.of(
+    private static final List<String> EDITABLE_FLAGS = List.of(
             "backoff",
             "backoff-steps",
             "backoff-min",
@@ -30,19 +30,19 @@ final class ConsumerCommands {
             "metadata");
 
     /** Flags of {@code consumer add} that a copy does not know. */
-    private static final List<String> ONLY_NEW = List.of("config", "validate", "output", "defaults");
+    private static final List<String> ADD_ONLY_FLAGS = List.of("config", "validate", "output", "defaults");
 
     private ConsumerCommands() {}
 
-    static Command<Action> command() {
-        return Command.<Action>named("consumer", "JetStream consumer management")
+    static CliCommand<CliAction> command() {
+        return CliCommand.<CliAction>named("consumer", "JetStream consumer management")
                 .aliases("con", "obs", "c")
-                .flags(Flag.toggle("all", "Operate on all streams including system ones")
-                        .letter('a'))
-                .under(ConsumerCommands::commands);
+                .flags(CliFlag.bool("all", "Operate on all streams including system ones")
+                        .withShortName('a'))
+                .subcommand(ConsumerCommands::commands);
     }
 
-    private static List<Command<Action>> commands() {
+    private static List<CliCommand<CliAction>> commands() {
         return List.of(
                 add(),
                 edit(),
@@ -54,8 +54,9 @@ final class ConsumerCommands {
                 reset(),
                 copy(),
                 next(),
-                Unavailable.command("sub", "Retrieves messages from consumers").secret(),
-                Unavailable.command("graph", "View a graph of consumer activity"),
+                UnsimulatedCommands.command("sub", "Retrieves messages from consumers")
+                        .hide(),
+                UnsimulatedCommands.command("graph", "View a graph of consumer activity"),
                 pause(),
                 unpin(),
                 resume(),
@@ -63,291 +64,321 @@ final class ConsumerCommands {
                 cluster());
     }
 
-    private static Command<Action> add() {
-        return Command.<Action>named("add", "Creates a new consumer")
+    private static CliCommand<CliAction> add() {
+        return CliCommand.<CliAction>named("add", "Creates a new consumer")
                 .aliases("create", "new")
-                .takes(Argument.text("stream", "Stream name"), Argument.text("consumer", "Consumer name"))
-                .flags(shape())
-                .runs(ConsumerAdd::run);
+                .arguments(
+                        PositionalArgument.string("stream", "Stream name"),
+                        PositionalArgument.string("consumer", "Consumer name"))
+                .flags(configFlags())
+                .action(ConsumerAddAction::run);
     }
 
-    private static Command<Action> ls() {
-        return Command.<Action>named("ls", "List known consumers")
+    private static CliCommand<CliAction> ls() {
+        return CliCommand.<CliAction>named("ls", "List known consumers")
                 .aliases("list")
-                .takes(Argument.text("stream", "Stream name"))
+                .arguments(PositionalArgument.string("stream", "Stream name"))
                 .flags(
-                        Flag.toggle("json", "Produce JSON output").letter('j'),
-                        Flag.toggle("names", "Show just the consumer names").letter('n'),
-                        Flag.toggle("no-select", "Do not select consumers from a list"))
-                .runs(ConsumerReports::ls);
+                        CliFlag.bool("json", "Produce JSON output").withShortName('j'),
+                        CliFlag.bool("names", "Show just the consumer names").withShortName('n'),
+                        CliFlag.bool("no-select", "Do not select consumers from a list"))
+                .action(ConsumerInfoActions::ls);
     }
 
-    private static Command<Action> info() {
-        return Command.<Action>named("info", "Consumer information")
+    private static CliCommand<CliAction> info() {
+        return CliCommand.<CliAction>named("info", "Consumer information")
                 .aliases("nfo")
-                .takes(Argument.text("stream", "Stream name"), Argument.text("consumer", "Consumer name"))
+                .arguments(
+                        PositionalArgument.string("stream", "Stream name"),
+                        PositionalArgument.string("consumer", "Consumer name"))
                 .flags(
-                        Flag.toggle("json", "Produce JSON output").letter('j'),
-                        Flag.toggle("no-select", "Do not select consumers from a list"))
-                .runs(ConsumerReports::info);
+                        CliFlag.bool("json", "Produce JSON output").withShortName('j'),
+                        CliFlag.bool("no-select", "Do not select consumers from a list"))
+                .action(ConsumerInfoActions::info);
     }
 
-    private static Command<Action> state() {
-        return Command.<Action>named("state", "Consumer state")
-                .takes(
-                        Argument.text("stream", "Stream to retrieve state information for"),
-                        Argument.text("consumer", "Consumer name"))
+    private static CliCommand<CliAction> state() {
+        return CliCommand.<CliAction>named("state", "Consumer state")
+                .arguments(
+                        PositionalArgument.string("stream", "Stream to retrieve state information for"),
+                        PositionalArgument.string("consumer", "Consumer name"))
                 .flags(
-                        Flag.toggle("json", "Produce JSON output").letter('j'),
-                        Flag.toggle("no-select", "Do not select streams from a list"))
-                .runs(ConsumerReports::state);
+                        CliFlag.bool("json", "Produce JSON output").withShortName('j'),
+                        CliFlag.bool("no-select", "Do not select streams from a list"))
+                .action(ConsumerInfoActions::state);
     }
 
-    private static Command<Action> rm() {
-        return Command.<Action>named("rm", "Removes a consumer")
+    private static CliCommand<CliAction> rm() {
+        return CliCommand.<CliAction>named("rm", "Removes a consumer")
                 .aliases("delete", "del")
-                .takes(Argument.text("stream", "Stream name"), Argument.text("consumer", "Consumer name"))
-                .flags(Flag.toggle("force", "Force removal without prompting").letter('f'))
-                .runs(ConsumerRemoval::rm);
+                .arguments(
+                        PositionalArgument.string("stream", "Stream name"),
+                        PositionalArgument.string("consumer", "Consumer name"))
+                .flags(CliFlag.bool("force", "Force removal without prompting").withShortName('f'))
+                .action(ConsumerDeleteAction::rm);
     }
 
-    private static Command<Action> next() {
-        return Command.<Action>named("next", "Retrieves messages from Pull consumers without interactive prompts")
-                .takes(
-                        Argument.text("stream", "Stream name").needed(),
-                        Argument.text("consumer", "Consumer name").needed())
+    private static CliCommand<CliAction> next() {
+        return CliCommand.<CliAction>named("next", "Retrieves messages from Pull consumers without interactive prompts")
+                .arguments(
+                        PositionalArgument.string("stream", "Stream name").asRequired(),
+                        PositionalArgument.string("consumer", "Consumer name").asRequired())
                 .flags(
-                        Flag.onOff("ack", "Acknowledge received message").preset("true"),
-                        Flag.toggle("nak", "Perform a Negative Acknowledgement on the message"),
-                        Flag.toggle("term", "Terms the message"),
-                        Flag.toggle("raw", "Show only the message").letter('r'),
-                        Flag.of(Kind.DURATION, "wait", "Wait up to this period to acknowledge messages"),
-                        Flag.of(Kind.INT, "count", "Number of messages to try to fetch from the pull consumer")
-                                .preset("1"))
-                .runs(ConsumerNext::run);
+                        CliFlag.negatable("ack", "Acknowledge received message").withDefault("true"),
+                        CliFlag.bool("nak", "Perform a Negative Acknowledgement on the message"),
+                        CliFlag.bool("term", "Terms the message"),
+                        CliFlag.bool("raw", "Show only the message").withShortName('r'),
+                        CliFlag.of(ValueType.DURATION, "wait", "Wait up to this period to acknowledge messages"),
+                        CliFlag.of(ValueType.INT, "count", "Number of messages to try to fetch from the pull consumer")
+                                .withDefault("1"))
+                .action(ConsumerNextAction::run);
     }
 
-    private static Command<Action> report() {
-        return Command.<Action>named("report", "Reports on consumer statistics")
-                .takes(Argument.text("stream", "Stream name"))
+    private static CliCommand<CliAction> report() {
+        return CliCommand.<CliAction>named("report", "Reports on consumer statistics")
+                .arguments(PositionalArgument.string("stream", "Stream name"))
                 .flags(
-                        Flag.toggle("raw", "Show un-formatted numbers").letter('r'),
-                        Flag.toggle("leaders", "Show details about the leaders").letter('l'))
-                .runs(ConsumerReports::report);
+                        CliFlag.bool("raw", "Show un-formatted numbers").withShortName('r'),
+                        CliFlag.bool("leaders", "Show details about the leaders")
+                                .withShortName('l'))
+                .action(ConsumerInfoActions::report);
     }
 
-    private static Command<Action> cluster() {
-        return Command.<Action>named("cluster", "Manages a clustered consumer")
+    private static CliCommand<CliAction> cluster() {
+        return CliCommand.<CliAction>named("cluster", "Manages a clustered consumer")
                 .aliases("c")
-                .under(clusterStepDown())
-                .under(clusterBalance());
+                .subcommand(clusterStepDown())
+                .subcommand(clusterBalance());
     }
 
-    private static Command<Action> clusterBalance() {
-        return Command.<Action>named("balance", "Balance consumer leaders")
-                .takes(Argument.text("stream", "Stream to act on"))
-                .flags(criteria("Balance"))
-                .flags(Flag.text("expression", "Balance matching consumers using an expression language"))
-                .runs(ConsumerBalance::run);
+    private static CliCommand<CliAction> clusterBalance() {
+        return CliCommand.<CliAction>named("balance", "Balance consumer leaders")
+                .arguments(PositionalArgument.string("stream", "Stream to act on"))
+                .flags(filterFlags("Balance"))
+                .flags(CliFlag.string("expression", "Balance matching consumers using an expression language"))
+                .action(ConsumerBalanceAction::run);
     }
 
-    private static Command<Action> find() {
-        return Command.<Action>named("find", "Finds consumers matching certain criteria")
+    private static CliCommand<CliAction> find() {
+        return CliCommand.<CliAction>named("find", "Finds consumers matching certain criteria")
                 .aliases("query")
-                .takes(Argument.text("stream", "Stream name"))
-                .flags(criteria("Display"))
+                .arguments(PositionalArgument.string("stream", "Stream name"))
+                .flags(filterFlags("Display"))
                 .flags(
-                        Flag.text("expression", "Match consumers using an expression language"),
-                        Flag.of(Kind.INT, "api-level", "Match consumers that support at least the given api level"))
-                .runs(ConsumerSelection::find);
+                        CliFlag.string("expression", "Match consumers using an expression language"),
+                        CliFlag.of(
+                                ValueType.INT,
+                                "api-level",
+                                "Match consumers that support at least the given api level"))
+                .action(ConsumerQuery::find);
     }
 
     /** What consumers can be chosen by. {@code verb}: what is done to them, as help says it. */
-    private static List<Flag> criteria(String verb) {
+    private static List<CliFlag> filterFlags(String verb) {
         String pinned = verb.equals("Display") ? "Finds" : verb;
         return List.of(
-                Flag.toggle("pull", verb + " only pull based consumers"),
-                Flag.toggle("push", verb + " only push based consumers"),
-                Flag.toggle("bound", verb + " push-bound or pull consumers with waiting pulls"),
-                Flag.of(Kind.INT, "waiting", verb + " consumers with fewer waiting pulls"),
-                Flag.of(Kind.INT, "ack-pending", verb + " consumers with fewer pending acks"),
-                Flag.of(Kind.UINT64, "pending", verb + " consumers with fewer unprocessed messages"),
-                Flag.text("idle", verb + " consumers with no new deliveries for a period"),
-                Flag.text("created", verb + " consumers created longer ago than duration")
-                        .holder("DURATION"),
-                Flag.of(Kind.INT, "replicas", verb + " consumers with fewer or equal replicas than the value"),
-                Flag.text("leader", verb + " only clustered streams with a specific leader")
-                        .holder("SERVER"),
-                Flag.toggle("pinned", pinned + " Pinned Client priority group consumers that are fully pinned"),
-                Flag.onOff("invert", "Invert the check - before becomes after, with becomes without"));
+                CliFlag.bool("pull", verb + " only pull based consumers"),
+                CliFlag.bool("push", verb + " only push based consumers"),
+                CliFlag.bool("bound", verb + " push-bound or pull consumers with waiting pulls"),
+                CliFlag.of(ValueType.INT, "waiting", verb + " consumers with fewer waiting pulls"),
+                CliFlag.of(ValueType.INT, "ack-pending", verb + " consumers with fewer pending acks"),
+                CliFlag.of(ValueType.UINT64, "pending", verb + " consumers with fewer unprocessed messages"),
+                CliFlag.string("idle", verb + " consumers with no new deliveries for a period"),
+                CliFlag.string("created", verb + " consumers created longer ago than duration")
+                        .withPlaceholder("DURATION"),
+                CliFlag.of(ValueType.INT, "replicas", verb + " consumers with fewer or equal replicas than the value"),
+                CliFlag.string("leader", verb + " only clustered streams with a specific leader")
+                        .withPlaceholder("SERVER"),
+                CliFlag.bool("pinned", pinned + " Pinned Client priority group consumers that are fully pinned"),
+                CliFlag.negatable("invert", "Invert the check - before becomes after, with becomes without"));
     }
 
-    private static Command<Action> edit() {
-        return Command.<Action>named("edit", "Edits the configuration of a consumer")
+    private static CliCommand<CliAction> edit() {
+        return CliCommand.<CliAction>named("edit", "Edits the configuration of a consumer")
                 .aliases("update")
-                .takes(Argument.text("stream", "Stream name"), Argument.text("consumer", "Consumer name"))
+                .arguments(
+                        PositionalArgument.string("stream", "Stream name"),
+                        PositionalArgument.string("consumer", "Consumer name"))
                 .flags(
-                        Flag.of(Kind.FILE, "config", "JSON file to read configuration from"),
-                        Flag.toggle("force", "Force removal without prompting").letter('f'),
-                        Flag.onOff("interactive", "Edit the configuring using your editor")
-                                .letter('i'),
-                        Flag.toggle("dry-run", "Only shows differences, do not edit the stream"))
-                .flags(shape().stream()
-                        .filter(flag -> EDITABLE.contains(flag.name()))
+                        CliFlag.of(ValueType.FILE, "config", "JSON file to read configuration from"),
+                        CliFlag.bool("force", "Force removal without prompting").withShortName('f'),
+                        CliFlag.negatable("interactive", "Edit the configuring using your editor")
+                                .withShortName('i'),
+                        CliFlag.bool("dry-run", "Only shows differences, do not edit the stream"))
+                .flags(configFlags().stream()
+                        .filter(flag -> EDITABLE_FLAGS.contains(flag.name()))
                         .toList())
-                .runs(ConsumerEdit::run);
+                .action(ConsumerEditAction::run);
     }
 
-    private static Command<Action> pause() {
-        return Command.<Action>named("pause", "Pause a consumer until a later time")
-                .takes(
-                        Argument.text("stream", "Stream name"),
-                        Argument.text("consumer", "Consumer name"),
-                        Argument.text("until", "Pause until a specific time (eg 2026-01-01 00:00:00)")
-                                .holder("TIME"))
-                .flags(Flag.toggle("force", "Force pause without prompting").letter('f'))
-                .runs(ConsumerPause::pause);
+    private static CliCommand<CliAction> pause() {
+        return CliCommand.<CliAction>named("pause", "Pause a consumer until a later time")
+                .arguments(
+                        PositionalArgument.string("stream", "Stream name"),
+                        PositionalArgument.string("consumer", "Consumer name"),
+                        PositionalArgument.string("until", "Pause until a specific time (eg 2026-01-01 00:00:00)")
+                                .withPlaceholder("TIME"))
+                .flags(CliFlag.bool("force", "Force pause without prompting").withShortName('f'))
+                .action(ConsumerPauseActions::pause);
     }
 
-    private static Command<Action> resume() {
-        return Command.<Action>named("resume", "Resume a paused consumer")
-                .takes(Argument.text("stream", "Stream name"), Argument.text("consumer", "Consumer name"))
-                .flags(Flag.toggle("force", "Force resume without prompting").letter('f'))
-                .runs(ConsumerPause::resume);
+    private static CliCommand<CliAction> resume() {
+        return CliCommand.<CliAction>named("resume", "Resume a paused consumer")
+                .arguments(
+                        PositionalArgument.string("stream", "Stream name"),
+                        PositionalArgument.string("consumer", "Consumer name"))
+                .flags(CliFlag.bool("force", "Force resume without prompting").withShortName('f'))
+                .action(ConsumerPauseActions::resume);
     }
 
-    private static Command<Action> reset() {
-        return Command.<Action>named("reset", "Resets the consumer to a previous state")
-                .takes(Argument.text("stream", "Stream name"), Argument.text("consumer", "Consumer name"))
+    private static CliCommand<CliAction> reset() {
+        return CliCommand.<CliAction>named("reset", "Resets the consumer to a previous state")
+                .arguments(
+                        PositionalArgument.string("stream", "Stream name"),
+                        PositionalArgument.string("consumer", "Consumer name"))
                 .flags(
-                        Flag.of(Kind.UINT64, "sequence", "Sequence to reset to"),
-                        Flag.toggle("force", "Force reset without prompting").letter('f'))
-                .runs(ConsumerReset::reset);
+                        CliFlag.of(ValueType.UINT64, "sequence", "Sequence to reset to"),
+                        CliFlag.bool("force", "Force reset without prompting").withShortName('f'))
+                .action(ConsumerResetActions::reset);
     }
 
-    private static Command<Action> copy() {
-        return Command.<Action>named("copy", "Creates a new consumer based on the configuration of another")
+    private static CliCommand<CliAction> copy() {
+        return CliCommand.<CliAction>named("copy", "Creates a new consumer based on the configuration of another")
                 .aliases("cp")
-                .takes(
-                        Argument.text("stream", "Stream name").needed(),
-                        Argument.text("source", "Source consumer name").needed(),
-                        Argument.text("destination", "Destination consumer name")
-                                .needed())
-                .flags(shape().stream()
-                        .filter(flag -> !ONLY_NEW.contains(flag.name()))
+                .arguments(
+                        PositionalArgument.string("stream", "Stream name").asRequired(),
+                        PositionalArgument.string("source", "Source consumer name")
+                                .asRequired(),
+                        PositionalArgument.string("destination", "Destination consumer name")
+                                .asRequired())
+                .flags(configFlags().stream()
+                        .filter(flag -> !ADD_ONLY_FLAGS.contains(flag.name()))
                         .toList())
-                .runs(ConsumerCopy::run);
+                .action(ConsumerCopyAction::run);
     }
 
-    private static Command<Action> unpin() {
-        return Command.<Action>named("unpin", "Unpin the current Pinned Client from a Priority Group")
-                .takes(
-                        Argument.text("stream", "Stream name"),
-                        Argument.text("consumer", "Consumer name"),
-                        Argument.text("group", "The group to unpin"))
-                .flags(Flag.toggle("force", "Force unpin without prompting").letter('f'))
-                .runs(ConsumerReset::unpin);
+    private static CliCommand<CliAction> unpin() {
+        return CliCommand.<CliAction>named("unpin", "Unpin the current Pinned Client from a Priority Group")
+                .arguments(
+                        PositionalArgument.string("stream", "Stream name"),
+                        PositionalArgument.string("consumer", "Consumer name"),
+                        PositionalArgument.string("group", "The group to unpin"))
+                .flags(CliFlag.bool("force", "Force unpin without prompting").withShortName('f'))
+                .action(ConsumerResetActions::unpin);
     }
 
-    private static Command<Action> clusterStepDown() {
-        return Command.<Action>named("step-down", "Force a new leader election by standing down the current leader")
+    private static CliCommand<CliAction> clusterStepDown() {
+        return CliCommand.<CliAction>named(
+                        "step-down", "Force a new leader election by standing down the current leader")
                 .aliases("elect", "down", "d")
-                .takes(Argument.text("stream", "Stream to act on"), Argument.text("consumer", "Consumer to act on"))
+                .arguments(
+                        PositionalArgument.string("stream", "Stream to act on"),
+                        PositionalArgument.string("consumer", "Consumer to act on"))
                 .flags(
-                        Flag.text("preferred", "Prefer placing the leader on a specific host"),
-                        Flag.toggle("force", "Force leader step down ignoring current leader")
-                                .letter('f'))
-                .runs(ConsumerLeadership::stepDown);
+                        CliFlag.string("preferred", "Prefer placing the leader on a specific host"),
+                        CliFlag.bool("force", "Force leader step down ignoring current leader")
+                                .withShortName('f'))
+                .action(ConsumerStepDownAction::stepDown);
     }
 
-    private static List<Flag> shape() {
+    private static List<CliFlag> configFlags() {
         return List.of(
-                Flag.of(Kind.FILE, "config", "JSON file to read configuration from"),
-                Flag.toggle("validate", "Only validates the configuration against the official Schema"),
-                Flag.text("output", "Save configuration instead of creating").holder("FILE"),
-                Flag.choice(
+                CliFlag.of(ValueType.FILE, "config", "JSON file to read configuration from"),
+                CliFlag.bool("validate", "Only validates the configuration against the official Schema"),
+                CliFlag.string("output", "Save configuration instead of creating")
+                        .withPlaceholder("FILE"),
+                CliFlag.choice(
                         "ack",
                         "Acknowledgment policy (none, all, explicit, flow_control)",
                         "none",
                         "all",
                         "explicit",
                         "flow_control"),
-                Flag.of(Kind.UINT64, "bps", "Restrict message delivery to a certain bit per second")
-                        .preset("0"),
-                Flag.choice(
+                CliFlag.of(ValueType.UINT64, "bps", "Restrict message delivery to a certain bit per second")
+                        .withDefault("0"),
+                CliFlag.choice(
                                 "backoff",
                                 "Creates a consumer backoff policy using a specific pre-written algorithm (none, linear)",
                                 "linear",
                                 "none")
-                        .holder("MODE"),
-                Flag.of(Kind.UINT64, "backoff-steps", "Number of steps to use when creating the backoff policy")
-                        .preset("10"),
-                Flag.of(Kind.DURATION, "backoff-min", "The shortest backoff period that will be generated")
-                        .preset("1m"),
-                Flag.of(Kind.DURATION, "backoff-max", "The longest backoff period that will be generated")
-                        .preset("20m"),
-                Flag.text("deliver", "Start policy (all, new, last, subject, 1h, msg sequence)")
-                        .holder("POLICY"),
-                Flag.text("deliver-group", "Delivers push messages only to subscriptions matching this group")
-                        .holder("GROUP")
-                        .preset("_unset_"),
-                Flag.text("description", "Sets a contextual description for the consumer"),
-                Flag.toggle("ephemeral", "Create an ephemeral consumer"),
-                Flag.text("filter", "Filter Stream by subjects")
-                        .holder("SUBJECTS")
-                        .many(),
-                Flag.toggle("flow-control", "Enable Push consumer flow control"),
-                Flag.text("heartbeat", "Enable idle Push consumer heartbeats (-1 disable)"),
-                Flag.onOff("headers-only", "Deliver only headers and no bodies"),
-                Flag.of(Kind.INT, "max-deliver", "Maximum amount of times a message will be delivered")
-                        .holder("TRIES"),
-                Flag.of(Kind.INT, "max-outstanding", "Maximum pending Acks before consumers stop delivering messages")
-                        .preset("-1")
-                        .secret(),
-                Flag.of(Kind.INT, "max-pending", "Maximum pending Acks before consumers are paused")
-                        .preset("-1"),
-                Flag.of(Kind.INT, "max-waiting", "Maximum number of outstanding pulls allowed")
-                        .holder("PULLS"),
-                Flag.of(Kind.INT, "max-pull-batch", "Maximum size batch size for a pull request to accept")
-                        .holder("BATCH_SIZE"),
-                Flag.of(Kind.DURATION, "max-pull-expire", "Maximum expire duration for a pull request to accept")
-                        .holder("EXPIRES"),
-                Flag.of(Kind.INT, "max-pull-bytes", "Maximum max bytes for a pull request to accept")
-                        .holder("BYTES"),
-                Flag.toggle("pull", "Deliver messages in 'pull' mode"),
-                Flag.choice("replay", "Replay Policy (instant, original)", "instant", "original")
-                        .holder("POLICY"),
-                Flag.of(Kind.INT, "sample", "Percentage of requests to sample for monitoring purposes")
-                        .preset("-1"),
-                Flag.text("target", "Push based delivery target subject").holder("SUBJECT"),
-                Flag.of(Kind.DURATION, "wait", "Acknowledgment waiting time").preset("-1s"),
-                Flag.of(
-                                Kind.DURATION,
+                        .withPlaceholder("MODE"),
+                CliFlag.of(ValueType.UINT64, "backoff-steps", "Number of steps to use when creating the backoff policy")
+                        .withDefault("10"),
+                CliFlag.of(ValueType.DURATION, "backoff-min", "The shortest backoff period that will be generated")
+                        .withDefault("1m"),
+                CliFlag.of(ValueType.DURATION, "backoff-max", "The longest backoff period that will be generated")
+                        .withDefault("20m"),
+                CliFlag.string("deliver", "Start policy (all, new, last, subject, 1h, msg sequence)")
+                        .withPlaceholder("POLICY"),
+                CliFlag.string("deliver-group", "Delivers push messages only to subscriptions matching this group")
+                        .withPlaceholder("GROUP")
+                        .withDefault("_unset_"),
+                CliFlag.string("description", "Sets a contextual description for the consumer"),
+                CliFlag.bool("ephemeral", "Create an ephemeral consumer"),
+                CliFlag.string("filter", "Filter Stream by subjects")
+                        .withPlaceholder("SUBJECTS")
+                        .asRepeatable(),
+                CliFlag.bool("flow-control", "Enable Push consumer flow control"),
+                CliFlag.string("heartbeat", "Enable idle Push consumer heartbeats (-1 disable)"),
+                CliFlag.negatable("headers-only", "Deliver only headers and no bodies"),
+                CliFlag.of(ValueType.INT, "max-deliver", "Maximum amount of times a message will be delivered")
+                        .withPlaceholder("TRIES"),
+                CliFlag.of(
+                                ValueType.INT,
+                                "max-outstanding",
+                                "Maximum pending Acks before consumers stop delivering messages")
+                        .withDefault("-1")
+                        .asHidden(),
+                CliFlag.of(ValueType.INT, "max-pending", "Maximum pending Acks before consumers are paused")
+                        .withDefault("-1"),
+                CliFlag.of(ValueType.INT, "max-waiting", "Maximum number of outstanding pulls allowed")
+                        .withPlaceholder("PULLS"),
+                CliFlag.of(ValueType.INT, "max-pull-batch", "Maximum size batch size for a pull request to accept")
+                        .withPlaceholder("BATCH_SIZE"),
+                CliFlag.of(
+                                ValueType.DURATION,
+                                "max-pull-expire",
+                                "Maximum expire duration for a pull request to accept")
+                        .withPlaceholder("EXPIRES"),
+                CliFlag.of(ValueType.INT, "max-pull-bytes", "Maximum max bytes for a pull request to accept")
+                        .withPlaceholder("BYTES"),
+                CliFlag.bool("pull", "Deliver messages in 'pull' mode"),
+                CliFlag.choice("replay", "Replay Policy (instant, original)", "instant", "original")
+                        .withPlaceholder("POLICY"),
+                CliFlag.of(ValueType.INT, "sample", "Percentage of requests to sample for monitoring purposes")
+                        .withDefault("-1"),
+                CliFlag.string("target", "Push based delivery target subject").withPlaceholder("SUBJECT"),
+                CliFlag.of(ValueType.DURATION, "wait", "Acknowledgment waiting time")
+                        .withDefault("-1s"),
+                CliFlag.of(
+                                ValueType.DURATION,
                                 "inactive-threshold",
                                 "How long to allow an ephemeral consumer to be idle before removing it")
-                        .holder("THRESHOLD"),
-                Flag.toggle(
+                        .withPlaceholder("THRESHOLD"),
+                CliFlag.bool(
                         "memory",
                         "Force the consumer state to be stored in memory rather than inherit from the stream"),
-                Flag.of(Kind.INT, "replicas", "Sets a custom replica count rather than inherit from the stream"),
-                Flag.of(Kind.PAIR, "metadata", "Adds metadata to the consumer").holder("META"),
-                Flag.text(
+                CliFlag.of(
+                        ValueType.INT, "replicas", "Sets a custom replica count rather than inherit from the stream"),
+                CliFlag.of(ValueType.KEY_VALUE, "metadata", "Adds metadata to the consumer")
+                        .withPlaceholder("META"),
+                CliFlag.string(
                         "pause",
                         "Pause the consumer for a duration after start or until a specific timestamp (eg 2026-01-01 00:00:00)"),
-                Flag.text("pinned-groups", "Create a Pinned Client consumer based on these groups")
-                        .holder("GROUPS")
-                        .many(),
-                Flag.of(
-                                Kind.DURATION,
+                CliFlag.string("pinned-groups", "Create a Pinned Client consumer based on these groups")
+                        .withPlaceholder("GROUPS")
+                        .asRepeatable(),
+                CliFlag.of(
+                                ValueType.DURATION,
                                 "pinned-ttl",
                                 "The time to allow for a client to pull before losing the pinned status")
-                        .holder("TTL"),
-                Flag.text("overflow-groups", "Create a Overflow consumer based on these groups")
-                        .holder("GROUPS")
-                        .many(),
-                Flag.text("prioritized-groups", "Create a Prioritized consumer based on these groups")
-                        .holder("GROUPS")
-                        .many(),
-                Flag.toggle("defaults", "Accept default values for all prompts"));
+                        .withPlaceholder("TTL"),
+                CliFlag.string("overflow-groups", "Create a Overflow consumer based on these groups")
+                        .withPlaceholder("GROUPS")
+                        .asRepeatable(),
+                CliFlag.string("prioritized-groups", "Create a Prioritized consumer based on these groups")
+                        .withPlaceholder("GROUPS")
+                        .asRepeatable(),
+                CliFlag.bool("defaults", "Accept default values for all prompts"));
     }
 }

@@ -17,5 +17,5 @@ public interface Dialer {
         }
     }
 
-    Connection dial(Target target) throws RefusedException;
+    CliConnection dial(Target target) throws RefusedException;
 }

@@ -1,9 +1,9 @@
 package wavetank.sim.nats;
 
-import wavetank.sim.nats.cli.Argument;
-import wavetank.sim.nats.cli.Command;
-import wavetank.sim.nats.cli.Flag;
-import wavetank.sim.nats.cli.Kind;
+import wavetank.sim.nats.cli.CliCommand;
+import wavetank.sim.nats.cli.CliFlag;
+import wavetank.sim.nats.cli.PositionalArgument;
+import wavetank.sim.nats.cli.ValueType;
 
 /** The commands of {@code nats server} that show what monitoring services answer: names, flags and help. */
 final class MonitorCommands {
@@ -11,41 +11,43 @@ final class MonitorCommands {
 
     private MonitorCommands() {}
 
-    static Command<Action> info() {
-        return Command.<Action>named("info", "Show information about a single server")
+    static CliCommand<CliAction> info() {
+        return CliCommand.<CliAction>named("info", "Show information about a single server")
                 .aliases("i")
-                .takes(Argument.text("server", "Server ID or Name to inspect"))
-                .runs(MonitorReports::info);
+                .arguments(PositionalArgument.string("server", "Server ID or Name to inspect"))
+                .action(MonitorReportActions::info);
     }
 
-    static Command<Action> reportHealth() {
-        return filtered(Command.<Action>named("health", "Report on Server health")
-                        .takes(Argument.of(Kind.INT, "limit", LIMIT_HELP))
+    static CliCommand<CliAction> reportHealth() {
+        return withServerFilterFlags(CliCommand.<CliAction>named("health", "Report on Server health")
+                        .arguments(PositionalArgument.of(ValueType.INT, "limit", LIMIT_HELP))
                         .flags(
-                                Flag.onOff("js-enabled", "Checks that JetStream should be enabled on all servers")
-                                        .letter('J'),
-                                Flag.onOff(
+                                CliFlag.negatable(
+                                                "js-enabled", "Checks that JetStream should be enabled on all servers")
+                                        .withShortName('J'),
+                                CliFlag.negatable(
                                                 "server-only",
                                                 "Restricts the health check to the JetStream server only, do not check"
                                                         + " streams and consumers")
-                                        .letter('S'),
-                                Flag.text("account", "Check only a specific Account"),
-                                Flag.text("stream", "Check only a specific Stream"),
-                                Flag.text("consumer", "Check only a specific Consumer")))
-                .runs(MonitorReports::health);
+                                        .withShortName('S'),
+                                CliFlag.string("account", "Check only a specific Account"),
+                                CliFlag.string("stream", "Check only a specific Stream"),
+                                CliFlag.string("consumer", "Check only a specific Consumer")))
+                .action(MonitorReportActions::health);
     }
 
-    static Command<Action> reportUsage(String name, String help, Action action) {
-        return filtered(Command.<Action>named(name, help).takes(Argument.of(Kind.INT, "limit", LIMIT_HELP)))
-                .flags(Flag.toggle("json", "Produce JSON output").letter('j'))
-                .runs(action);
+    static CliCommand<CliAction> reportUsage(String name, String help, CliAction action) {
+        return withServerFilterFlags(CliCommand.<CliAction>named(name, help)
+                        .arguments(PositionalArgument.of(ValueType.INT, "limit", LIMIT_HELP)))
+                .flags(CliFlag.bool("json", "Produce JSON output").withShortName('j'))
+                .action(action);
     }
 
-    static Command<Action> reportRoutes() {
-        return filtered(Command.<Action>named("routes", "Report on Route (Cluster) connections")
+    static CliCommand<CliAction> reportRoutes() {
+        return withServerFilterFlags(CliCommand.<CliAction>named("routes", "Report on Route (Cluster) connections")
                         .aliases("route")
-                        .takes(Argument.of(Kind.INT, "limit", LIMIT_HELP))
-                        .flags(Flag.choice(
+                        .arguments(PositionalArgument.of(ValueType.INT, "limit", LIMIT_HELP))
+                        .flags(CliFlag.choice(
                                 "sort",
                                 "Sort by a specific property (server,cluster,name,account,subs,in-bytes,out-bytes)",
                                 "server",
@@ -55,49 +57,50 @@ final class MonitorCommands {
                                 "subs",
                                 "in-bytes",
                                 "out-bytes")))
-                .runs(MonitorReports::routes);
+                .action(MonitorReportActions::routes);
     }
 
-    static Command<Action> reportGateways() {
-        return filtered(Command.<Action>named("gateways", "Repost on Gateway (Super Cluster) connections")
-                        .aliases("super", "gateway")
-                        .takes(Argument.of(Kind.INT, "limit", LIMIT_HELP))
-                        .flags(
-                                Flag.text("filter-name", "Limits responses to a certain name"),
-                                Flag.choice(
-                                                "sort",
-                                                "Sorts by a specific property (server,cluster)",
-                                                "server",
-                                                "cluster")
-                                        .preset("cluster")))
-                .runs(MonitorReports::gateways);
+    static CliCommand<CliAction> reportGateways() {
+        return withServerFilterFlags(
+                        CliCommand.<CliAction>named("gateways", "Repost on Gateway (Super Cluster) connections")
+                                .aliases("super", "gateway")
+                                .arguments(PositionalArgument.of(ValueType.INT, "limit", LIMIT_HELP))
+                                .flags(
+                                        CliFlag.string("filter-name", "Limits responses to a certain name"),
+                                        CliFlag.choice(
+                                                        "sort",
+                                                        "Sorts by a specific property (server,cluster)",
+                                                        "server",
+                                                        "cluster")
+                                                .withDefault("cluster")))
+                .action(MonitorReportActions::gateways);
     }
 
-    static Command<Action> reportConnections() {
-        return filtered(Command.<Action>named("connections", "Report on connections")
+    static CliCommand<CliAction> reportConnections() {
+        return withServerFilterFlags(CliCommand.<CliAction>named("connections", "Report on connections")
                         .aliases("conn", "connz", "conns")
-                        .takes(Argument.of(Kind.INT, "limit", LIMIT_HELP))
+                        .arguments(PositionalArgument.of(ValueType.INT, "limit", LIMIT_HELP))
                         .flags(
-                                Flag.text("account", "Limit report to a specific account"),
-                                connectionOrder(),
+                                CliFlag.string("account", "Limit report to a specific account"),
+                                connectionSortFlag(),
                                 top(),
                                 subject(),
                                 username(),
                                 state(),
                                 closedReason(),
-                                Flag.text("filter", "Expression based filter for connections")))
-                .flags(Flag.toggle("json", "Produce JSON output").letter('j'))
-                .runs(ConnectionReports::ofServers);
+                                CliFlag.string("filter", "Expression based filter for connections")))
+                .flags(CliFlag.bool("json", "Produce JSON output").withShortName('j'))
+                .action(ConnectionReportActions::serverConnections);
     }
 
-    static Command<Action> reportAccounts() {
-        return filtered(Command.<Action>named("accounts", "Report on account activity")
+    static CliCommand<CliAction> reportAccounts() {
+        return withServerFilterFlags(CliCommand.<CliAction>named("accounts", "Report on account activity")
                         .aliases("acct")
-                        .takes(
-                                Argument.text("account", "Account to produce a report for"),
-                                Argument.of(Kind.INT, "limit", LIMIT_HELP))
+                        .arguments(
+                                PositionalArgument.string("account", "Account to produce a report for"),
+                                PositionalArgument.of(ValueType.INT, "limit", LIMIT_HELP))
                         .flags(
-                                Flag.choice(
+                                CliFlag.choice(
                                                 "sort",
                                                 "Sort by a specific property"
                                                         + " (in-bytes,out-bytes,in-msgs,out-msgs,conns,subs)",
@@ -107,19 +110,19 @@ final class MonitorCommands {
                                                 "out-msgs",
                                                 "conns",
                                                 "subs")
-                                        .preset("subs"),
+                                        .withDefault("subs"),
                                 top()))
-                .flags(Flag.toggle("json", "Produce JSON output").letter('j'))
-                .runs(ConnectionReports::accounts);
+                .flags(CliFlag.bool("json", "Produce JSON output").withShortName('j'))
+                .action(ConnectionReportActions::accounts);
     }
 
-    static Command<Action> reportLeafnodes() {
-        return filtered(Command.<Action>named("leafnodes", "Report on Leafnode connections")
+    static CliCommand<CliAction> reportLeafnodes() {
+        return withServerFilterFlags(CliCommand.<CliAction>named("leafnodes", "Report on Leafnode connections")
                         .aliases("leaf", "leafz")
-                        .takes(Argument.of(Kind.INT, "limit", LIMIT_HELP))
+                        .arguments(PositionalArgument.of(ValueType.INT, "limit", LIMIT_HELP))
                         .flags(
-                                Flag.text("account", "Produce the report for a specific account"),
-                                Flag.choice(
+                                CliFlag.string("account", "Produce the report for a specific account"),
+                                CliFlag.choice(
                                         "sort",
                                         "Sort by a specific property"
                                                 + " (server,name,account,subs,in-bytes,out-bytes,in-msgs,out-msgs)",
@@ -131,49 +134,51 @@ final class MonitorCommands {
                                         "out-bytes",
                                         "in-msgs",
                                         "out-msgs")))
-                .runs(ConnectionReports::leafNodes);
+                .action(ConnectionReportActions::leafNodes);
     }
 
     /** {@code account report connections}. */
-    static Command<Action> ownConnections() {
-        return Command.<Action>named("connections", "Report on connections")
+    static CliCommand<CliAction> accountConnections() {
+        return CliCommand.<CliAction>named("connections", "Report on connections")
                 .aliases("conn", "connz", "conns")
-                .flags(connectionOrder(), top(), subject(), username())
-                .flags(Flag.toggle("reverse", "Reverse sort connections").letter('R'))
+                .flags(connectionSortFlag(), top(), subject(), username())
+                .flags(CliFlag.bool("reverse", "Reverse sort connections").withShortName('R'))
                 .flags(state(), closedReason())
-                .runs(ConnectionReports::ofAccount);
+                .action(ConnectionReportActions::accountConnections);
     }
 
-    private static Flag top() {
-        return Flag.of(Kind.INT, "top", "Limit results to the top results").preset("1000");
+    private static CliFlag top() {
+        return CliFlag.of(ValueType.INT, "top", "Limit results to the top results")
+                .withDefault("1000");
     }
 
-    private static Flag subject() {
-        return Flag.text("subject", "Limits responses only to those connections with matching subscription interest");
+    private static CliFlag subject() {
+        return CliFlag.string(
+                "subject", "Limits responses only to those connections with matching subscription interest");
     }
 
-    private static Flag username() {
-        return Flag.text(
+    private static CliFlag username() {
+        return CliFlag.string(
                 "username", "Limits responses only to those connections for a specific authentication username");
     }
 
-    private static Flag state() {
-        return Flag.choice(
+    private static CliFlag state() {
+        return CliFlag.choice(
                         "state",
                         "Limits responses only to those connections that are in a specific state (open, closed, all)",
                         "open",
                         "closed",
                         "all")
-                .preset("open");
+                .withDefault("open");
     }
 
-    private static Flag closedReason() {
-        return Flag.text("closed-reason", "Filter results based on a closed reason")
-                .holder("REASON");
+    private static CliFlag closedReason() {
+        return CliFlag.string("closed-reason", "Filter results based on a closed reason")
+                .withPlaceholder("REASON");
     }
 
-    private static Flag connectionOrder() {
-        return Flag.choice(
+    private static CliFlag connectionSortFlag() {
+        return CliFlag.choice(
                         "sort",
                         "Sort by a specific property (in-bytes,out-bytes,in-msgs,out-msgs,uptime,cid,subs)",
                         "in-bytes",
@@ -183,36 +188,36 @@ final class MonitorCommands {
                         "uptime",
                         "cid",
                         "subs")
-                .preset("subs");
+                .withDefault("subs");
     }
 
-    private static Command<Action> filtered(Command<Action> command) {
+    private static CliCommand<CliAction> withServerFilterFlags(CliCommand<CliAction> command) {
         return command.flags(
-                Flag.text("host", "Limit the report to a specific NATS server"),
-                Flag.text("cluster", "Limit the report to a specific Cluster"),
-                Flag.text("tags", "Limit the report to nodes matching certain tags")
-                        .many(),
-                Flag.of(Kind.INT, "watch", "Display the results and update it every (WATCH) seconds"));
+                CliFlag.string("host", "Limit the report to a specific NATS server"),
+                CliFlag.string("cluster", "Limit the report to a specific Cluster"),
+                CliFlag.string("tags", "Limit the report to nodes matching certain tags")
+                        .asRepeatable(),
+                CliFlag.of(ValueType.INT, "watch", "Display the results and update it every (WATCH) seconds"));
     }
 
     // ---- server request
 
-    static Command<Action> requestAccounts() {
-        return waiting("accounts", "Show account details", "accountz", "acct")
-                .flags(Flag.text("account", "Retrieve information for a specific account"))
-                .runs(MonitorRequest::accounts);
+    static CliCommand<CliAction> requestAccounts() {
+        return commandWithWaitArgument("accounts", "Show account details", "accountz", "acct")
+                .flags(CliFlag.string("account", "Retrieve information for a specific account"))
+                .action(MonitorRequestActions::accounts);
     }
 
-    private static Command<Action> waiting(String name, String help, String... aliases) {
-        return Command.<Action>named(name, help)
+    private static CliCommand<CliAction> commandWithWaitArgument(String name, String help, String... aliases) {
+        return CliCommand.<CliAction>named(name, help)
                 .aliases(aliases)
-                .takes(Argument.of(Kind.UINT32, "wait", "Wait for a certain number of responses"));
+                .arguments(PositionalArgument.of(ValueType.UINT32, "wait", "Wait for a certain number of responses"));
     }
 
-    static Command<Action> requestConnections() {
-        return waiting("connections", "Show connection details", "conn", "connz")
+    static CliCommand<CliAction> requestConnections() {
+        return commandWithWaitArgument("connections", "Show connection details", "conn", "connz")
                 .flags(
-                        Flag.choice(
+                        CliFlag.choice(
                                         "sort",
                                         "Sort by a specific property",
                                         "cid",
@@ -229,114 +234,117 @@ final class MonitorCommands {
                                         "stop",
                                         "reason",
                                         "rtt")
-                                .preset("cid"),
-                        Flag.toggle("subscriptions", "Show subscriptions"),
-                        Flag.of(Kind.UINT64, "filter-cid", "Filter on a specific CID")
-                                .holder("CID"),
-                        Flag.choice(
+                                .withDefault("cid"),
+                        CliFlag.bool("subscriptions", "Show subscriptions"),
+                        CliFlag.of(ValueType.UINT64, "filter-cid", "Filter on a specific CID")
+                                .withPlaceholder("CID"),
+                        CliFlag.choice(
                                         "filter-state",
                                         "Filter on a specific account state (open, closed, all)",
                                         "open",
                                         "closed",
                                         "all")
-                                .preset("open"),
-                        Flag.text("filter-user", "Filter on a specific username")
-                                .holder("USER"),
-                        Flag.text("filter-account", "Filter on a specific account")
-                                .holder("ACCOUNT"),
-                        Flag.text(
+                                .withDefault("open"),
+                        CliFlag.string("filter-user", "Filter on a specific username")
+                                .withPlaceholder("USER"),
+                        CliFlag.string("filter-account", "Filter on a specific account")
+                                .withPlaceholder("ACCOUNT"),
+                        CliFlag.string(
                                         "filter-subject",
                                         "Limits responses only to those connections with matching subscription"
                                                 + " interest")
-                                .holder("SUBJECT"),
-                        Flag.toggle("filter-empty", "Only shows responses that have connections")
-                                .preset("false"))
-                .runs(MonitorRequest::connections);
+                                .withPlaceholder("SUBJECT"),
+                        CliFlag.bool("filter-empty", "Only shows responses that have connections")
+                                .withDefault("false"))
+                .action(MonitorRequestActions::connections);
     }
 
-    static Command<Action> requestGateways() {
-        return waiting("gateways", "Show gateway details", "gateway", "gwy", "gatewayz")
-                .takes(Argument.text("filter-name", "Filter results on gateway name")
-                        .holder("NAME"))
+    static CliCommand<CliAction> requestGateways() {
+        return commandWithWaitArgument("gateways", "Show gateway details", "gateway", "gwy", "gatewayz")
+                .arguments(PositionalArgument.string("filter-name", "Filter results on gateway name")
+                        .withPlaceholder("NAME"))
                 .flags(
-                        Flag.text("filter-account", "Show only a certain account in account detail")
-                                .holder("ACCOUNT"),
-                        Flag.toggle("accounts", "Show account detail"),
-                        Flag.onOff("subscriptions", "Show subscription details").preset("true"))
-                .runs(MonitorRequest::gateways);
+                        CliFlag.string("filter-account", "Show only a certain account in account detail")
+                                .withPlaceholder("ACCOUNT"),
+                        CliFlag.bool("accounts", "Show account detail"),
+                        CliFlag.negatable("subscriptions", "Show subscription details")
+                                .withDefault("true"))
+                .action(MonitorRequestActions::gateways);
     }
 
-    static Command<Action> requestQueues() {
-        return Command.<Action>named("ipqueue", "Show IP Queue details")
+    static CliCommand<CliAction> requestQueues() {
+        return CliCommand.<CliAction>named("ipqueue", "Show IP Queue details")
                 .aliases("ipq", "ipqueuesz")
                 .flags(
-                        Flag.onOff("all", "Shows all available information").preset("true"),
-                        Flag.text("filter", "Filter results for specific queues"))
-                .runs(MonitorRequest::queues);
+                        CliFlag.negatable("all", "Shows all available information")
+                                .withDefault("true"),
+                        CliFlag.string("filter", "Filter results for specific queues"))
+                .action(MonitorRequestActions::queues);
     }
 
-    static Command<Action> requestHealth() {
-        return waiting("jetstream-health", "Request JetStream health status", "healthz")
+    static CliCommand<CliAction> requestHealth() {
+        return commandWithWaitArgument("jetstream-health", "Request JetStream health status", "healthz")
                 .flags(
-                        Flag.onOff("js-enabled", "Checks that JetStream should be enabled on all servers")
-                                .letter('J'),
-                        Flag.onOff(
+                        CliFlag.negatable("js-enabled", "Checks that JetStream should be enabled on all servers")
+                                .withShortName('J'),
+                        CliFlag.negatable(
                                         "server-only",
                                         "Restricts the health check to the JetStream server only, do not check streams"
                                                 + " and consumers")
-                                .letter('S'),
-                        Flag.text("account", "Check only a specific Account"),
-                        Flag.text("stream", "Check only a specific Stream"),
-                        Flag.text("consumer", "Check only a specific Consumer"),
-                        Flag.onOff("details", "Include extended details about all failures")
-                                .preset("true"))
-                .runs(MonitorRequest::health);
+                                .withShortName('S'),
+                        CliFlag.string("account", "Check only a specific Account"),
+                        CliFlag.string("stream", "Check only a specific Stream"),
+                        CliFlag.string("consumer", "Check only a specific Consumer"),
+                        CliFlag.negatable("details", "Include extended details about all failures")
+                                .withDefault("true"))
+                .action(MonitorRequestActions::health);
     }
 
-    static Command<Action> requestKick() {
-        return Command.<Action>named("kick", "Disconnects a client immediately")
-                .takes(Argument.of(Kind.UINT64, "client", "The Client ID to disconnect")
-                        .holder("ID")
-                        .needed())
-                .takes(Argument.text("server", "The Server ID to disconnect the client from")
-                        .holder("SERVER_ID")
-                        .needed())
-                .runs(MonitorRequest::kick);
+    static CliCommand<CliAction> requestKick() {
+        return CliCommand.<CliAction>named("kick", "Disconnects a client immediately")
+                .arguments(PositionalArgument.of(ValueType.UINT64, "client", "The Client ID to disconnect")
+                        .withPlaceholder("ID")
+                        .asRequired())
+                .arguments(PositionalArgument.string("server", "The Server ID to disconnect the client from")
+                        .withPlaceholder("SERVER_ID")
+                        .asRequired())
+                .action(MonitorRequestActions::kick);
     }
 
-    static Command<Action> requestLeafnodes() {
-        return waiting("leafnodes", "Show leafnode details", "leaf", "leafz")
-                .flags(Flag.toggle("subscriptions", "Show subscription detail"))
-                .runs(MonitorRequest::leafnodes);
+    static CliCommand<CliAction> requestLeafnodes() {
+        return commandWithWaitArgument("leafnodes", "Show leafnode details", "leaf", "leafz")
+                .flags(CliFlag.bool("subscriptions", "Show subscription detail"))
+                .action(MonitorRequestActions::leafnodes);
     }
 
-    static Command<Action> requestRaft() {
-        return Command.<Action>named("raft", "Show RAFT state details")
+    static CliCommand<CliAction> requestRaft() {
+        return CliCommand.<CliAction>named("raft", "Show RAFT state details")
                 .aliases("raftz")
                 .flags(
-                        Flag.text("account", "Filters on an specific account"),
-                        Flag.text("group", "Filters on a specific group"))
-                .runs(MonitorRequest::raft);
+                        CliFlag.string("account", "Filters on an specific account"),
+                        CliFlag.string("group", "Filters on a specific group"))
+                .action(MonitorRequestActions::raft);
     }
 
-    static Command<Action> requestRoutes() {
-        return waiting("routes", "Show route details", "route", "routez")
-                .flags(Flag.toggle("subscriptions", "Show subscription detail"))
-                .runs(MonitorRequest::routes);
+    static CliCommand<CliAction> requestRoutes() {
+        return commandWithWaitArgument("routes", "Show route details", "route", "routez")
+                .flags(CliFlag.bool("subscriptions", "Show subscription detail"))
+                .action(MonitorRequestActions::routes);
     }
 
-    static Command<Action> requestSubscriptions() {
-        return waiting("subscriptions", "Show subscription information", "sub", "subsz")
+    static CliCommand<CliAction> requestSubscriptions() {
+        return commandWithWaitArgument("subscriptions", "Show subscription information", "sub", "subsz")
                 .flags(
-                        Flag.toggle("detail", "Include detail about all subscriptions"),
-                        Flag.text("filter-account", "Filter on a specific account")
-                                .holder("ACCOUNT"),
-                        Flag.text("filter-subject", "Filter based on subscriptions matching this subject")
-                                .holder("SUBJECT"))
-                .runs(MonitorRequest::subscriptions);
+                        CliFlag.bool("detail", "Include detail about all subscriptions"),
+                        CliFlag.string("filter-account", "Filter on a specific account")
+                                .withPlaceholder("ACCOUNT"),
+                        CliFlag.string("filter-subject", "Filter based on subscriptions matching this subject")
+                                .withPlaceholder("SUBJECT"))
+                .action(MonitorRequestActions::subscriptions);
     }
 
-    static Command<Action> requestVariables() {
-        return waiting("variables", "Show runtime variables", "var", "varz").runs(MonitorRequest::variables);
+    static CliCommand<CliAction> requestVariables() {
+        return commandWithWaitArgument("variables", "Show runtime variables", "var", "varz")
+                .action(MonitorRequestActions::variables);
     }
 }

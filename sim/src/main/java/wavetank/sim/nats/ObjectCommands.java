@@ -2,10 +2,10 @@ package wavetank.sim.nats;
 
 import java.util.ArrayList;
 import java.util.List;
-import wavetank.sim.nats.cli.Argument;
-import wavetank.sim.nats.cli.Command;
-import wavetank.sim.nats.cli.Flag;
-import wavetank.sim.nats.cli.Kind;
+import wavetank.sim.nats.cli.CliCommand;
+import wavetank.sim.nats.cli.CliFlag;
+import wavetank.sim.nats.cli.PositionalArgument;
+import wavetank.sim.nats.cli.ValueType;
 
 /** {@code nats object …}: names, flags and help. */
 final class ObjectCommands {
@@ -16,103 +16,106 @@ final class ObjectCommands {
 
     private ObjectCommands() {}
 
-    static Command<Action> command() {
-        return Command.<Action>named("object", "Interacts with a JetStream based Object store")
+    static CliCommand<CliAction> command() {
+        return CliCommand.<CliAction>named("object", "Interacts with a JetStream based Object store")
                 .aliases("obj")
-                .explained(HELP)
-                .under(ObjectCommands::commands);
+                .longHelp(HELP)
+                .subcommand(ObjectCommands::commands);
     }
 
-    private static List<Command<Action>> commands() {
+    private static List<CliCommand<CliAction>> commands() {
         return List.of(
-                Command.<Action>named("add", "Adds a new Object Store Bucket")
-                        .takes(bucket().needed())
-                        .flags(configuration(false))
-                        .runs(ObjectStores::add),
-                Command.<Action>named("edit", "Edit an existing Object Store Bucket")
-                        .takes(bucket().needed())
-                        .flags(configuration(true))
-                        .runs(ObjectStores::edit),
+                CliCommand.<CliAction>named("add", "Adds a new Object Store Bucket")
+                        .arguments(bucket().asRequired())
+                        .flags(configFlags(false))
+                        .action(ObjectBucketActions::add),
+                CliCommand.<CliAction>named("edit", "Edit an existing Object Store Bucket")
+                        .arguments(bucket().asRequired())
+                        .flags(configFlags(true))
+                        .action(ObjectBucketActions::edit),
                 put(),
-                Command.<Action>named("del", "Deletes a file or bucket from the store")
+                CliCommand.<CliAction>named("del", "Deletes a file or bucket from the store")
                         .aliases("rm")
-                        .takes(bucket().needed(), file("The file to retrieve"))
+                        .arguments(bucket().asRequired(), file("The file to retrieve"))
                         .flags(force("Act without confirmation"))
-                        .runs(ObjectStores::del),
-                Command.<Action>named("get", "Retrieves a file from the store")
-                        .takes(bucket().needed(), file("The file to retrieve").needed())
+                        .action(ObjectBucketActions::del),
+                CliCommand.<CliAction>named("get", "Retrieves a file from the store")
+                        .arguments(
+                                bucket().asRequired(),
+                                file("The file to retrieve").asRequired())
                         .flags(
-                                Flag.text("output", "Override the output file name")
-                                        .letter('O'),
+                                CliFlag.string("output", "Override the output file name")
+                                        .withShortName('O'),
                                 progress(),
                                 force("Act without confirmation"))
-                        .runs(ObjectFiles::get),
-                Command.<Action>named("info", "Get information about a bucket or object")
+                        .action(ObjectActions::get),
+                CliCommand.<CliAction>named("info", "Get information about a bucket or object")
                         .aliases("show", "i")
-                        .takes(bucket(), file("The file to retrieve"))
-                        .runs(ObjectStores::info),
-                Command.<Action>named("ls", "List buckets or contents of a specific bucket")
-                        .takes(bucket())
-                        .flags(Flag.toggle("names", "When listing buckets, show just the bucket names")
-                                .letter('n'))
-                        .runs(ObjectStores::ls),
-                Command.<Action>named("seal", "Seals a bucket preventing further updates")
-                        .takes(bucket().needed())
+                        .arguments(bucket(), file("The file to retrieve"))
+                        .action(ObjectBucketActions::info),
+                CliCommand.<CliAction>named("ls", "List buckets or contents of a specific bucket")
+                        .arguments(bucket())
+                        .flags(CliFlag.bool("names", "When listing buckets, show just the bucket names")
+                                .withShortName('n'))
+                        .action(ObjectBucketActions::ls),
+                CliCommand.<CliAction>named("seal", "Seals a bucket preventing further updates")
+                        .arguments(bucket().asRequired())
                         .flags(force("Force sealing without prompting"))
-                        .runs(ObjectStores::seal),
-                Command.<Action>named("watch", "Watch a bucket for changes")
-                        .takes(bucket().needed())
-                        .runs(ObjectFiles::watch));
+                        .action(ObjectBucketActions::seal),
+                CliCommand.<CliAction>named("watch", "Watch a bucket for changes")
+                        .arguments(bucket().asRequired())
+                        .action(ObjectActions::watch));
     }
 
-    private static Command<Action> put() {
-        return Command.<Action>named("put", "Puts a file into the store")
-                .takes(bucket().needed(), file("The file to put"))
+    private static CliCommand<CliAction> put() {
+        return CliCommand.<CliAction>named("put", "Puts a file into the store")
+                .arguments(bucket().asRequired(), file("The file to put"))
                 .flags(
-                        Flag.text("name", "Override the name supplied to the object store"),
-                        Flag.text("description", "Sets an optional description for the object"),
-                        Flag.text("header", "Adds headers to the object using K:V format")
-                                .letter('H')
-                                .many(),
-                        Flag.of(Kind.UINT32, "chunk-size", "Sets the chunk size for the file"),
+                        CliFlag.string("name", "Override the name supplied to the object store"),
+                        CliFlag.string("description", "Sets an optional description for the object"),
+                        CliFlag.string("header", "Adds headers to the object using K:V format")
+                                .withShortName('H')
+                                .asRepeatable(),
+                        CliFlag.of(ValueType.UINT32, "chunk-size", "Sets the chunk size for the file"),
                         progress(),
                         force("Act without confirmation"))
-                .runs(ObjectFiles::put);
+                .action(ObjectActions::put);
     }
 
-    private static Argument bucket() {
-        return Argument.text("bucket", "The bucket to act on");
+    private static PositionalArgument bucket() {
+        return PositionalArgument.string("bucket", "The bucket to act on");
     }
 
-    private static Argument file(String help) {
-        return Argument.text("file", help);
+    private static PositionalArgument file(String help) {
+        return PositionalArgument.string("file", help);
     }
 
-    private static Flag force(String help) {
-        return Flag.toggle("force", help).letter('f');
+    private static CliFlag force(String help) {
+        return CliFlag.bool("force", help).withShortName('f');
     }
 
     /** Nothing here takes long enough for a bar. */
-    private static Flag progress() {
-        return Flag.onOff("progress", "Disable progress bars").preset("true");
+    private static CliFlag progress() {
+        return CliFlag.negatable("progress", "Disable progress bars").withDefault("true");
     }
 
-    private static List<Flag> configuration(boolean edit) {
-        List<Flag> flags = new ArrayList<>(List.of(
-                Flag.of(Kind.DURATION, "ttl", "How long to keep objects for"),
-                Flag.of(Kind.UINT64, "replicas", "How many replicas of the data to store")
-                        .preset("1"),
-                Flag.text("max-bucket-size", "Maximum size for the bucket"),
-                Flag.text("description", "A description for the bucket")));
+    private static List<CliFlag> configFlags(boolean edit) {
+        List<CliFlag> flags = new ArrayList<>(List.of(
+                CliFlag.of(ValueType.DURATION, "ttl", "How long to keep objects for"),
+                CliFlag.of(ValueType.UINT64, "replicas", "How many replicas of the data to store")
+                        .withDefault("1"),
+                CliFlag.string("max-bucket-size", "Maximum size for the bucket"),
+                CliFlag.string("description", "A description for the bucket")));
         if (!edit) {
-            flags.add(Flag.choice("storage", "Storage backend to use (file, memory)", "file", "f", "memory", "m"));
+            flags.add(CliFlag.choice("storage", "Storage backend to use (file, memory)", "file", "f", "memory", "m"));
         }
         flags.addAll(List.of(
-                Flag.text("tags", "Place the store on servers that has specific tags")
-                        .many(),
-                Flag.text("cluster", "Place the store on a specific cluster"),
-                Flag.of(Kind.PAIR, "metadata", "Adds metadata to the bucket").holder("META"),
-                Flag.onOff("compress", "Compress the bucket data")));
+                CliFlag.string("tags", "Place the store on servers that has specific tags")
+                        .asRepeatable(),
+                CliFlag.string("cluster", "Place the store on a specific cluster"),
+                CliFlag.of(ValueType.KEY_VALUE, "metadata", "Adds metadata to the bucket")
+                        .withPlaceholder("META"),
+                CliFlag.negatable("compress", "Compress the bucket data")));
         return flags;
     }
 }

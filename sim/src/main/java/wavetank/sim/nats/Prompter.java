@@ -9,47 +9,47 @@ public interface Prompter {
      * A line of text.
      *
      * @param help shown on demand, or empty
-     * @param preset the answer when nothing is entered, or empty
+     * @param defaultValue the answer when nothing is entered, or empty
      * @param required asks again as long as nothing is entered
      */
-    record Input(String message, String help, String preset, boolean required) {}
+    record Input(String message, String help, String defaultValue, boolean required) {}
 
-    /** Yes or no; {@code preset} when nothing is entered. */
-    record Confirm(String message, boolean preset) {}
+    /** Yes or no; {@code defaultValue} when nothing is entered. */
+    record Confirm(String message, boolean defaultValue) {}
 
-    /** One of {@code options}; {@code preset} has the focus at first, the first option when it is empty. */
-    record Select(String message, List<String> options, String preset, String help) {
+    /** One of {@code options}; {@code defaultValue} has the focus at first, the first option when it is empty. */
+    record Select(String message, List<String> options, String defaultValue, String help) {
         public Select {
             options = List.copyOf(options);
         }
 
         /** The answer when nothing is chosen. */
-        String focused() {
-            return preset.isEmpty() ? options.get(0) : preset;
+        String defaultOption() {
+            return defaultValue.isEmpty() ? options.get(0) : defaultValue;
         }
     }
 
     /** The question was left without an answer; the message is the tool's, for example {@code interrupt}. */
-    final class UnansweredException extends Exception {
-        public UnansweredException(String message) {
+    final class AbortedException extends Exception {
+        public AbortedException(String message) {
             super(message);
         }
     }
 
     /** Whether anybody is there to ask. If not, no question is asked, and the command ends with the real tool's text. */
-    boolean canAsk();
+    boolean isInteractive();
 
     /** How the questions that follow look where they can be painted. */
-    default void wear(PromptLook look) {}
+    default void setTheme(PromptTheme theme) {}
 
-    String input(Input question) throws UnansweredException;
+    String input(Input question) throws AbortedException;
 
-    boolean confirm(Confirm question) throws UnansweredException;
+    boolean confirm(Confirm question) throws AbortedException;
 
-    String select(Select question) throws UnansweredException;
+    String select(Select question) throws AbortedException;
 
     /** The next line that is typed without being asked for, its end included; empty at the end of the input. */
-    default String line() {
+    default String readLine() {
         return "";
     }
 
@@ -60,6 +60,6 @@ public interface Prompter {
 
     /** Nobody, but stdin has these lines, with their ends; after the last they are empty. */
     static Prompter piped(Supplier<String> lines) {
-        return new NobodyToAsk(lines);
+        return new NonInteractivePrompter(lines);
     }
 }

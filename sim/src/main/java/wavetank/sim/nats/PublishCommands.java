@@ -1,9 +1,9 @@
 package wavetank.sim.nats;
 
-import wavetank.sim.nats.cli.Argument;
-import wavetank.sim.nats.cli.Command;
-import wavetank.sim.nats.cli.Flag;
-import wavetank.sim.nats.cli.Kind;
+import wavetank.sim.nats.cli.CliCommand;
+import wavetank.sim.nats.cli.CliFlag;
+import wavetank.sim.nats.cli.PositionalArgument;
+import wavetank.sim.nats.cli.ValueType;
 
 /** {@code nats publish} and {@code nats request}: flags and help. */
 final class PublishCommands {
@@ -31,101 +31,118 @@ final class PublishCommands {
                Random(min, max) random string at least min long, at most max
             """;
 
-    static Command<Action> command() {
-        return Command.<Action>named("publish", "Generic data publish utility")
+    static CliCommand<CliAction> command() {
+        return CliCommand.<CliAction>named("publish", "Generic data publish utility")
                 .aliases("pub")
-                .explained(TEMPLATES_HELP.replace("COMMAND", "pub"))
-                .takes(
-                        Argument.text("subject", "Subject to publish to").needed(),
-                        Argument.text("body", "Message body"))
+                .longHelp(TEMPLATES_HELP.replace("COMMAND", "pub"))
+                .arguments(
+                        PositionalArgument.string("subject", "Subject to publish to")
+                                .asRequired(),
+                        PositionalArgument.string("body", "Message body"))
                 .flags(
-                        Flag.text("reply", "Sets a custom reply to subject").holder("SUBJECT"),
-                        header().holder("K:V"),
-                        Flag.toggle("atomic", "Atomic batch publish to JetStream (implies --jetstream)"),
+                        CliFlag.string("reply", "Sets a custom reply to subject")
+                                .withPlaceholder("SUBJECT"),
+                        header().withPlaceholder("K:V"),
+                        CliFlag.bool("atomic", "Atomic batch publish to JetStream (implies --jetstream)"),
                         count(),
                         forceStdin(),
-                        Flag.toggle("jetstream", "Publish messages to JetStream")
-                                .letter('J'),
-                        Flag.toggle("quiet", "Show just the output received").letter('q'),
-                        Flag.of(
-                                        Kind.DURATION,
+                        CliFlag.bool("jetstream", "Publish messages to JetStream")
+                                .withShortName('J'),
+                        CliFlag.bool("quiet", "Show just the output received").withShortName('q'),
+                        CliFlag.of(
+                                        ValueType.DURATION,
                                         "schedule-after",
                                         "Schedule the message after a certain duration (implies --jetstream)")
-                                .holder("DURATION"),
-                        Flag.text("schedule-at", "Schedule the message at a certain RFC3339 time (implies --jetstream)")
-                                .holder("TIME"),
-                        Flag.text("schedule-cron", "Cron definition for a scheduled message (implies --jetstream)")
-                                .holder("CRON"),
-                        Flag.text(
+                                .withPlaceholder("DURATION"),
+                        CliFlag.string(
+                                        "schedule-at",
+                                        "Schedule the message at a certain RFC3339 time (implies --jetstream)")
+                                .withPlaceholder("TIME"),
+                        CliFlag.string("schedule-cron", "Cron definition for a scheduled message (implies --jetstream)")
+                                .withPlaceholder("CRON"),
+                        CliFlag.string(
                                         "schedule-dest",
                                         "Subject the message will publish to when the schedule fires (implies --jetstream)")
-                                .holder("SUBJECT"),
-                        Flag.of(
-                                        Kind.DURATION,
+                                .withPlaceholder("SUBJECT"),
+                        CliFlag.of(
+                                        ValueType.DURATION,
                                         "schedule-every",
                                         "Schedules the message every interval (implies --jetstream)")
-                                .holder("DURATION"),
-                        Flag.text("schedule-source", "Reads a specific subject when scheduling (implies --jetstream)")
-                                .holder("SUBJECT"),
-                        Flag.of(Kind.DURATION, "schedule-ttl", "How long generated messages should live in the stream")
-                                .holder("DURATION"),
+                                .withPlaceholder("DURATION"),
+                        CliFlag.string(
+                                        "schedule-source",
+                                        "Reads a specific subject when scheduling (implies --jetstream)")
+                                .withPlaceholder("SUBJECT"),
+                        CliFlag.of(
+                                        ValueType.DURATION,
+                                        "schedule-ttl",
+                                        "How long generated messages should live in the stream")
+                                .withPlaceholder("DURATION"),
                         sendOn(),
-                        Flag.of(Kind.DURATION, "sleep", "When publishing multiple messages, sleep between publishes"),
+                        CliFlag.of(
+                                ValueType.DURATION,
+                                "sleep",
+                                "When publishing multiple messages, sleep between publishes"),
                         templates())
-                .runs(Publish::run);
+                .action(PublishAction::run);
     }
 
-    static Command<Action> request() {
-        return Command.<Action>named("request", "Generic request-reply request utility")
+    static CliCommand<CliAction> request() {
+        return CliCommand.<CliAction>named("request", "Generic request-reply request utility")
                 .aliases("req")
-                .explained(TEMPLATES_HELP.replace("COMMAND", "request"))
-                .takes(
-                        Argument.text("subject", "Subject to subscribe to").needed(),
-                        Argument.text("body", "Message body"))
+                .longHelp(TEMPLATES_HELP.replace("COMMAND", "request"))
+                .arguments(
+                        PositionalArgument.string("subject", "Subject to subscribe to")
+                                .asRequired(),
+                        PositionalArgument.string("body", "Message body"))
                 .flags(
-                        Flag.toggle("raw", "Show just the output received").letter('r'),
+                        CliFlag.bool("raw", "Show just the output received").withShortName('r'),
                         header(),
                         count(),
-                        Flag.of(Kind.INT, "replies", "Wait for multiple replies from services. 0 waits until timeout")
-                                .preset("1"),
-                        Flag.of(
-                                        Kind.DURATION,
+                        CliFlag.of(
+                                        ValueType.INT,
+                                        "replies",
+                                        "Wait for multiple replies from services. 0 waits until timeout")
+                                .withDefault("1"),
+                        CliFlag.of(
+                                        ValueType.DURATION,
                                         "reply-timeout",
                                         "Maximum time between replies when waiting for more than one")
-                                .preset("300ms"),
-                        Flag.toggle("wait-for-empty", "Wait for multiple replies until a empty message is received"),
-                        Flag.text(
+                                .withDefault("300ms"),
+                        CliFlag.bool("wait-for-empty", "Wait for multiple replies until a empty message is received"),
+                        CliFlag.string(
                                 "translate",
                                 "Translate the message data by running it through the given command before output"),
                         forceStdin(),
                         sendOn(),
                         templates())
-                .runs(Request::run);
+                .action(RequestAction::run);
     }
 
     // ---- flags of both
 
-    private static Flag header() {
-        return Flag.text("header", "Adds headers to the message using K:V format")
-                .letter('H')
-                .many();
+    private static CliFlag header() {
+        return CliFlag.string("header", "Adds headers to the message using K:V format")
+                .withShortName('H')
+                .asRepeatable();
     }
 
-    private static Flag count() {
-        return Flag.of(Kind.INT, "count", "Publish multiple messages").preset("1");
+    private static CliFlag count() {
+        return CliFlag.of(ValueType.INT, "count", "Publish multiple messages").withDefault("1");
     }
 
-    private static Flag forceStdin() {
-        return Flag.toggle("force-stdin", "Force reading from stdin");
+    private static CliFlag forceStdin() {
+        return CliFlag.bool("force-stdin", "Force reading from stdin");
     }
 
-    private static Flag sendOn() {
-        return Flag.choice("send-on", "When to send data from stdin: 'eof' (default) or 'newline'", "newline", "eof")
-                .preset("eof");
+    private static CliFlag sendOn() {
+        return CliFlag.choice("send-on", "When to send data from stdin: 'eof' (default) or 'newline'", "newline", "eof")
+                .withDefault("eof");
     }
 
-    private static Flag templates() {
-        return Flag.onOff("templates", "Enables template functions in the body and subject (does not affect headers)")
-                .preset("true");
+    private static CliFlag templates() {
+        return CliFlag.negatable(
+                        "templates", "Enables template functions in the body and subject (does not affect headers)")
+                .withDefault("true");
     }
 }

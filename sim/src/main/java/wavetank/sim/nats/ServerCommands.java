@@ -1,81 +1,83 @@
 package wavetank.sim.nats;
 
-import wavetank.sim.nats.cli.Argument;
-import wavetank.sim.nats.cli.Command;
-import wavetank.sim.nats.cli.Flag;
-import wavetank.sim.nats.cli.Kind;
+import wavetank.sim.nats.cli.CliCommand;
+import wavetank.sim.nats.cli.CliFlag;
+import wavetank.sim.nats.cli.PositionalArgument;
+import wavetank.sim.nats.cli.ValueType;
 
 /** {@code nats server …}: names, flags and help. */
 final class ServerCommands {
     private ServerCommands() {}
 
-    static Command<Action> command() {
-        return Command.<Action>named("server", "Server information")
+    static CliCommand<CliAction> command() {
+        return CliCommand.<CliAction>named("server", "Server information")
                 .aliases("srv", "sys", "system")
-                .under(Unavailable.command("account", "Interact with accounts").aliases("acct"))
-                .under(CheckCommands.command())
-                .under(cluster())
-                .under(Unavailable.command("config", "Interact with server configuration"))
-                .under(Unavailable.command("generate", "Generate server configurations")
+                .subcommand(UnsimulatedCommands.command("account", "Interact with accounts")
+                        .aliases("acct"))
+                .subcommand(CheckCommands.command())
+                .subcommand(cluster())
+                .subcommand(UnsimulatedCommands.command("config", "Interact with server configuration"))
+                .subcommand(UnsimulatedCommands.command("generate", "Generate server configurations")
                         .aliases("gen"))
-                .under(Unavailable.command("graph", "Show graphs for a single server"))
-                .under(MonitorCommands.info())
-                .under(list())
-                .under(Unavailable.command("mappings", "Test subject mapping patterns")
+                .subcommand(UnsimulatedCommands.command("graph", "Show graphs for a single server"))
+                .subcommand(MonitorCommands.info())
+                .subcommand(list())
+                .subcommand(UnsimulatedCommands.command("mappings", "Test subject mapping patterns")
                         .aliases("mapping"))
-                .under(Unavailable.command("passwd", "Creates encrypted passwords for use in NATS Server")
+                .subcommand(UnsimulatedCommands.command("passwd", "Creates encrypted passwords for use in NATS Server")
                         .aliases("mkpasswd", "pass", "password"))
-                .under(ping())
-                .under(report())
-                .under(request())
-                .under(ServerWatch.command())
-                .under(Unavailable.command("stream-check", "Check and display stream information")
-                        .secret())
-                .under(Unavailable.command("consumer-check", "Check and display consumer information")
-                        .secret());
+                .subcommand(ping())
+                .subcommand(report())
+                .subcommand(request())
+                .subcommand(ServerWatchAction.command())
+                .subcommand(UnsimulatedCommands.command("stream-check", "Check and display stream information")
+                        .hide())
+                .subcommand(UnsimulatedCommands.command("consumer-check", "Check and display consumer information")
+                        .hide());
     }
 
-    private static Command<Action> cluster() {
-        return Command.<Action>named("cluster", "Manage JetStream Clustering")
+    private static CliCommand<CliAction> cluster() {
+        return CliCommand.<CliAction>named("cluster", "Manage JetStream Clustering")
                 .aliases("r", "raft")
-                .under(Unavailable.command("balance", "Balance cluster connections"))
-                .under(clusterStepDown())
-                .under(clusterPeerRemove());
+                .subcommand(UnsimulatedCommands.command("balance", "Balance cluster connections"))
+                .subcommand(clusterStepDown())
+                .subcommand(clusterPeerRemove());
     }
 
-    private static Command<Action> clusterStepDown() {
-        return Command.<Action>named(
+    private static CliCommand<CliAction> clusterStepDown() {
+        return CliCommand.<CliAction>named(
                         "step-down", "Force a new leader election by standing down the current meta leader")
                 .aliases("stepdown", "sd", "elect", "down", "d")
                 .flags(
-                        Flag.text("cluster", "Request placement of the leader in a specific cluster"),
-                        Flag.text("tags", "Request placement of the leader on nodes with specific tag(s)")
-                                .many(),
-                        Flag.text("host", "Request placement of the leader on a specific node"),
-                        Flag.toggle("json", "Produce JSON output").letter('j'),
-                        Flag.toggle("force", "Force leader step down ignoring current leader")
-                                .letter('f'))
-                .runs(MetaLeadership::stepDown);
+                        CliFlag.string("cluster", "Request placement of the leader in a specific cluster"),
+                        CliFlag.string("tags", "Request placement of the leader on nodes with specific tag(s)")
+                                .asRepeatable(),
+                        CliFlag.string("host", "Request placement of the leader on a specific node"),
+                        CliFlag.bool("json", "Produce JSON output").withShortName('j'),
+                        CliFlag.bool("force", "Force leader step down ignoring current leader")
+                                .withShortName('f'))
+                .action(MetaClusterActions::stepDown);
     }
 
-    private static Command<Action> clusterPeerRemove() {
-        return Command.<Action>named("peer-remove", "Removes a server from a JetStream cluster")
+    private static CliCommand<CliAction> clusterPeerRemove() {
+        return CliCommand.<CliAction>named("peer-remove", "Removes a server from a JetStream cluster")
                 .aliases("rm", "pr")
-                .takes(Argument.text("name", "The Server Name or ID to remove from the JetStream cluster")
-                        .needed())
+                .arguments(
+                        PositionalArgument.string("name", "The Server Name or ID to remove from the JetStream cluster")
+                                .asRequired())
                 .flags(
-                        Flag.toggle("force", "Force removal without prompting").letter('f'),
-                        Flag.toggle("json", "Produce JSON output").letter('j'))
-                .runs(MetaLeadership::peerRemove);
+                        CliFlag.bool("force", "Force removal without prompting").withShortName('f'),
+                        CliFlag.bool("json", "Produce JSON output").withShortName('j'))
+                .action(MetaClusterActions::peerRemove);
     }
 
-    private static Command<Action> list() {
-        return Command.<Action>named("list", "List known servers")
+    private static CliCommand<CliAction> list() {
+        return CliCommand.<CliAction>named("list", "List known servers")
                 .aliases("ls")
-                .takes(Argument.of(Kind.UINT32, "expect", "How many servers to expect"))
+                .arguments(PositionalArgument.of(ValueType.UINT32, "expect", "How many servers to expect"))
                 .flags(
-                        Flag.toggle("json", "Produce JSON output").letter('j'),
-                        Flag.choice(
+                        CliFlag.bool("json", "Produce JSON output").withShortName('j'),
+                        CliFlag.choice(
                                         "sort",
                                         "Sort servers by a specific key"
                                                 + " (name,cluster,conns,subs,routes,gws,mem,cpu,slow,uptime,rtt",
@@ -93,44 +95,45 @@ final class ServerCommands {
                                         "slow",
                                         "uptime",
                                         "rtt")
-                                .preset("rtt"),
-                        Flag.toggle("reverse", "Reverse sort servers").letter('R'),
-                        Flag.onOff("compact", "Compact server names").preset("true"))
-                .runs(ServerReports::list);
+                                .withDefault("rtt"),
+                        CliFlag.bool("reverse", "Reverse sort servers").withShortName('R'),
+                        CliFlag.negatable("compact", "Compact server names").withDefault("true"))
+                .action(ServerReportActions::list);
     }
 
-    private static Command<Action> ping() {
-        return Command.<Action>named("ping", "Ping all servers")
-                .takes(Argument.of(Kind.UINT32, "expect", "How many servers to expect"))
+    private static CliCommand<CliAction> ping() {
+        return CliCommand.<CliAction>named("ping", "Ping all servers")
+                .arguments(PositionalArgument.of(ValueType.UINT32, "expect", "How many servers to expect"))
                 .flags(
-                        Flag.toggle("graph", "Produce a response distribution graph"),
-                        Flag.toggle("id", "Include the Server ID in the output"))
-                .runs(ServerReports::ping);
+                        CliFlag.bool("graph", "Produce a response distribution graph"),
+                        CliFlag.bool("id", "Include the Server ID in the output"))
+                .action(ServerReportActions::ping);
     }
 
-    private static Command<Action> report() {
-        return Command.<Action>named("report", "Report on various server metrics")
+    private static CliCommand<CliAction> report() {
+        return CliCommand.<CliAction>named("report", "Report on various server metrics")
                 .aliases("rep")
-                .flags(Flag.toggle("reverse", "Reverse sort connections").letter('R'))
-                .under(MonitorCommands.reportAccounts())
-                .under(MonitorCommands.reportConnections())
-                .under(MonitorCommands.reportUsage("cpu", "Report on CPU usage", MonitorReports::cpu))
-                .under(MonitorCommands.reportGateways())
-                .under(MonitorCommands.reportHealth())
-                .under(reportJetstream())
-                .under(MonitorCommands.reportLeafnodes())
-                .under(MonitorCommands.reportUsage("mem", "Report on Memory usage", MonitorReports::memory))
-                .under(MonitorCommands.reportRoutes())
-                .under(Downgrade.command());
+                .flags(CliFlag.bool("reverse", "Reverse sort connections").withShortName('R'))
+                .subcommand(MonitorCommands.reportAccounts())
+                .subcommand(MonitorCommands.reportConnections())
+                .subcommand(MonitorCommands.reportUsage("cpu", "Report on CPU usage", MonitorReportActions::cpu))
+                .subcommand(MonitorCommands.reportGateways())
+                .subcommand(MonitorCommands.reportHealth())
+                .subcommand(reportJetstream())
+                .subcommand(MonitorCommands.reportLeafnodes())
+                .subcommand(MonitorCommands.reportUsage("mem", "Report on Memory usage", MonitorReportActions::memory))
+                .subcommand(MonitorCommands.reportRoutes())
+                .subcommand(DowngradeReportAction.command());
     }
 
-    private static Command<Action> reportJetstream() {
-        return Command.<Action>named("jetstream", "Report on JetStream activity")
+    private static CliCommand<CliAction> reportJetstream() {
+        return CliCommand.<CliAction>named("jetstream", "Report on JetStream activity")
                 .aliases("jsz", "js")
-                .takes(Argument.of(Kind.INT, "limit", "Limit the responses to a certain amount of servers"))
+                .arguments(PositionalArgument.of(
+                        ValueType.INT, "limit", "Limit the responses to a certain amount of servers"))
                 .flags(
-                        Flag.text("account", "Produce the report for a specific account"),
-                        Flag.choice(
+                        CliFlag.string("account", "Produce the report for a specific account"),
+                        CliFlag.choice(
                                         "sort",
                                         "Sort by a specific property"
                                                 + " (name,cluster,streams,consumers,msgs,mbytes,mem,file,api,err",
@@ -146,59 +149,60 @@ final class ServerCommands {
                                         "store",
                                         "api",
                                         "err")
-                                .preset("cluster"),
-                        Flag.onOff("compact", "Compact server names").preset("true"),
-                        Flag.toggle("leaders", "Show details about cluster leaders")
-                                .letter('l'),
-                        Flag.text("host", "Limit the report to a specific NATS server"),
-                        Flag.text("cluster", "Limit the report to a specific Cluster"),
-                        Flag.text("tags", "Limit the report to nodes matching certain tags")
-                                .many(),
-                        Flag.of(Kind.INT, "watch", "Display the results and update it every (WATCH) seconds"))
-                .runs(ServerReports::jetStream);
+                                .withDefault("cluster"),
+                        CliFlag.negatable("compact", "Compact server names").withDefault("true"),
+                        CliFlag.bool("leaders", "Show details about cluster leaders")
+                                .withShortName('l'),
+                        CliFlag.string("host", "Limit the report to a specific NATS server"),
+                        CliFlag.string("cluster", "Limit the report to a specific Cluster"),
+                        CliFlag.string("tags", "Limit the report to nodes matching certain tags")
+                                .asRepeatable(),
+                        CliFlag.of(ValueType.INT, "watch", "Display the results and update it every (WATCH) seconds"))
+                .action(ServerReportActions::jetStream);
     }
 
-    private static Command<Action> request() {
-        return Command.<Action>named("request", "Request monitoring data from a specific server")
+    private static CliCommand<CliAction> request() {
+        return CliCommand.<CliAction>named("request", "Request monitoring data from a specific server")
                 .aliases("req")
                 .flags(
-                        Flag.of(Kind.INT, "limit", "Limit the responses to a certain amount of records")
-                                .preset("2048"),
-                        Flag.of(Kind.INT, "offset", "Start at a certain record").preset("0"),
-                        Flag.text("name", "Limit to servers matching a server name"),
-                        Flag.text("host", "Limit to servers matching a server host name"),
-                        Flag.text("cluster", "Limit to servers matching a cluster name"),
-                        Flag.text("tags", "Limit to servers with these configured tags")
-                                .many())
-                .under(MonitorCommands.requestAccounts())
-                .under(MonitorCommands.requestConnections())
-                .under(MonitorCommands.requestGateways())
-                .under(MonitorCommands.requestQueues())
-                .under(MonitorCommands.requestHealth())
-                .under(requestJetstream())
-                .under(MonitorCommands.requestKick())
-                .under(MonitorCommands.requestLeafnodes())
-                .under(Unavailable.command("profile", "Run a profile"))
-                .under(MonitorCommands.requestRaft())
-                .under(MonitorCommands.requestRoutes())
-                .under(MonitorCommands.requestSubscriptions())
-                .under(MonitorCommands.requestVariables());
+                        CliFlag.of(ValueType.INT, "limit", "Limit the responses to a certain amount of records")
+                                .withDefault("2048"),
+                        CliFlag.of(ValueType.INT, "offset", "Start at a certain record")
+                                .withDefault("0"),
+                        CliFlag.string("name", "Limit to servers matching a server name"),
+                        CliFlag.string("host", "Limit to servers matching a server host name"),
+                        CliFlag.string("cluster", "Limit to servers matching a cluster name"),
+                        CliFlag.string("tags", "Limit to servers with these configured tags")
+                                .asRepeatable())
+                .subcommand(MonitorCommands.requestAccounts())
+                .subcommand(MonitorCommands.requestConnections())
+                .subcommand(MonitorCommands.requestGateways())
+                .subcommand(MonitorCommands.requestQueues())
+                .subcommand(MonitorCommands.requestHealth())
+                .subcommand(requestJetstream())
+                .subcommand(MonitorCommands.requestKick())
+                .subcommand(MonitorCommands.requestLeafnodes())
+                .subcommand(UnsimulatedCommands.command("profile", "Run a profile"))
+                .subcommand(MonitorCommands.requestRaft())
+                .subcommand(MonitorCommands.requestRoutes())
+                .subcommand(MonitorCommands.requestSubscriptions())
+                .subcommand(MonitorCommands.requestVariables());
     }
 
-    private static Command<Action> requestJetstream() {
-        return Command.<Action>named("jetstream", "Show JetStream details")
+    private static CliCommand<CliAction> requestJetstream() {
+        return CliCommand.<CliAction>named("jetstream", "Show JetStream details")
                 .aliases("jsz", "js")
-                .takes(Argument.of(Kind.UINT32, "wait", "Wait for a certain number of responses"))
+                .arguments(PositionalArgument.of(ValueType.UINT32, "wait", "Wait for a certain number of responses"))
                 .flags(
-                        Flag.text("account", "Show statistics scoped to a specific account"),
-                        Flag.toggle("accounts", "Include details about accounts"),
-                        Flag.toggle("streams", "Include details about Streams"),
-                        Flag.toggle("consumer", "Include details about Consumers"),
-                        Flag.toggle("config", "Include details about configuration"),
-                        Flag.toggle("raft", "Include details about raft groups"),
-                        Flag.toggle("leader", "Request a response from the Meta-group leader only"),
-                        Flag.toggle("stream-leader", "Request a response from Stream leaders only"),
-                        Flag.toggle("all", "Include accounts, streams, consumers and configuration"))
-                .runs(ServerRequests::jetStream);
+                        CliFlag.string("account", "Show statistics scoped to a specific account"),
+                        CliFlag.bool("accounts", "Include details about accounts"),
+                        CliFlag.bool("streams", "Include details about Streams"),
+                        CliFlag.bool("consumer", "Include details about Consumers"),
+                        CliFlag.bool("config", "Include details about configuration"),
+                        CliFlag.bool("raft", "Include details about raft groups"),
+                        CliFlag.bool("leader", "Request a response from the Meta-group leader only"),
+                        CliFlag.bool("stream-leader", "Request a response from Stream leaders only"),
+                        CliFlag.bool("all", "Include accounts, streams, consumers and configuration"))
+                .action(JszRequestAction::jetStream);
     }
 }

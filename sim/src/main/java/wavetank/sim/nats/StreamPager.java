@@ -12,105 +12,110 @@ import wavetank.core.api.ReplayPolicy;
 import wavetank.core.api.Retention;
 import wavetank.core.api.StreamInfo;
 import wavetank.sim.json.RequestWriter;
-import wavetank.sim.nats.cli.Values;
+import wavetank.sim.nats.cli.ParsedArgs;
 import wavetank.sim.report.Humanize;
 
 /** {@code stream view}: messages of a stream page by page, through a consumer of its own (jsm.go {@code StreamPager}). */
 final class StreamPager {
-    private static final int LONGEST = 25;
-    private static final int USUAL = 10;
-    private static final long SECOND = 1_000_000;
+    private static final int MAX_PAGE_SIZE = 25;
+    private static final int DEFAULT_PAGE_SIZE = 10;
+    private static final long SECOND_MICROS = 1_000_000;
 
     /** The last message is followed by a status at once. */
-    private static final long QUIET = SECOND / 10;
+    private static final long QUIET_MICROS = SECOND_MICROS / 10;
 
-    private static final long NANOS = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-    private final Session session;
-    private final Values values;
-    private final JetStreamApi api;
+    private final CliSession session;
+    private final ParsedArgs args;
+    private final JsmClient api;
 
-    private StreamPager(Session session) throws Failure {
+    private StreamPager(CliSession session) throws CommandException {
         this.session = session;
-        this.values = session.values();
+        this.args = session.args();
         this.api = session.jetStream();
     }
 
-    static int run(Session session) throws Failure {
+    static int run(CliSession session) throws CommandException {
         if (!session.isInteractive()) {
-            throw Failure.of("interactive stream paging requires a valid terminal");
+            throw CommandException.of("interactive stream paging requires a valid terminal");
         }
         return new StreamPager(session).run();
     }
 
-    private int run() throws Failure {
-        int size = size();
-        Pick.Stream picked = new Pick(session, api, false).stream(values.argument("stream"));
-        StreamInfo stream = StreamReports.loaded(api, picked, "");
+    private int run() throws CommandException {
+        int size = pageSize();
+        AssetSelector.SelectedStream selected =
+                new AssetSelector(session, api, false).selectStream(args.argument("stream"));
+        StreamInfo stream = StreamInfoActions.loadInfo(api, selected, "");
         if (stream.config().retention() != Retention.LIMITS) {
-            throw Failure.of("the simulator pages streams with limits only");
+            throw CommandException.of("the simulator pages streams with limits only");
         }
-        ConsumerConfig config = consumer();
-        api.createConsumer(picked.name(), config);
+        ConsumerConfig config = consumerConfig();
+        api.createConsumer(selected.name(), config);
         try {
             boolean more = true;
             while (more) {
-                more = page(picked.name(), config.name(), size);
+                more = showPage(selected.name(), config.name(), size);
             }
         } finally {
-            forget(picked.name(), config.name());
+            deleteConsumerQuietly(selected.name(), config.name());
         }
         return 0;
     }
 
     /** If that fails, the server removes the consumer in an hour. */
-    private void forget(String stream, String consumer) {
+    private void deleteConsumerQuietly(String stream, String consumer) {
         try {
             api.deleteConsumer(stream, consumer);
-        } catch (Failure e) {
-            assert !e.text().isEmpty();
+        } catch (CommandException e) {
+            assert !e.message().isEmpty();
         }
     }
 
-    private int size() throws Failure {
-        long wanted = values.argument("size").isEmpty() ? USUAL : values.numberArgument("size");
-        if (wanted > LONGEST) {
+    private int pageSize() throws CommandException {
+        long requested = args.argument("size").isEmpty() ? DEFAULT_PAGE_SIZE : args.numberArgument("size");
+        if (requested > MAX_PAGE_SIZE) {
             session.log("Page size is limited to 25, setting to 25...");
         }
-        return (int) Math.min(wanted, LONGEST);
+        return (int) Math.min(requested, MAX_PAGE_SIZE);
     }
 
-    private ConsumerConfig consumer() throws Failure {
+    private ConsumerConfig consumerConfig() throws CommandException {
         Instant now = session.now();
         ConsumerConfig.Builder config = ConsumerConfig.builder();
         config.description = "JSM Stream Pager";
         config.name = "stream_pager_" + now.getEpochSecond() + now.getNano();
         config.durableName = config.name;
         config.ackPolicy = AckPolicy.EXPLICIT;
-        config.ackWaitNanos = 30 * NANOS;
+        config.ackWaitNanos = 30 * NANOS_PER_SECOND;
         config.replayPolicy = ReplayPolicy.INSTANT;
-        config.filterSubject = values.text("subject").isEmpty() ? ">" : values.text("subject");
-        config.inactiveThresholdNanos = 3_600 * NANOS;
+        config.filterSubject = args.string("subject").isEmpty() ? ">" : args.string("subject");
+        config.inactiveThresholdNanos = 3_600 * NANOS_PER_SECOND;
         config.numReplicas = 1;
         config.memStorage = true;
-        if (values.duration("since") > 0) {
+        if (args.durationNanos("since") > 0) {
             config.deliverPolicy = DeliverPolicy.BY_START_TIME;
-            config.optStartTime = now.minusNanos(values.duration("since"));
-        } else if (values.number("id") > 0) {
+            config.optStartTime = now.minusNanos(args.durationNanos("since"));
+        } else if (args.number("id") > 0) {
             config.deliverPolicy = DeliverPolicy.BY_START_SEQUENCE;
-            config.optStartSeq = values.number("id");
+            config.optStartSeq = args.number("id");
         }
         return config.build();
     }
 
     /** Gives whether another page is wanted. */
-    private boolean page(String stream, String consumer, int size) throws Failure {
+    private boolean showPage(String stream, String consumer, int size) throws CommandException {
         Payload body = RequestWriter.write(new ApiRequest.Next(size, 0, true, 0, 0));
-        String subject = api.subject("CONSUMER.MSG.NEXT." + stream + "." + consumer);
-        List<Connection.Reply> page = session.connection()
-                .requestMany(subject, Headers.NONE, body, new Connection.Gather(size, 5 * SECOND, QUIET));
+        String subject = api.apiSubject("CONSUMER.MSG.NEXT." + stream + "." + consumer);
+        List<CliConnection.Message> page = session.connection()
+                .requestMany(
+                        subject,
+                        Headers.NONE,
+                        body,
+                        new CliConnection.GatherLimits(size, 5 * SECOND_MICROS, QUIET_MICROS));
         int shown = 0;
-        for (Connection.Reply message : page) {
+        for (CliConnection.Message message : page) {
             if (message.headers().get("Status").isEmpty()) {
                 session.connection().publish(message.reply(), Headers.NONE, Payload.of("+ACK"));
                 show(message);
@@ -124,12 +129,12 @@ final class StreamPager {
         return session.confirm("Next Page?", true);
     }
 
-    private void show(Connection.Reply message) {
-        if (values.on("raw")) {
+    private void show(CliConnection.Message message) {
+        if (args.isTrue("raw")) {
             session.printLine(message.payload().text());
             return;
         }
-        Delivery delivery = Delivery.of(message.reply());
+        DeliveryMetadata delivery = DeliveryMetadata.parse(message.reply());
         session.printLine(
                 delivery == null
                         ? "Subject: " + message.subject() + " Reply: " + message.reply()
@@ -137,9 +142,11 @@ final class StreamPager {
                                 + Humanize.localTime(delivery.time(), session.zone()));
         if (!message.headers().isEmpty()) {
             session.printLine("");
-            message.headers().fields().forEach(each -> session.printLine("  " + each.name() + ": " + each.value()));
+            message.headers()
+                    .fields()
+                    .forEach(header -> session.printLine("  " + header.name() + ": " + header.value()));
         }
         String stream = delivery == null ? "" : delivery.stream();
-        session.print(new Bodies(session).block(message.payload(), message.subject(), stream));
+        session.print(new BodyFormatter(session).formatBlock(message.payload(), message.subject(), stream));
     }
 }

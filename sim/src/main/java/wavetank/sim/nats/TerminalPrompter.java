@@ -16,7 +16,7 @@ import org.jline.utils.NonBlockingReader;
  * Ctrl-C ends the question.
  */
 public final class TerminalPrompter implements Prompter {
-    private static final Pattern PAINT = Pattern.compile("\u001b\\[[0-9;]*m");
+    private static final Pattern SGR_SEQUENCE = Pattern.compile("\u001b\\[[0-9;]*m");
     private static final String ERASE_LINE = "\u001b[0G\u001b[2K";
     private static final String LINE_UP = "\u001b[1A";
 
@@ -27,79 +27,79 @@ public final class TerminalPrompter implements Prompter {
     private static final int ESCAPE = 27;
     private static final int UP = -10;
     private static final int DOWN = -11;
-    private static final int ROWS_AROUND_A_LIST = 4;
-    private static final int HEIGHT_UNKNOWN = 40;
+    private static final int RESERVED_ROWS = 4;
+    private static final int DEFAULT_HEIGHT = 40;
 
     private final Terminal terminal;
-    private final boolean colour;
-    private PromptLook look = PromptLook.MODERN;
+    private final boolean color;
+    private PromptTheme theme = PromptTheme.MODERN;
 
-    /** @param colour whether escape sequences for colour are wanted */
-    public TerminalPrompter(Terminal terminal, boolean colour) {
+    /** @param color whether escape sequences for colour are wanted */
+    public TerminalPrompter(Terminal terminal, boolean color) {
         this.terminal = terminal;
-        this.colour = colour;
+        this.color = color;
     }
 
     @Override
-    public boolean canAsk() {
+    public boolean isInteractive() {
         return true;
     }
 
     @Override
-    public void wear(PromptLook chosen) {
-        look = chosen;
+    public void setTheme(PromptTheme newTheme) {
+        theme = newTheme;
     }
 
     /** What a question does until it is answered. */
-    private interface Asked<T> {
-        T answer() throws UnansweredException;
+    private interface Interaction<T> {
+        T run() throws AbortedException;
     }
 
     /**
      * Keys are taken one by one from before the question is shown until it is answered: the terminal itself shows none of them, however
      * quickly they come. Ctrl-C is a key, too, which would otherwise end the process.
      */
-    private <T> T raw(Asked<T> question) throws UnansweredException {
-        Attributes before = terminal.enterRawMode();
+    private <T> T inRawMode(Interaction<T> interaction) throws AbortedException {
+        Attributes saved = terminal.enterRawMode();
         try {
-            Attributes now = terminal.getAttributes();
-            now.setLocalFlag(Attributes.LocalFlag.ISIG, false);
-            terminal.setAttributes(now);
-            return question.answer();
+            Attributes attributes = terminal.getAttributes();
+            attributes.setLocalFlag(Attributes.LocalFlag.ISIG, false);
+            terminal.setAttributes(attributes);
+            return interaction.run();
         } finally {
-            terminal.setAttributes(before);
+            terminal.setAttributes(saved);
         }
     }
 
     @Override
-    public String input(Input question) throws UnansweredException {
-        return raw(() -> entered(question));
+    public String input(Input question) throws AbortedException {
+        return inRawMode(() -> promptInput(question));
     }
 
     @Override
-    public boolean confirm(Confirm question) throws UnansweredException {
-        return raw(() -> confirmed(question));
+    public boolean confirm(Confirm question) throws AbortedException {
+        return inRawMode(() -> promptConfirm(question));
     }
 
     @Override
-    public String select(Select question) throws UnansweredException {
-        return raw(() -> selected(question));
+    public String select(Select question) throws AbortedException {
+        return inRawMode(() -> promptSelect(question));
     }
 
     /** Ctrl-D at the beginning of a line ends the input, and so does Ctrl-C. */
     @Override
-    public String line() {
+    public String readLine() {
         try {
-            return raw(this::typed);
-        } catch (UnansweredException e) {
+            return inRawMode(this::readRawLine);
+        } catch (AbortedException e) {
             return "";
         }
     }
 
-    private String typed() throws UnansweredException {
+    private String readRawLine() throws AbortedException {
         StringBuilder typed = new StringBuilder();
         while (true) {
-            int key = key();
+            int key = readKey();
             if (isEnter(key)) {
                 write("\r\n");
                 return typed.append('\n').toString();
@@ -107,54 +107,54 @@ public final class TerminalPrompter implements Prompter {
             if (key == END_OF_INPUT && typed.length() == 0) {
                 return "";
             }
-            edit(typed, key);
+            applyKey(typed, key);
             write(ERASE_LINE + typed);
         }
     }
 
-    private String entered(Input question) throws UnansweredException {
+    private String promptInput(Input question) throws AbortedException {
         while (true) {
-            String answer = line(question);
-            if (!answer.isEmpty() || !question.required()) {
-                settle(question.message() + " ", answer);
-                return answer;
+            String value = editLine(question);
+            if (!value.isEmpty() || !question.required()) {
+                printFinalLine(question.message() + " ", value);
+                return value;
             }
-            write(ERASE_LINE + look.complaint("X Sorry, your reply was invalid: Value is required") + "\r\n");
+            write(ERASE_LINE + theme.error("X Sorry, your reply was invalid: Value is required") + "\r\n");
         }
     }
 
-    private String line(Input question) throws UnansweredException {
+    private String editLine(Input question) throws AbortedException {
         StringBuilder typed = new StringBuilder();
-        boolean helped = false;
+        boolean helpShown = false;
         while (true) {
-            write(ERASE_LINE + asked(question, helped) + typed);
-            int key = key();
+            write(ERASE_LINE + formatPrompt(question, helpShown) + typed);
+            int key = readKey();
             if (isEnter(key)) {
-                return typed.length() == 0 ? question.preset() : typed.toString();
+                return typed.length() == 0 ? question.defaultValue() : typed.toString();
             }
             if (key == '?' && typed.length() == 0 && !question.help().isEmpty()) {
-                helped = showHelp(helped, question.help());
+                helpShown = showHelp(helpShown, question.help());
             } else {
-                edit(typed, key);
+                applyKey(typed, key);
             }
         }
     }
 
-    private String asked(Input question, boolean helped) {
-        return look.question()
-                + look.message(question.message() + " ")
-                + (question.help().isEmpty() || helped ? "" : look.hint("[? for help]") + " ")
-                + (question.preset().isEmpty() ? "" : look.preset("(" + question.preset() + ") "));
+    private String formatPrompt(Input question, boolean helpShown) {
+        return theme.questionIcon()
+                + theme.message(question.message() + " ")
+                + (question.help().isEmpty() || helpShown ? "" : theme.hint("[? for help]") + " ")
+                + (question.defaultValue().isEmpty() ? "" : theme.defaultValue("(" + question.defaultValue() + ") "));
     }
 
-    private boolean showHelp(boolean already, String help) {
-        if (!already) {
-            write(ERASE_LINE + look.hint("? " + help) + "\r\n");
+    private boolean showHelp(boolean alreadyShown, String help) {
+        if (!alreadyShown) {
+            write(ERASE_LINE + theme.hint("? " + help) + "\r\n");
         }
         return true;
     }
 
-    private static void edit(StringBuilder typed, int key) {
+    private static void applyKey(StringBuilder typed, int key) {
         if (key == BACKSPACE || key == DELETE) {
             typed.setLength(Math.max(0, typed.length() - 1));
         } else if (key >= ' ') {
@@ -162,83 +162,83 @@ public final class TerminalPrompter implements Prompter {
         }
     }
 
-    private boolean confirmed(Confirm question) throws UnansweredException {
+    private boolean promptConfirm(Confirm question) throws AbortedException {
         StringBuilder typed = new StringBuilder();
         while (true) {
             write(ERASE_LINE
-                    + look.question()
-                    + look.message(question.message() + " ")
-                    + look.preset(question.preset() ? "(Y/n) " : "(y/N) ")
+                    + theme.questionIcon()
+                    + theme.message(question.message() + " ")
+                    + theme.defaultValue(question.defaultValue() ? "(Y/n) " : "(y/N) ")
                     + typed);
-            int key = key();
+            int key = readKey();
             if (!isEnter(key)) {
-                edit(typed, key);
+                applyKey(typed, key);
                 continue;
             }
             String word = typed.toString().toLowerCase(Locale.ROOT);
             boolean yes = word.equals("y") || word.equals("yes");
             if (yes || word.isEmpty() || word.equals("n") || word.equals("no")) {
-                boolean answer = word.isEmpty() ? question.preset() : yes;
-                settle(question.message() + " ", answer ? "Yes" : "No");
-                return answer;
+                boolean value = word.isEmpty() ? question.defaultValue() : yes;
+                printFinalLine(question.message() + " ", value ? "Yes" : "No");
+                return value;
             }
             write(ERASE_LINE
-                    + look.complaint("X Sorry, your reply was invalid: \"" + typed
+                    + theme.error("X Sorry, your reply was invalid: \"" + typed
                             + "\" is not a valid answer, please try again.")
                     + "\r\n");
             typed.setLength(0);
         }
     }
 
-    private String selected(Select question) throws UnansweredException {
+    private String promptSelect(Select question) throws AbortedException {
         StringBuilder filter = new StringBuilder();
-        List<String> shown = question.options();
-        int focus = Math.max(0, shown.indexOf(question.focused()));
-        boolean helped = question.help().isEmpty();
+        List<String> visible = question.options();
+        int focus = Math.max(0, visible.indexOf(question.defaultOption()));
+        boolean helpShown = question.help().isEmpty();
         while (true) {
-            int lines = draw(question.message(), helped, filter, shown, focus);
-            int key = key(false);
-            if (isEnter(key) && !shown.isEmpty()) {
+            int lines = draw(question.message(), helpShown, filter, visible, focus);
+            int key = readKey(false);
+            if (isEnter(key) && !visible.isEmpty()) {
                 erase(lines);
-                settle(question.message(), " " + shown.get(focus));
-                return shown.get(focus);
+                printFinalLine(question.message(), " " + visible.get(focus));
+                return visible.get(focus);
             }
-            if (key == '?' && !helped) {
+            if (key == '?' && !helpShown) {
                 erase(lines);
-                helped = showHelp(false, question.help());
+                helpShown = showHelp(false, question.help());
                 continue;
             }
             if (key == UP || key == DOWN) {
                 int step = key == UP ? -1 : 1;
-                focus = shown.isEmpty() ? 0 : Math.floorMod(focus + step, shown.size());
+                focus = visible.isEmpty() ? 0 : Math.floorMod(focus + step, visible.size());
             } else if (!isEnter(key)) {
-                edit(filter, key);
-                shown = filtered(question.options(), filter.toString());
+                applyKey(filter, key);
+                visible = filterOptions(question.options(), filter.toString());
                 focus = 0;
             }
             erase(lines);
         }
     }
 
-    private static List<String> filtered(List<String> options, String filter) {
-        String wanted = filter.toLowerCase(Locale.ROOT);
+    private static List<String> filterOptions(List<String> options, String filter) {
+        String needle = filter.toLowerCase(Locale.ROOT);
         return options.stream()
-                .filter(o -> o.toLowerCase(Locale.ROOT).contains(wanted))
+                .filter(o -> o.toLowerCase(Locale.ROOT).contains(needle))
                 .toList();
     }
 
     /** Gives the number of lines written. */
-    private int draw(String message, boolean helped, StringBuilder filter, List<String> shown, int focus) {
-        String hint = helped
+    private int draw(String message, boolean helpShown, StringBuilder filter, List<String> visible, int focus) {
+        String hint = helpShown
                 ? "[Use arrows to move, type to filter]"
                 : "[Use arrows to move, type to filter, ? for more help]";
         List<String> lines = new ArrayList<>();
-        lines.add(look.question() + look.message(message) + (filter.length() == 0 ? "" : " " + filter) + "  "
-                + look.hint(hint));
-        int page = Math.max(1, Math.min(shown.size(), height() - ROWS_AROUND_A_LIST));
-        int first = Math.max(0, Math.min(focus - page / 2, shown.size() - page));
-        for (int i = first; i < Math.min(first + page, shown.size()); i++) {
-            lines.add(look.option(shown.get(i), i == focus));
+        lines.add(theme.questionIcon() + theme.message(message) + (filter.length() == 0 ? "" : " " + filter) + "  "
+                + theme.hint(hint));
+        int page = Math.max(1, Math.min(visible.size(), height() - RESERVED_ROWS));
+        int first = Math.max(0, Math.min(focus - page / 2, visible.size() - page));
+        for (int i = first; i < Math.min(first + page, visible.size()); i++) {
+            lines.add(theme.option(visible.get(i), i == focus));
         }
         write(ERASE_LINE + String.join("\r\n", lines) + "\r\n");
         return lines.size();
@@ -249,17 +249,17 @@ public final class TerminalPrompter implements Prompter {
     }
 
     private int height() {
-        return terminal.getHeight() > 0 ? terminal.getHeight() : HEIGHT_UNKNOWN;
+        return terminal.getHeight() > 0 ? terminal.getHeight() : DEFAULT_HEIGHT;
     }
 
     /** The line that stays. */
-    private void settle(String message, String answer) {
-        write(ERASE_LINE + look.question() + look.message(message) + look.hint(answer) + "\r\n");
+    private void printFinalLine(String message, String value) {
+        write(ERASE_LINE + theme.questionIcon() + theme.message(message) + theme.hint(value) + "\r\n");
     }
 
     private void write(String text) {
         PrintWriter out = terminal.writer();
-        out.print(colour ? text : PAINT.matcher(text).replaceAll(""));
+        out.print(color ? text : SGR_SEQUENCE.matcher(text).replaceAll(""));
         out.flush();
     }
 
@@ -269,26 +269,26 @@ public final class TerminalPrompter implements Prompter {
         return key == '\r' || key == '\n';
     }
 
-    private int key() throws UnansweredException {
-        return key(true);
+    private int readKey() throws AbortedException {
+        return readKey(true);
     }
 
-    /** @param within whether the cursor stands in a line: an end without an answer leaves it */
-    private int key(boolean within) throws UnansweredException {
-        String leave = within ? "\r\n" : "";
+    /** @param midLine whether the cursor stands in a line: an end without an answer leaves it */
+    private int readKey(boolean midLine) throws AbortedException {
+        String lineEnd = midLine ? "\r\n" : "";
         try {
             NonBlockingReader in = terminal.reader();
             int key = in.read();
             if (key == ESCAPE) {
-                key = arrow(in);
+                key = readArrowKey(in);
             }
             if (key == INTERRUPT) {
-                write(leave);
-                throw new UnansweredException("interrupt");
+                write(lineEnd);
+                throw new AbortedException("interrupt");
             }
             if (key == END_OF_INPUT || key == NonBlockingReader.EOF) {
-                write(leave);
-                throw new UnansweredException("EOF");
+                write(lineEnd);
+                throw new AbortedException("EOF");
             }
             return key;
         } catch (IOException e) {
@@ -297,7 +297,7 @@ public final class TerminalPrompter implements Prompter {
     }
 
     /** What follows an escape: an arrow, or something that means nothing here. */
-    private static int arrow(NonBlockingReader in) throws IOException {
+    private static int readArrowKey(NonBlockingReader in) throws IOException {
         in.read();
         int code = in.read();
         return code == 'A' ? UP : code == 'B' ? DOWN : 0;

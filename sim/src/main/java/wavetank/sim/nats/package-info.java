@@ -1,16 +1,16 @@
 /**
  * The {@code nats} tool: a command line goes in, requests go out by subject, answers come back as bytes, the text of the real tool comes
- * out. It talks to a cluster only through {@link wavetank.sim.nats.Connection}, so it cannot tell a simulated one from a
+ * out. It talks to a cluster only through {@link wavetank.sim.nats.CliConnection}, so it cannot tell a simulated one from a
  * captured or a real one; it must not know any type of the simulator.
  *
- * <p>{@link wavetank.sim.nats.NatsTool} runs one command. Around it stand {@link wavetank.sim.nats.ToolIo} (where text goes, who answers
- * questions: {@link wavetank.sim.nats.Prompter}) and {@link wavetank.sim.nats.ToolEnvironment} (style, zone, variables, who
- * connects). {@code CommandTree} is the whole tool as data, read by {@link wavetank.sim.nats.cli}. A command is an {@code Action} on a
- * {@code Session}; {@code JetStreamApi} and {@code SystemApi} make its requests, {@code Pick} finds the stream or consumer it
- * means, {@code Bucket} and {@code ObjectStore} are streams as key-value buckets and object stores, {@code Balancer} spreads leaders,
- * {@code Failure} is its end by an error, {@code wavetank.sim.report} renders what it learned.
+ * <p>{@link wavetank.sim.nats.NatsCli} runs one command. Around it stand {@link wavetank.sim.nats.CommandIo} (where text goes, who answers
+ * questions: {@link wavetank.sim.nats.Prompter}) and {@link wavetank.sim.nats.CliEnvironment} (style, zone, variables, who
+ * connects). {@code NatsCommandTree} is the whole tool as data, read by {@link wavetank.sim.nats.cli}. A command is an {@code CliAction} on a
+ * {@code CliSession}; {@code JsmClient} and {@code SystemClient} make its requests, {@code AssetSelector} finds the stream or consumer it
+ * means, {@code KvBucket} and {@code ObjectBucket} are streams as key-value buckets and object stores, {@code LeaderBalancer} spreads leaders,
+ * {@code CommandException} is its end by an error, {@code wavetank.sim.report} renders what it learned.
  *
- * <p>At a terminal {@link wavetank.sim.nats.TerminalPrompter} asks, painted by a {@link wavetank.sim.nats.PromptLook}.
+ * <p>At a terminal {@link wavetank.sim.nats.TerminalPrompter} asks, painted by a {@link wavetank.sim.nats.PromptTheme}.
  *
  * <p>Flows, flags and requests are those of natscli v0.4.0 in every style; styles differ in texts, questions and a few
  * refusals.

@@ -22,7 +22,7 @@ public record Impairment(double loss, double duplicate, double reorder, long ban
     }
 
     /** How long so many bytes take to leave, µs. */
-    public long transmission(int bytes) {
+    public long transmissionTime(int bytes) {
         return bandwidth == UNLIMITED ? 0 : Math.multiplyExact((long) bytes, Micros.SECOND) / bandwidth;
     }
 }

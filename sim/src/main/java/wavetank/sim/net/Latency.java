@@ -14,76 +14,78 @@ public final class Latency {
     /** z of the 99th percentile of the normal distribution. */
     private static final double Z99 = 2.3263478740408408;
 
-    private static final char[] NONE = {};
+    private static final char[] EMPTY_TABLE = {};
 
     /** µs, if all fit: a table as narrow as it can be, since it lies in the innermost cache. */
-    private final char[] narrow;
+    private final char[] charTable;
 
-    /** In units of 2^{@link #shift} µs, if {@link #narrow} does not do. */
-    private final int[] wide;
+    /** In units of 2^{@link #shift} µs, if {@link #charTable} does not do. */
+    private final int[] intTable;
 
     private final int shift;
     private final boolean isFixed;
     private final long max;
-    private final String text;
+    private final String description;
 
     /** {@code micros}: in ascending order. */
-    private Latency(long[] micros, String text) {
+    private Latency(long[] micros, String description) {
         long largest = micros[SIZE - 1];
         boolean fits = largest <= Character.MAX_VALUE;
         this.shift = Math.max(0, Integer.SIZE + 1 - Long.numberOfLeadingZeros(largest));
-        this.narrow = fits ? new char[SIZE] : NONE;
-        this.wide = new int[fits ? 0 : SIZE];
+        this.charTable = fits ? new char[SIZE] : EMPTY_TABLE;
+        this.intTable = new int[fits ? 0 : SIZE];
         for (int i = 0; i < SIZE; i++) {
             if (fits) {
-                narrow[i] = (char) micros[i];
+                charTable[i] = (char) micros[i];
             } else {
-                wide[i] = (int) (micros[i] >> shift);
+                intTable[i] = (int) (micros[i] >> shift);
             }
         }
         this.isFixed = at(0) == at(SIZE - 1);
         this.max = at(SIZE - 1);
-        this.text = text;
+        this.description = description;
     }
 
     /** Always the same. */
     public static Latency fixed(long micros) {
-        long[] one = new long[SIZE];
-        Arrays.fill(one, micros);
-        return new Latency(one, micros + "us");
+        long[] table = new long[SIZE];
+        Arrays.fill(table, micros);
+        return new Latency(table, micros + "us");
     }
 
     /** Uniform in [from, to]. */
     public static Latency uniform(long from, long to) {
-        return table(p -> from + p * (to - from), "uniform " + from + "us.." + to + "us");
+        return fromQuantileFunction(p -> from + p * (to - from), "uniform " + from + "us.." + to + "us");
     }
 
     /** Normal, cut at 0. */
     public static Latency normal(long mean, long deviation) {
-        return table(p -> mean + deviation * normalQuantile(p), "normal(" + mean + "us, " + deviation + "us)");
+        return fromQuantileFunction(
+                p -> mean + deviation * normalQuantile(p), "normal(" + mean + "us, " + deviation + "us)");
     }
 
     /** At least {@code min}, exponential above it, {@code mean} in all. */
     public static Latency exponential(long min, long mean) {
-        return table(p -> min - (mean - min) * StrictMath.log(1 - p), "exp(" + min + "us, " + mean + "us)");
+        return fromQuantileFunction(
+                p -> min - (mean - min) * StrictMath.log(1 - p), "exp(" + min + "us, " + mean + "us)");
     }
 
     /** Lognormal by its median and its 99th percentile. */
     public static Latency lognormal(long median, long p99) {
         double sigma = StrictMath.log((double) p99 / median) / Z99;
-        return table(
+        return fromQuantileFunction(
                 p -> median * StrictMath.exp(sigma * normalQuantile(p)), "lognormal(" + median + "us, " + p99 + "us)");
     }
 
     /** By its quantiles at equal steps from 0 to 1, linear between; at least two. */
     public static Latency quantiles(List<Long> values) {
-        return table(
+        return fromQuantileFunction(
                 p -> {
                     double at = p * (values.size() - 1);
                     int below = (int) at;
-                    double part = at - below;
+                    double fraction = at - below;
                     int above = Math.min(below + 1, values.size() - 1);
-                    return values.get(below) * (1 - part) + values.get(above) * part;
+                    return values.get(below) * (1 - fraction) + values.get(above) * fraction;
                 },
                 "quantiles " + values);
     }
@@ -92,12 +94,12 @@ public final class Latency {
         double at(double probability);
     }
 
-    private static Latency table(Quantile quantile, String text) {
+    private static Latency fromQuantileFunction(Quantile quantile, String description) {
         long[] table = new long[SIZE];
         for (int i = 0; i < SIZE; i++) {
             table[i] = Math.max(0, Math.round(quantile.at((i + 0.5) / SIZE)));
         }
-        return new Latency(table, text);
+        return new Latency(table, description);
     }
 
     /** The delay that belongs to these random bits, µs. */
@@ -106,7 +108,7 @@ public final class Latency {
     }
 
     private long at(int i) {
-        return narrow.length != 0 ? narrow[i] : (long) wide[i] << shift;
+        return charTable.length != 0 ? charTable[i] : (long) intTable[i] << shift;
     }
 
     /** Whether there is only one delay, so that nothing need be drawn. */
@@ -166,6 +168,6 @@ public final class Latency {
 
     @Override
     public String toString() {
-        return text;
+        return description;
     }
 }

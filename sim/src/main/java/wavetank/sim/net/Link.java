@@ -14,12 +14,12 @@ import wavetank.core.kernel.RandomSource;
  */
 public final class Link {
     /** When TCP sends a lost message again, and the longest time between two attempts, µs. */
-    public static final long RETRANSMISSION = 200 * Micros.MILLISECOND;
+    public static final long INITIAL_RTO = 200 * Micros.MILLISECOND;
 
-    public static final long MAX_RETRANSMISSION = 120 * Micros.SECOND;
+    public static final long MAX_RTO = 120 * Micros.SECOND;
 
     /** Something that is to leave at {@code departure}, and then takes {@code latency}, µs. */
-    public record Parcel(Event event, long departure, long latency, int bytes) {}
+    public record QueuedMessage(Event event, long departure, long latency, int bytes) {}
 
     private final int number;
     private boolean connected;
@@ -46,24 +46,24 @@ public final class Link {
     private boolean impaired;
 
     /** Whether something has been wrong with it, and may still show. */
-    private boolean troubled;
+    private boolean degraded;
 
     /** What waits to leave, since little fits through at a time. */
-    private final Deque<Parcel> queue = new ArrayDeque<>();
+    private final Deque<QueuedMessage> queue = new ArrayDeque<>();
 
     /** When the datagrams leave that have not yet; kept where there is room for so many only. */
-    private final LongArrayFIFOQueue leaving = new LongArrayFIFOQueue(0);
+    private final LongArrayFIFOQueue datagramDepartures = new LongArrayFIFOQueue(0);
 
     /** A lost message, and all behind it, that wait to be sent again; null = none do. */
-    private @Nullable Deque<Event> unsent;
+    private @Nullable Deque<Event> retransmitQueue;
 
     /** When all that was sent while something was wrong with it has left, and when the last of it arrives. */
-    private long sentAt;
+    private long transmitterFreeAt;
 
     private long lastArrival;
 
     /** How many messages have left while something was wrong with it: a coordinate of their draws. */
-    private long sent;
+    private long impairedSendCount;
 
     private @Nullable Deque<Event> stalled;
 
@@ -90,9 +90,9 @@ public final class Link {
         return latency;
     }
 
-    /** How long what leaves at that time is under way, µs. {@code draws}: what the draws of its sender on this link have in common. */
-    public long delay(long draws, long departure) {
-        return latency.sample(RandomSource.bits(draws, departure));
+    /** How long what leaves at that time is under way, µs. {@code randomStream}: what the draws of its sender on this link have in common. */
+    public long delay(long randomStream, long departure) {
+        return latency.sample(RandomSource.bits(randomStream, departure));
     }
 
     public void setLatency(Latency value) {
@@ -103,21 +103,21 @@ public final class Link {
 
     void connect(boolean up) {
         if (!up || draining) {
-            lose();
+            resetConnection();
         }
         connected = up;
         draining = false;
     }
 
-    private void lose() {
+    private void resetConnection() {
         connection++;
         stalled = null;
         openAt = 0;
         blockedUntil = cuts > 0 ? Micros.NEVER : 0;
-        unsent = null;
+        retransmitQueue = null;
         queue.clear();
-        leaving.clear();
-        sentAt = 0;
+        datagramDepartures.clear();
+        transmitterFreeAt = 0;
         lastArrival = 0;
     }
 
@@ -127,8 +127,8 @@ public final class Link {
     }
 
     /** Whether what left on that connection arrives now: it still stands, and nothing must wait. */
-    public boolean delivers(int sentOn, long now) {
-        return sentOn == connection && !isBlocked(now);
+    public boolean canDeliver(int sentOnConnection, long now) {
+        return sentOnConnection == connection && !isBlocked(now);
     }
 
     // ---- cuts
@@ -156,27 +156,27 @@ public final class Link {
         return now < openAt ? openAt : blockedUntil;
     }
 
-    /** One fault more cuts it; {@code loses}: what is sent is lost and must be sent again, it does not wait on the way. */
-    public void cut(long now, boolean loses) {
+    /** One fault more cuts it; {@code dropsMessages}: what is sent is lost and must be sent again, it does not wait on the way. */
+    public void cut(long now, boolean dropsMessages) {
         if (cuts++ == 0) {
             cutSince = now;
             lostAt = Micros.NEVER;
             blockedUntil = Micros.NEVER;
         }
-        if (loses) {
+        if (dropsMessages) {
             lostAt = Math.min(lostAt, now);
         }
     }
 
     /** Keeps a message that has arrived while it is cut. */
     public void stall(Event message) {
-        stalled = with(stalled, message);
+        stalled = append(stalled, message);
     }
 
-    private static Deque<Event> with(@Nullable Deque<Event> waiting, Event message) {
-        Deque<Event> all = waiting == null ? new ArrayDeque<>() : waiting;
-        all.add(message);
-        return all;
+    private static Deque<Event> append(@Nullable Deque<Event> waiting, Event message) {
+        Deque<Event> messages = waiting == null ? new ArrayDeque<>() : waiting;
+        messages.add(message);
+        return messages;
     }
 
     /** Takes away what is stalled; null = nothing is. */
@@ -206,11 +206,11 @@ public final class Link {
 
     /** TCP tries again 0.2 s after a loss, then at twice the distance each time. */
     private static long nextRetransmission(long lostAt, long now) {
-        long wait = RETRANSMISSION;
-        long at = lostAt + wait;
+        long timeout = INITIAL_RTO;
+        long at = lostAt + timeout;
         while (at < now) {
-            wait = Math.min(wait * 2, MAX_RETRANSMISSION);
-            at += wait;
+            timeout = Math.min(timeout * 2, MAX_RTO);
+            at += timeout;
         }
         return at;
     }
@@ -218,13 +218,13 @@ public final class Link {
     // ---- impairments
 
     /** Whether messages take their latency, and nothing else happens to them. */
-    public boolean isPlain(long now) {
-        return !troubled || hasRecovered(now);
+    public boolean isUnimpaired(long now) {
+        return !degraded || hasRecovered(now);
     }
 
     private boolean hasRecovered(long now) {
-        troubled = impaired || isRetransmitting() || !queue.isEmpty() || now < lastArrival;
-        return !troubled;
+        degraded = impaired || isRetransmitting() || !queue.isEmpty() || now < lastArrival;
+        return !degraded;
     }
 
     public Impairment impairment() {
@@ -234,60 +234,60 @@ public final class Link {
     public void impair(Impairment value) {
         impairment = value;
         impaired = !value.isNone();
-        troubled |= impaired;
+        degraded |= impaired;
     }
 
     /** The number of the next message that leaves while something is wrong. */
-    public long nextSent() {
-        return sent++;
+    public long nextSendNumber() {
+        return impairedSendCount++;
     }
 
     /** What waits to leave, the first one on its way out. */
-    public Deque<Parcel> queue() {
+    public Deque<QueuedMessage> queue() {
         return queue;
     }
 
     /** How long so many bytes take to leave, µs. */
-    public long transmission(int bytes) {
-        return impairment.transmission(bytes);
+    public long transmissionTime(int bytes) {
+        return impairment.transmissionTime(bytes);
     }
 
     /** Whether a datagram that is to leave at that time still finds room behind those that wait. */
     public boolean hasRoom(long departure) {
-        while (!leaving.isEmpty() && leaving.firstLong() <= departure) {
-            leaving.dequeueLong();
+        while (!datagramDepartures.isEmpty() && datagramDepartures.firstLong() <= departure) {
+            datagramDepartures.dequeueLong();
         }
-        return leaving.size() < impairment.capacity();
+        return datagramDepartures.size() < impairment.capacity();
     }
 
     /** So many bytes are to leave at that time; gives when the last of them does: after those before them, as fast as they fit through. */
     public long transmit(long departure, int bytes) {
-        sentAt = Math.max(departure, sentAt) + transmission(bytes);
+        transmitterFreeAt = Math.max(departure, transmitterFreeAt) + transmissionTime(bytes);
         if (impairment.capacity() != Impairment.UNLIMITED) {
-            leaving.enqueue(sentAt);
+            datagramDepartures.enqueue(transmitterFreeAt);
         }
-        return sentAt;
+        return transmitterFreeAt;
     }
 
     /** When something arrives that would at that time: not before what was sent before it. */
-    public long inOrder(long arrival) {
+    public long orderedArrival(long arrival) {
         lastArrival = Math.max(lastArrival, arrival);
         return lastArrival;
     }
 
     public boolean isRetransmitting() {
-        return unsent != null;
+        return retransmitQueue != null;
     }
 
     /** Keeps a message that has been lost, or is behind one. */
-    public void keepUnsent(Event message) {
-        unsent = with(unsent, message);
+    public void queueForRetransmission(Event message) {
+        retransmitQueue = append(retransmitQueue, message);
     }
 
     /** Takes away what waits to be sent again; null = nothing does. */
-    public @Nullable Deque<Event> takeUnsent() {
-        Deque<Event> waiting = unsent;
-        unsent = null;
+    public @Nullable Deque<Event> takeRetransmitQueue() {
+        Deque<Event> waiting = retransmitQueue;
+        retransmitQueue = null;
         return waiting;
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Links between servers and clients: {@link wavetank.sim.net.Latency} is how long a message takes, {@link wavetank.sim.net.Links} which servers can hear each other. Knows
+ * Links between servers and clients: {@link wavetank.sim.net.Latency} is how long a message takes, {@link wavetank.sim.net.LinkMatrix} which servers can hear each other. Knows
  * nothing of what the messages say.
  */
 @NullMarked

@@ -15,7 +15,7 @@ public final class AccountInfoReport {
      * @param url of the server, as the client was told it
      * @param address host and port
      */
-    public record Connection(
+    public record ConnectionDetails(
             String user,
             String account,
             String accountName,
@@ -35,8 +35,8 @@ public final class AccountInfoReport {
     private AccountInfoReport() {}
 
     /** The whole block, no empty line at the end. */
-    public static String render(Connection connection, AccountInfo account, ReportContext context) {
-        Columns columns = connection(connection);
+    public static String render(ConnectionDetails connection, AccountInfo account, ReportContext context) {
+        ColumnBlock columns = connectionSection(connection);
         String domain = account.domain().isEmpty() ? "" : " for domain " + account.domain();
         columns.section("JetStream Account Information" + domain)
                 .section("Account Usage")
@@ -50,24 +50,24 @@ public final class AccountInfoReport {
                 .indent(2)
                 .section("Tier: Default")
                 .indent(6);
-        limits(columns, account);
-        return columns.render(context.modern());
+        addLimits(columns, account);
+        return columns.render(context.withModernStyle());
     }
 
     /** What is printed when JetStream does not answer; {@code reason} is a whole sentence. */
-    public static String without(Connection connection, String reason, ReportContext context) {
-        return connection(connection).render(context.modern()) + "\n    " + reason + "\n";
+    public static String renderWithoutJetStream(ConnectionDetails connection, String reason, ReportContext context) {
+        return connectionSection(connection).render(context.withModernStyle()) + "\n    " + reason + "\n";
     }
 
-    private static Columns connection(Connection connection) {
-        return new Columns("Account Information")
+    private static ColumnBlock connectionSection(ConnectionDetails connection) {
+        return new ColumnBlock("Account Information")
                 .row("User", connection.user())
                 .row("Account", connection.accountName() + " (" + connection.account() + ")")
                 .row("System Account", Boolean.toString(connection.systemAccount()))
                 .row("Expires", "never")
                 .row("Client ID", Humanize.commas(connection.clientId()))
                 .row("Client IP", connection.clientIp())
-                .row("RTT", Humanize.duration(Style.MODERN, connection.rttNanos()))
+                .row("RTT", Humanize.duration(CliStyle.MODERN, connection.rttNanos()))
                 .row("Headers Supported", Boolean.toString(connection.headers()))
                 .row("Maximum Payload", Humanize.bytes(connection.maxPayload()))
                 .rowIfNotEmpty("Connected Cluster", connection.cluster())
@@ -79,17 +79,17 @@ public final class AccountInfoReport {
                 .row("TLS Connection", "no");
     }
 
-    private static void limits(Columns columns, AccountInfo account) {
+    private static void addLimits(ColumnBlock columns, AccountInfo account) {
         AccountLimits limits = account.limits();
         columns.section("Configuration Requirements")
                 .row("Stream Requires Max Bytes Set", Boolean.toString(limits.maxBytesRequired()))
-                .row("Consumer Maximum Ack Pending", count(limits.maxAckPending()))
+                .row("Consumer Maximum Ack Pending", formatLimit(limits.maxAckPending()))
                 .section("Stream Resource Usage Limits")
-                .row("Memory", use(account.memory(), limits.maxMemory(), account.reservedMemory()))
-                .row("Memory Per Stream", perStream(limits.memoryMaxStreamBytes()))
-                .row("Storage", use(account.storage(), limits.maxStorage(), account.reservedStorage()))
-                .row("Storage Per Stream", perStream(limits.storageMaxStreamBytes()))
-                .row("Streams", Humanize.commas(account.streams()) + " of " + count(limits.maxStreams()))
+                .row("Memory", formatUsage(account.memory(), limits.maxMemory(), account.reservedMemory()))
+                .row("Memory Per Stream", formatPerStreamLimit(limits.memoryMaxStreamBytes()))
+                .row("Storage", formatUsage(account.storage(), limits.maxStorage(), account.reservedStorage()))
+                .row("Storage Per Stream", formatPerStreamLimit(limits.storageMaxStreamBytes()))
+                .row("Streams", Humanize.commas(account.streams()) + " of " + formatLimit(limits.maxStreams()))
                 .row(
                         "Consumers",
                         limits.maxConsumers() < 0
@@ -97,18 +97,18 @@ public final class AccountInfoReport {
                                 : "Maximum " + Humanize.commas(limits.maxConsumers()) + " per stream");
     }
 
-    private static String count(long limit) {
+    private static String formatLimit(long limit) {
         return limit < 0 ? "Unlimited" : Humanize.commas(limit);
     }
 
     /** The blank before a missing reservation is the real tool's. */
-    private static String use(long used, long limit, long reserved) {
-        String most = limit < 0 ? "Unlimited" : Humanize.bytes(limit);
-        String held = reserved > 0 ? "(" + Humanize.bytes(reserved) + " reserved)" : "";
-        return Humanize.bytes(used) + " of " + most + " " + held;
+    private static String formatUsage(long used, long limit, long reserved) {
+        String max = limit < 0 ? "Unlimited" : Humanize.bytes(limit);
+        String reservedNote = reserved > 0 ? "(" + Humanize.bytes(reserved) + " reserved)" : "";
+        return Humanize.bytes(used) + " of " + max + " " + reservedNote;
     }
 
-    private static String perStream(long limit) {
+    private static String formatPerStreamLimit(long limit) {
         return limit <= 0 ? "Unlimited" : Humanize.bytes(limit);
     }
 }

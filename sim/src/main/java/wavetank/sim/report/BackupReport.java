@@ -8,27 +8,29 @@ public final class BackupReport {
     private BackupReport() {}
 
     /** That a backup begins. {@code progress}: whether a bar follows. */
-    public static String start(String stream, long bytes, boolean progress, boolean checks) {
+    public static String renderStart(String stream, long bytes, boolean progress, boolean checkMessages) {
         return "Starting backup of Stream \"" + stream + "\" with " + Humanize.bytes(bytes) + "\n"
                 + (progress ? "\n" : "")
-                + (checks ? "Health Check was requested, this can take a long time without progress reports\n\n" : "");
+                + (checkMessages
+                        ? "Health Check was requested, this can take a long time without progress reports\n\n"
+                        : "");
     }
 
     /** What there is to back up in an account. */
-    public static String all(String target, List<StreamInfo> streams, ReportContext context) {
+    public static String renderAccountSummary(String target, List<StreamInfo> streams, ReportContext context) {
         long bytes = streams.stream().mapToLong(s -> s.state().bytes()).sum();
         long consumers =
                 streams.stream().mapToLong(s -> s.state().consumerCount()).sum();
-        return new Columns("Performing backup of all streams to " + target)
+        return new ColumnBlock("Performing backup of all streams to " + target)
                 .row("Streams", Humanize.commas(streams.size()))
                 .row("Size", Humanize.bytes(bytes))
                 .row("Consumers", Humanize.commas(consumers))
-                .gap()
+                .blankLine()
                 .render(context);
     }
 
     /** Streams that were not backed up, and why; empty where there are none. */
-    public static String problems(String heading, List<String> problems) {
+    public static String renderProblems(String heading, List<String> problems) {
         return problems.isEmpty() ? "" : heading + ": \n  " + String.join("\n  ", problems) + "\n\n";
     }
 }

@@ -10,8 +10,8 @@ import wavetank.sim.json.ReportJson.Metric;
 
 /** What a {@code server check} found, told as monitoring systems want it. Natscli v0.4.0 in every style. */
 public final class CheckResult {
-    private static final int LEAST_PLAIN = -4;
-    private static final int LEAST_SCIENTIFIC = 6;
+    private static final int MIN_PLAIN_EXPONENT = -4;
+    private static final int MIN_SCIENTIFIC_EXPONENT = 6;
 
     private final String suite;
     private final String name;
@@ -43,7 +43,7 @@ public final class CheckResult {
         criticals.add(text);
     }
 
-    public boolean isFine() {
+    public boolean isOk() {
         return warnings.isEmpty() && criticals.isEmpty();
     }
 
@@ -62,48 +62,48 @@ public final class CheckResult {
     }
 
     /** As plugins of Nagios end: 0 fine, 1 warning, 2 critical. */
-    public int code() {
+    public int exitCode() {
         return criticals.isEmpty() ? warnings.isEmpty() ? 0 : 1 : 2;
     }
 
     private String status() {
-        return List.of("OK", "WARNING", "CRITICAL").get(code());
+        return List.of("OK", "WARNING", "CRITICAL").get(exitCode());
     }
 
     /**
      * The text with its last line end.
      *
-     * @param format {@code nagios}, {@code json}, {@code prometheus} or {@code text}
+     * @param format {@code formatNagios}, {@code json}, {@code formatPrometheus} or {@code formatText}
      * @param namespace what names of Prometheus metrics begin with
      */
     public String render(String format, String namespace, ReportContext context) {
         return switch (format) {
                     case "json" ->
-                        ReportJson.check(
+                        ReportJson.formatCheck(
                                 new ReportJson.Check(status(), suite, name, warnings, criticals, oks, metrics));
-                    case "prometheus" -> prometheus(namespace + "_" + suite + "_");
-                    case "text" -> text(context.modern());
-                    default -> nagios();
+                    case "prometheus" -> formatPrometheus(namespace + "_" + suite + "_");
+                    case "text" -> formatText(context.withModernStyle());
+                    default -> formatNagios();
                 }
                 + "\n";
     }
 
     // ---- a line for Nagios
 
-    private String nagios() {
-        List<String> words = new ArrayList<>(List.of(status(), name));
-        criticals.forEach(each -> words.add("Crit:" + each));
-        warnings.forEach(each -> words.add("Warn:" + each));
-        oks.forEach(each -> words.add("OK:" + each));
+    private String formatNagios() {
+        List<String> parts = new ArrayList<>(List.of(status(), name));
+        criticals.forEach(item -> parts.add("Crit:" + item));
+        warnings.forEach(item -> parts.add("Warn:" + item));
+        oks.forEach(item -> parts.add("OK:" + item));
         if (!metrics.isEmpty()) {
-            words.add("|");
-            metrics.forEach(each -> words.add(nagios(each)));
+            parts.add("|");
+            metrics.forEach(item -> parts.add(formatNagios(item)));
         }
-        return String.join(" ", words);
+        return String.join(" ", parts);
     }
 
     /** {@code peers=6;6;6}: value, warning, critical. */
-    private static String nagios(Metric metric) {
+    private static String formatNagios(Metric metric) {
         int decimals = metric.unit().equals("s") ? 4 : 0;
         StringBuilder text = new StringBuilder(metric.name())
                 .append('=')
@@ -120,25 +120,25 @@ public final class CheckResult {
 
     // ---- tables for people
 
-    private String text(ReportContext context) {
+    private String formatText(ReportContext context) {
         StringBuilder out = new StringBuilder(name + ": " + status() + "\n\n");
         if (oks.size() + warnings.size() + criticals.size() > 0) {
-            Table table = Table.titled("").header("Status", "Message");
-            oks.forEach(each -> table.row("OK", each));
-            warnings.forEach(each -> table.row("Warning", each));
-            criticals.forEach(each -> table.row("Critical", each));
+            TextTable table = TextTable.titled("").header("Status", "Message");
+            oks.forEach(item -> table.row("OK", item));
+            warnings.forEach(item -> table.row("Warning", item));
+            criticals.forEach(item -> table.row("Critical", item));
             out.append("Status Detail\n\n").append(table.render(context));
         }
         if (!metrics.isEmpty()) {
-            Table table = Table.titled("")
+            TextTable table = TextTable.titled("")
                     .header("Metric", "Value", "Unit", "Critical Threshold", "Warning Threshold", "Description");
-            metrics.forEach(each -> table.row(
-                    each.name(),
-                    Humanize.commas(each.value()),
-                    each.unit(),
-                    Humanize.commas(each.critical()),
-                    Humanize.commas(each.warning()),
-                    each.help()));
+            metrics.forEach(item -> table.row(
+                    item.name(),
+                    Humanize.commas(item.value()),
+                    item.unit(),
+                    Humanize.commas(item.critical()),
+                    Humanize.commas(item.warning()),
+                    item.help()));
             out.append("\nCheck Metrics\n\n").append(table.render(context));
         }
         return out.toString();
@@ -147,14 +147,14 @@ public final class CheckResult {
     // ---- Prometheus
 
     /** Gauges by name, with the status among them. */
-    private String prometheus(String prefix) {
+    private String formatPrometheus(String prefix) {
         TreeMap<String, String> gauges = new TreeMap<>();
         String item = "{item=\"" + name.replace('"', '.') + "\"";
         for (Metric metric : metrics) {
             String help = metric.help().isEmpty() ? "Data about the NATS CLI check " + suite : metric.help();
             gauges.put(
                     prefix + metric.name(),
-                    gauge(prefix + metric.name(), help, item + "} " + shortest(metric.value())));
+                    gauge(prefix + metric.name(), help, item + "} " + formatGoFloat(metric.value())));
         }
         String code = prefix + "status_code";
         gauges.put(
@@ -162,7 +162,7 @@ public final class CheckResult {
                 gauge(
                         code,
                         "Nagios compatible status code for " + suite,
-                        item + ",status=\"" + status() + "\"} " + code()));
+                        item + ",status=\"" + status() + "\"} " + exitCode()));
         return String.join("", gauges.values());
     }
 
@@ -171,10 +171,10 @@ public final class CheckResult {
     }
 
     /** Go's shortest form: {@code 2700}, {@code 2.4e+07} from a million on. */
-    private static String shortest(double value) {
+    private static String formatGoFloat(double value) {
         BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         int exponent = exact.precision() - exact.scale() - 1;
-        if (value == 0 || (exponent >= LEAST_PLAIN && exponent < LEAST_SCIENTIFIC)) {
+        if (value == 0 || (exponent >= MIN_PLAIN_EXPONENT && exponent < MIN_SCIENTIFIC_EXPONENT)) {
             return exact.toPlainString();
         }
         return exact.movePointLeft(exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);

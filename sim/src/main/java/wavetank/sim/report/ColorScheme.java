@@ -14,7 +14,7 @@ public enum ColorScheme {
     RED(31),
     YELLOW(33);
 
-    private static final int FIRST_COLOUR = 30;
+    private static final int SGR_FIRST_COLOR = 30;
 
     private final int sgr;
 
@@ -23,7 +23,7 @@ public enum ColorScheme {
     }
 
     /** The scheme that {@code --colors} or {@code NATS_COLOR} names. */
-    public static Optional<ColorScheme> named(String name) {
+    public static Optional<ColorScheme> forName(String name) {
         for (ColorScheme scheme : values()) {
             if (scheme.optionName().equals(name)) {
                 return Optional.of(scheme);
@@ -37,12 +37,12 @@ public enum ColorScheme {
     }
 
     /** Which of the terminal's eight colours it is, as a digit; empty where it is none. */
-    public String digit() {
-        return sgr == 0 ? "" : Integer.toString(sgr - FIRST_COLOUR);
+    public String colorDigit() {
+        return sgr == 0 ? "" : Integer.toString(sgr - SGR_FIRST_COLOR);
     }
 
     /** The text in the scheme's colour; unchanged where the scheme has none. */
-    String paint(String text) {
+    String colorize(String text) {
         return sgr == 0 ? text : "\u001b[" + sgr + "m" + text + "\u001b[0m";
     }
 }

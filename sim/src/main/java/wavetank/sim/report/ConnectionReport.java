@@ -12,10 +12,10 @@ import wavetank.sim.json.ServerConnection;
 
 /** {@code server report connections} and {@code account report connections}: clients of all servers, then how many each server has. */
 public final class ConnectionReport {
-    private record Share(ServerInfo server, int connections) {}
+    private record ServerCount(ServerInfo server, int connections) {}
 
-    private static final int LONG_NAME = 40;
-    private static final int LONG_ACCOUNT = 46;
+    private static final int MAX_NAME_LENGTH = 40;
+    private static final int MAX_ACCOUNT_LENGTH = 46;
 
     private ConnectionReport() {}
 
@@ -24,22 +24,22 @@ public final class ConnectionReport {
      *
      * @param sort a word of the option
      * @param top rows to show, 0 = all
-     * @param reasons whether to tell why connections were closed
+     * @param showReasons whether to tell why connections were closed
      */
     public static String render(
             List<ServerConnection> rows,
             String sort,
             boolean reverse,
             int top,
-            boolean reasons,
+            boolean showReasons,
             ReportContext context) {
         List<ServerConnection> sorted = new ArrayList<>(rows);
-        Rows.sort(sorted, order(sort), reverse);
+        RowSorter.sort(sorted, comparator(sort), reverse);
         int shown = top > 0 ? Math.min(top, rows.size()) : rows.size();
-        Table table = Table.titled(
+        TextTable table = TextTable.titled(
                         "Top " + shown + " Connections out of " + Humanize.commas(rows.size()) + " by " + sort)
                 .header(cells(
-                        reasons,
+                        showReasons,
                         "Reason",
                         "CID",
                         "Name",
@@ -53,14 +53,14 @@ public final class ConnectionReport {
                         "In Bytes",
                         "Out Bytes",
                         "Subs"));
-        sorted.subList(0, shown).forEach(row -> add(table, reasons, row));
+        sorted.subList(0, shown).forEach(row -> addRow(table, showReasons, row));
         if (rows.size() > 1) {
-            total(table, reasons, rows);
+            addTotals(table, showReasons, rows);
         }
-        return table.render(context) + perServer(sorted, context);
+        return table.render(context) + renderPerServer(sorted, context);
     }
 
-    private static Comparator<ServerConnection> order(String sort) {
+    private static Comparator<ServerConnection> comparator(String sort) {
         return switch (sort) {
             case "in-bytes" ->
                 Comparator.comparingLong(row -> row.connection().in().bytes());
@@ -81,20 +81,20 @@ public final class ConnectionReport {
     }
 
     /** The cells of a row, with a last one if it is wanted. */
-    private static List<String> cells(boolean wanted, String last, String... cells) {
+    private static List<String> cells(boolean includeLast, String last, String... cells) {
         List<String> all = new ArrayList<>(List.of(cells));
-        if (wanted) {
+        if (includeLast) {
             all.add(last);
         }
         return all;
     }
 
-    private static void add(Table table, boolean reasons, ServerConnection row) {
+    private static void addRow(TextTable table, boolean showReasons, ServerConnection row) {
         ConnectionList.Entry c = row.connection();
-        String name = c.name().length() > LONG_NAME ? c.name().substring(0, LONG_NAME) + " .." : c.name();
-        String account = c.account().length() > LONG_ACCOUNT ? c.account().substring(0, 12) + " .." : c.account();
+        String name = c.name().length() > MAX_NAME_LENGTH ? c.name().substring(0, MAX_NAME_LENGTH) + " .." : c.name();
+        String account = c.account().length() > MAX_ACCOUNT_LENGTH ? c.account().substring(0, 12) + " .." : c.account();
         table.row(cells(
-                reasons,
+                showReasons,
                 c.reason(),
                 c.kind().equals("Client") ? Long.toString(c.cid()) : c.kind().charAt(0) + Long.toString(c.cid()),
                 name,
@@ -102,7 +102,7 @@ public final class ConnectionReport {
                 row.server().cluster(),
                 c.ip() + ":" + c.port(),
                 account,
-                GoDuration.age(c.uptimeNanos()),
+                GoDuration.formatUptime(c.uptimeNanos()),
                 Humanize.commas(c.in().msgs()),
                 Humanize.commas(c.out().msgs()),
                 Humanize.bytes(c.in().bytes()),
@@ -110,7 +110,7 @@ public final class ConnectionReport {
                 Humanize.commas(c.subscriptionList().size())));
     }
 
-    private static void total(Table table, boolean reasons, List<ServerConnection> rows) {
+    private static void addTotals(TextTable table, boolean showReasons, List<ServerConnection> rows) {
         long inMessages = 0;
         long outMessages = 0;
         long inBytes = 0;
@@ -124,7 +124,7 @@ public final class ConnectionReport {
             subscriptions += row.connection().subscriptions();
         }
         table.footer(cells(
-                reasons,
+                showReasons,
                 "",
                 "",
                 "Totals for " + Humanize.commas(rows.size()) + " connections",
@@ -140,23 +140,24 @@ public final class ConnectionReport {
                 Humanize.commas(subscriptions)));
     }
 
-    private static String perServer(List<ServerConnection> rows, ReportContext context) {
-        Map<String, Share> shares = new LinkedHashMap<>();
+    private static String renderPerServer(List<ServerConnection> rows, ReportContext context) {
+        Map<String, ServerCount> counts = new LinkedHashMap<>();
         for (ServerConnection row : rows) {
-            Share before = shares.get(row.server().name());
-            shares.put(row.server().name(), new Share(row.server(), before == null ? 1 : before.connections() + 1));
+            ServerCount before = counts.get(row.server().name());
+            counts.put(
+                    row.server().name(), new ServerCount(row.server(), before == null ? 1 : before.connections() + 1));
         }
-        if (shares.isEmpty()) {
+        if (counts.isEmpty()) {
             return "";
         }
-        List<Map.Entry<String, Share>> sorted = new ArrayList<>(shares.entrySet());
-        sorted.sort(Comparator.comparingInt(each -> each.getValue().connections()));
-        Table table = Table.titled("Connections per server").header("Server", "Cluster", "Connections");
-        for (Map.Entry<String, Share> each : sorted) {
+        List<Map.Entry<String, ServerCount>> sorted = new ArrayList<>(counts.entrySet());
+        sorted.sort(Comparator.comparingInt(entry -> entry.getValue().connections()));
+        TextTable table = TextTable.titled("Connections per server").header("Server", "Cluster", "Connections");
+        for (Map.Entry<String, ServerCount> entry : sorted) {
             table.row(
-                    each.getKey(),
-                    each.getValue().server().cluster(),
-                    each.getValue().connections());
+                    entry.getKey(),
+                    entry.getValue().server().cluster(),
+                    entry.getValue().connections());
         }
         return "\n" + table.render(context);
     }

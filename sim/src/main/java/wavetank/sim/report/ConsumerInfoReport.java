@@ -15,7 +15,7 @@ public final class ConsumerInfoReport {
      */
     public static String render(ConsumerInfo info, boolean stateOnly, ReportContext context) {
         return context.style().isModern()
-                ? new ModernConsumerInfo(info, context).block(stateOnly)
-                : new ClassicConsumerInfo(info, context).block(stateOnly) + "\n";
+                ? new ModernConsumerInfoRenderer(info, context).render(stateOnly)
+                : new ClassicConsumerInfoRenderer(info, context).render(stateOnly) + "\n";
     }
 }

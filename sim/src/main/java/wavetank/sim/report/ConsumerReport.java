@@ -14,14 +14,14 @@ public final class ConsumerReport {
     }
 
     /** The stream as the tool knows it by then: its name, consumers and messages, from {@code STREAM.INFO}. */
-    public record Stream(String name, int consumers, long messages) {}
+    public record StreamSummary(String name, int consumers, long messages) {}
 
-    private final Stream stream;
+    private final StreamSummary stream;
     private final Options options;
     private final ReportContext context;
-    private final Style style;
+    private final CliStyle style;
 
-    private ConsumerReport(Stream stream, Options options, ReportContext context) {
+    private ConsumerReport(StreamSummary stream, Options options, ReportContext context) {
         this.stream = stream;
         this.options = options;
         this.context = context;
@@ -29,17 +29,18 @@ public final class ConsumerReport {
     }
 
     /** The table, by name of consumer, and an empty line; then leaders and what was missing. */
-    public static String render(Stream stream, ApiResponse.ConsumerList list, Options options, ReportContext context) {
-        return new ConsumerReport(stream, options, context).text(list);
+    public static String render(
+            StreamSummary stream, ApiResponse.ConsumerList list, Options options, ReportContext context) {
+        return new ConsumerReport(stream, options, context).renderTables(list);
     }
 
-    private String text(ApiResponse.ConsumerList list) {
+    private String renderTables(ApiResponse.ConsumerList list) {
         List<ConsumerInfo> consumers = new ArrayList<>(list.consumers());
         consumers.sort(Comparator.comparing(ConsumerInfo::name));
         String title =
                 "Consumer report for " + stream.name() + " with " + Humanize.commas(stream.consumers()) + " consumers";
         StringBuilder out = new StringBuilder(style.isAscii() ? title + "\n\n" : "");
-        Table table = Table.titled(style.isAscii() ? "" : title).header(header());
+        TextTable table = TextTable.titled(style.isAscii() ? "" : title).header(header());
         for (ConsumerInfo consumer : consumers) {
             table.row(row(consumer));
         }
@@ -51,7 +52,7 @@ public final class ConsumerReport {
                 out.append(leaders.render(context)).append('\n');
             }
         }
-        return out.append(MissingReport.render("Consumers", list.missing(), list.offline(), context))
+        return out.append(MissingAssetsReport.render("Consumers", list.missing(), list.offline(), context))
                 .toString();
     }
 
@@ -76,22 +77,22 @@ public final class ConsumerReport {
         List<Object> row = new ArrayList<>(List.of(
                 consumer.name(),
                 consumer.config().isPull() ? "Pull" : "Push",
-                Words.of(consumer.config().ackPolicy()),
+                ApiValueFormatter.format(consumer.config().ackPolicy()),
                 ackWait(consumer),
                 count(consumer.numAckPending()),
                 count(consumer.numRedelivered()),
                 unprocessed(consumer),
                 count(consumer.ackFloor().streamSeq())));
         if (style.isModern()) {
-            row.add(new ServerMetadata(consumer.config().metadata()).levelOrZero());
+            row.add(new AssetMetadata(consumer.config().metadata()).requiredLevelOrZero());
         }
-        row.add(PeerList.render(consumer.cluster(), style));
+        row.add(PeerListFormatter.render(consumer.cluster(), style));
         return row;
     }
 
     private Object ackWait(ConsumerInfo consumer) {
         long nanos = consumer.config().ackWaitNanos();
-        return options.raw() ? new Table.Cell(Humanize.goDuration(nanos), true) : Humanize.duration(style, nanos);
+        return options.raw() ? new TextTable.Cell(Humanize.goDuration(nanos), true) : Humanize.duration(style, nanos);
     }
 
     private Object count(long value) {

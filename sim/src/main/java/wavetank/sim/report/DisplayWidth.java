@@ -68,7 +68,7 @@ final class DisplayWidth {
     }
 
     /** As many characters from the start as fit into {@code columns}; no escape sequences inside. */
-    static String cut(String text, int columns) {
+    static String truncate(String text, int columns) {
         int used = 0;
         int at = 0;
         while (at < text.length()) {

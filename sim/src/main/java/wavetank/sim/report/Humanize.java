@@ -11,7 +11,7 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.Locale;
 import wavetank.core.api.ApiTime;
-import wavetank.core.kernel.Durations;
+import wavetank.core.kernel.DurationStrings;
 
 /**
  * Numbers, bytes, durations and times as the {@code nats} tool writes them (natscli columns.F and HumanizeDuration, go-humanize
@@ -56,12 +56,12 @@ public final class Humanize {
 
     /** Comma groups and at most three decimals, cut off rather than rounded: {@code 1234.5678} → {@code 1,234.567}. */
     public static String commas(double value) {
-        BigDecimal cut =
+        BigDecimal truncated =
                 BigDecimal.valueOf(value).setScale(3, RoundingMode.DOWN).stripTrailingZeros();
-        String whole = commas(cut.longValue());
-        String sign = cut.signum() < 0 && !whole.startsWith("-") ? "-" : "";
-        String decimals = cut.scale() > 0 ? cut.toPlainString().replaceFirst("^[^.]*", "") : "";
-        return sign + whole + decimals;
+        String integerPart = commas(truncated.longValue());
+        String sign = truncated.signum() < 0 && !integerPart.startsWith("-") ? "-" : "";
+        String decimals = truncated.scale() > 0 ? truncated.toPlainString().replaceFirst("^[^.]*", "") : "";
+        return sign + integerPart + decimals;
     }
 
     /** Bytes in units of 1024, the value taken as unsigned: {@code 13610256} → {@code 13 MiB} (go-humanize IBytes). */
@@ -79,15 +79,15 @@ public final class Humanize {
     }
 
     /** A duration as reports show it; the modern style alone knows milli- and microseconds. */
-    public static String duration(Style style, long nanos) {
+    public static String duration(CliStyle style, long nanos) {
         if (nanos == NEVER) {
             return "never";
         }
         if (style.isModern() && nanos < MILLISECOND) {
-            return goDuration(rounded(nanos, MICROSECOND));
+            return goDuration(round(nanos, MICROSECOND));
         }
         if (style.isModern() && nanos < SECOND) {
-            return goDuration(rounded(nanos, MILLISECOND));
+            return goDuration(round(nanos, MILLISECOND));
         }
         return longDuration(nanos);
     }
@@ -116,7 +116,7 @@ public final class Humanize {
 
     /** A duration as Go's own {@code Duration.String} writes it: {@code 1.5s}, {@code 2m0s}, {@code 152.3ms}, {@code 0s}. */
     public static String goDuration(long nanos) {
-        return Durations.format(nanos);
+        return DurationStrings.format(nanos);
     }
 
     /** {@code 2026-11-23 06:09:39} in the reader's zone. */
@@ -139,12 +139,12 @@ public final class Humanize {
         return GO_TIME.format(time.atZone(ZoneOffset.UTC));
     }
 
-    /** Nanoseconds from {@code then} to {@code now}; {@link #NEVER} from the zero time or beyond 292 years, as in Go. */
-    static long between(Instant then, Instant now) {
-        if (ApiTime.isZero(then)) {
+    /** Nanoseconds from {@code from} to {@code now}; {@link #NEVER} from the zero time or beyond 292 years, as in Go. */
+    static long nanosBetween(Instant from, Instant now) {
+        if (ApiTime.isZero(from)) {
             return NEVER;
         }
-        Duration difference = Duration.between(then, now);
+        Duration difference = Duration.between(from, now);
         if (difference.toSeconds() >= NEVER / SECOND) {
             return NEVER;
         }
@@ -157,14 +157,14 @@ public final class Humanize {
     }
 
     /** Comma groups and two decimals: {@code 1,300.00}. */
-    static String grouped(double value) {
+    static String commasWithTwoDecimals(double value) {
         String text = fixed(value, 2);
         int point = text.length() - 3;
         return commas(Long.parseLong(text.substring(0, point))) + text.substring(point);
     }
 
     /** Half away from zero, as Go's {@code Duration.Round}. */
-    private static long rounded(long nanos, long unit) {
+    private static long round(long nanos, long unit) {
         long half = nanos < 0 ? -unit / 2 : unit / 2;
         return (nanos + half) / unit * unit;
     }

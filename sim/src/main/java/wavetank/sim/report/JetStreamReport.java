@@ -67,7 +67,7 @@ public final class JetStreamReport {
     }
 
     /** One server's row, before it is sorted and written. */
-    private record Server(
+    private record ServerRow(
             ApiResponse.Jsz reply,
             int streams,
             int consumers,
@@ -94,7 +94,7 @@ public final class JetStreamReport {
         }
 
         /** By its own account; during elections there may be none or two. */
-        boolean leadsMeta() {
+        boolean isMetaLeader() {
             MetaClusterInfo meta = reply.data().meta();
             return meta != null && meta.leader().equals(name());
         }
@@ -103,7 +103,7 @@ public final class JetStreamReport {
     private final List<ApiResponse.Jsz> replies;
     private final Options options;
     private final ReportContext context;
-    private final Style style;
+    private final CliStyle style;
 
     private JetStreamReport(List<ApiResponse.Jsz> replies, Options options, ReportContext context) {
         this.replies = replies;
@@ -123,32 +123,32 @@ public final class JetStreamReport {
         if (replies.isEmpty()) {
             throw new IllegalArgumentException("a JetStream report needs at least one reply");
         }
-        return new JetStreamReport(replies, options, context).text();
+        return new JetStreamReport(replies, options, context).renderTables();
     }
 
-    private String text() {
-        List<Server> servers = new ArrayList<>();
+    private String renderTables() {
+        List<ServerRow> servers = new ArrayList<>();
         for (ApiResponse.Jsz reply : replies) {
-            servers.add(server(reply));
+            servers.add(toRow(reply));
         }
         servers = sorted(servers);
         StringBuilder out = new StringBuilder(summary(servers).render(context));
-        out.append(style == Style.DOCS ? "" : "\n");
+        out.append(style == CliStyle.DOCS ? "" : "\n");
         if (!options.filtered()) {
-            out.append(metaGroup(servers));
+            out.append(renderMetaGroup(servers));
         }
         if (options.leaders() && style.isModern()) {
-            out.append(leaderReports(servers));
+            out.append(renderLeaderReports(servers));
         }
         return out.toString();
     }
 
     /** With {@code --account} the modern tool shows that account's numbers where the server told them. */
-    private Server server(ApiResponse.Jsz reply) {
+    private ServerRow toRow(ApiResponse.Jsz reply) {
         JetStreamInfo data = reply.data();
         AccountDetail account = accountOf(data);
         if (account == null) {
-            return new Server(
+            return new ServerRow(
                     reply,
                     data.streams(),
                     data.consumers(),
@@ -167,7 +167,7 @@ public final class JetStreamReport {
             messages += stream.state().messages();
         }
         JetStreamUsage usage = account.usage();
-        return new Server(
+        return new ServerRow(
                 reply,
                 streams,
                 consumers,
@@ -194,57 +194,57 @@ public final class JetStreamReport {
         return account.streams() == null ? List.of() : account.streams();
     }
 
-    private List<Server> sorted(List<Server> servers) {
-        List<Server> sorted = new ArrayList<>(servers);
-        if (style == Style.DOCS && options.sort() == Sort.CLUSTER) {
+    private List<ServerRow> sorted(List<ServerRow> servers) {
+        List<ServerRow> sorted = new ArrayList<>(servers);
+        if (style == CliStyle.DOCS && options.sort() == Sort.CLUSTER) {
             return sorted;
         }
-        sorted.sort(order());
-        if (options.reverse() != (style == Style.CLASSIC)) {
+        sorted.sort(comparator());
+        if (options.reverse() != (style == CliStyle.CLASSIC)) {
             Collections.reverse(sorted);
         }
         return sorted;
     }
 
     /** natscli 0.0.23 had its flag the wrong way round: it printed the list from its end. */
-    private Comparator<Server> order() {
+    private Comparator<ServerRow> comparator() {
         return switch (options.sort()) {
             case NAME -> JetStreamReport::byName;
-            case STREAMS -> Comparator.comparing(Server::streams).thenComparing(JetStreamReport::byName);
-            case CONSUMERS -> Comparator.comparing(Server::consumers).thenComparing(JetStreamReport::byName);
-            case MESSAGES -> Comparator.comparing(Server::messages);
-            case BYTES -> Comparator.comparing(Server::bytes);
+            case STREAMS -> Comparator.comparing(ServerRow::streams).thenComparing(JetStreamReport::byName);
+            case CONSUMERS -> Comparator.comparing(ServerRow::consumers).thenComparing(JetStreamReport::byName);
+            case MESSAGES -> Comparator.comparing(ServerRow::messages);
+            case BYTES -> Comparator.comparing(ServerRow::bytes);
             case MEMORY -> Comparator.comparing(server -> server.usage().memory());
             case FILE -> Comparator.comparing(server -> server.usage().storage());
-            case API -> Comparator.comparing(Server::requests);
+            case API -> Comparator.comparing(ServerRow::requests);
             case CLUSTER, ERRORS -> style.isModern() ? JetStreamReport::byClusterAndName : JetStreamReport::byCluster;
         };
     }
 
-    private static int byName(Server a, Server b) {
+    private static int byName(ServerRow a, ServerRow b) {
         return a.name().compareTo(b.name());
     }
 
-    private static int byCluster(Server a, Server b) {
+    private static int byCluster(ServerRow a, ServerRow b) {
         return a.cluster().compareTo(b.cluster());
     }
 
-    private static int byClusterAndName(Server a, Server b) {
+    private static int byClusterAndName(ServerRow a, ServerRow b) {
         int order = byCluster(a, b);
         return order == 0 ? byName(a, b) : order;
     }
 
-    private Table summary(List<Server> servers) {
+    private TextTable summary(List<ServerRow> servers) {
         String title = options.account().isEmpty()
                 ? "JetStream Summary"
                 : "JetStream Summary for Account " + options.account();
         boolean domains = style.isModern()
                 && servers.stream().anyMatch(server -> !server.domain().isEmpty());
-        Table table = Table.titled(title).header(summaryHeader(domains));
+        TextTable table = TextTable.titled(title).header(summaryHeader(domains));
         List<String> names = names(servers);
         for (int i = 0; i < servers.size(); i++) {
-            Server server = servers.get(i);
-            String star = server.leadsMeta() ? "*" : "";
+            ServerRow server = servers.get(i);
+            String star = server.isMetaLeader() ? "*" : "";
             List<Object> row = new ArrayList<>(List.of(names.get(i) + star, server.cluster()));
             if (domains) {
                 row.add(server.domain());
@@ -265,15 +265,15 @@ public final class JetStreamReport {
         return header;
     }
 
-    private List<String> names(List<Server> servers) {
+    private List<String> names(List<ServerRow> servers) {
         List<String> names = new ArrayList<>();
-        for (Server server : servers) {
+        for (ServerRow server : servers) {
             names.add(server.name());
         }
-        return options.compact() && !style.isAscii() ? PeerList.compact(names) : names;
+        return options.compact() && !style.isAscii() ? PeerListFormatter.compact(names) : names;
     }
 
-    private List<Object> counts(Server server) {
+    private List<Object> counts(ServerRow server) {
         return counts(
                 server.streams(),
                 server.consumers(),
@@ -285,9 +285,9 @@ public final class JetStreamReport {
                 style.isModern() ? server.pending() : server.errors());
     }
 
-    private List<Object> totals(List<Server> servers, boolean domains) {
+    private List<Object> totals(List<ServerRow> servers, boolean domains) {
         long[] sums = new long[8];
-        for (Server server : servers) {
+        for (ServerRow server : servers) {
             sums[0] += server.streams();
             sums[1] += server.consumers();
             sums[2] += server.messages();
@@ -303,40 +303,40 @@ public final class JetStreamReport {
     }
 
     /** Streams, consumers, messages, bytes, memory, file, requests, and the last column, a number in the modern style. */
-    private List<Object> counts(long... values) {
+    private List<Object> counts(long... numbers) {
         List<Object> counts = new ArrayList<>(List.of(
-                Humanize.commas(values[0]),
-                Humanize.commas(values[1]),
-                Humanize.commas(values[2]),
-                Humanize.bytes(values[3]),
-                Humanize.bytes(values[4]),
-                Humanize.bytes(values[5]),
-                Humanize.commas(values[6])));
-        counts.add(style.isModern() ? (Object) values[7] : Humanize.commas(values[7]));
+                Humanize.commas(numbers[0]),
+                Humanize.commas(numbers[1]),
+                Humanize.commas(numbers[2]),
+                Humanize.bytes(numbers[3]),
+                Humanize.bytes(numbers[4]),
+                Humanize.bytes(numbers[5]),
+                Humanize.commas(numbers[6])));
+        counts.add(style.isModern() ? (Object) numbers[7] : Humanize.commas(numbers[7]));
         return counts;
     }
 
-    private String metaGroup(List<Server> servers) {
+    private String renderMetaGroup(List<ServerRow> servers) {
         List<String> tables = new ArrayList<>();
         int expected = 0;
-        for (Server server : servers) {
+        for (ServerRow server : servers) {
             MetaClusterInfo meta = server.reply().data().meta();
             if (meta == null) {
                 continue;
             }
             expected = Math.max(expected, meta.clusterSize());
-            if (server.leadsMeta()) {
-                tables.add(MetaGroupTable.of(server.reply(), meta, options.compact(), context));
+            if (server.isMetaLeader()) {
+                tables.add(MetaGroupTable.render(server.reply(), meta, options.compact(), context));
             }
         }
         if (tables.isEmpty()) {
-            return expected == 0 ? "" : noLeader(expected, servers.size());
+            return expected == 0 ? "" : noLeaderWarning(expected, servers.size());
         }
         return String.join("\n", style.isModern() ? tables : tables.subList(0, 1));
     }
 
     /** The older tools say nothing. */
-    private String noLeader(int expected, int responded) {
+    private String noLeaderWarning(int expected, int responded) {
         if (!style.isModern()) {
             return "";
         }
@@ -346,14 +346,14 @@ public final class JetStreamReport {
     }
 
     /** A server appears in both reports when it leads anything at all. */
-    private String leaderReports(List<Server> servers) {
+    private String renderLeaderReports(List<ServerRow> servers) {
         LeaderReport streams = new LeaderReport("Stream Leaders");
         LeaderReport consumers = new LeaderReport("Consumer Leaders");
-        for (Server server : servers) {
-            int[] leads = leads(server);
-            if (leads[0] + leads[1] > 0) {
-                streams.add(server.name(), server.cluster(), leads[0]);
-                consumers.add(server.name(), server.cluster(), leads[1]);
+        for (ServerRow server : servers) {
+            int[] leaderCounts = countLeaders(server);
+            if (leaderCounts[0] + leaderCounts[1] > 0) {
+                streams.add(server.name(), server.cluster(), leaderCounts[0]);
+                consumers.add(server.name(), server.cluster(), leaderCounts[1]);
             }
         }
         if (streams.isEmpty()) {
@@ -366,7 +366,7 @@ public final class JetStreamReport {
      * Streams and consumers that a server leads. For one account the real tool counts the account's streams that it leads and all
      * consumers of those, whoever leads them.
      */
-    private int[] leads(Server server) {
+    private int[] countLeaders(ServerRow server) {
         JetStreamInfo data = server.reply().data();
         AccountDetail account = accountOf(data);
         if (account == null) {

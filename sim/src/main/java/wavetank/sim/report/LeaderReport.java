@@ -12,12 +12,12 @@ import wavetank.core.api.ClusterInfo;
 public final class LeaderReport {
     private record Leader(String cluster, String server, int groups) {}
 
-    private final String groupsName;
+    private final String countHeader;
     private final Map<String, Leader> leaders = new TreeMap<>();
 
-    /** {@code groupsName}: head of the column of counts, {@code Streams}, {@code Consumer Leaders} … */
-    public LeaderReport(String groupsName) {
-        this.groupsName = groupsName;
+    /** {@code countHeader}: head of the column of counts, {@code Streams}, {@code Consumer Leaders} … */
+    public LeaderReport(String countHeader) {
+        this.countHeader = countHeader;
     }
 
     /** Counts one more group for its leader, if it has one. */
@@ -29,8 +29,8 @@ public final class LeaderReport {
 
     /** Counts {@code groups} more, possibly none, for a server. */
     public void add(String server, String cluster, int groups) {
-        Leader before = leaders.get(server);
-        leaders.put(server, new Leader(cluster, server, groups + (before == null ? 0 : before.groups())));
+        Leader previous = leaders.get(server);
+        leaders.put(server, new Leader(cluster, server, groups + (previous == null ? 0 : previous.groups())));
     }
 
     public boolean isEmpty() {
@@ -39,7 +39,8 @@ public final class LeaderReport {
 
     /** The table alone, one line end after its last line; by cluster, then count, then name. */
     public String render(ReportContext context) {
-        Table table = Table.titled("RAFT Leader Report").header("Server", "Cluster", groupsName, "Distribution");
+        TextTable table =
+                TextTable.titled("RAFT Leader Report").header("Server", "Cluster", countHeader, "Distribution");
         List<Leader> sorted = new ArrayList<>(leaders.values());
         sorted.sort(Comparator.comparing(Leader::cluster)
                 .thenComparing(Leader::groups)
@@ -60,7 +61,7 @@ public final class LeaderReport {
     }
 
     /** One star per started tenth of the cluster's groups, rounded; v0.0.35 draws one even for none. */
-    private String stars(Leader leader, Style style) {
+    private String stars(Leader leader, CliStyle style) {
         if (leader.groups() == 0) {
             return style.isModern() ? "" : "*";
         }

@@ -10,7 +10,7 @@ import wavetank.core.api.ClusterInfo;
 import wavetank.core.api.Headers;
 import wavetank.core.api.StreamConfig;
 import wavetank.core.api.StreamInfo;
-import wavetank.sim.json.StoredObject;
+import wavetank.sim.json.ObjectInfo;
 
 /** {@code object info} and {@code object ls}: object stores, told by their streams, and what they hold. On stdout. */
 public final class ObjectReport {
@@ -19,10 +19,10 @@ public final class ObjectReport {
     private ObjectReport() {}
 
     /** A store, from its heading to the last replica. */
-    public static String store(StreamInfo info, ReportContext context) {
+    public static String renderStore(StreamInfo info, ReportContext context) {
         StreamConfig config = info.config();
-        String name = storeOf(info);
-        Columns columns = new Columns("Information for Object Store Bucket " + name + " created "
+        String name = storeName(info);
+        ColumnBlock columns = new ColumnBlock("Information for Object Store Bucket " + name + " created "
                         + Humanize.localTime(info.created(), context.zone()))
                 .section("Configuration")
                 .row("Bucket Name", name)
@@ -35,51 +35,53 @@ public final class ObjectReport {
                                 : Humanize.duration(context.style(), config.maxAgeNanos()))
                 .row("Sealed", Boolean.toString(config.sealed()))
                 .row("Size", Humanize.bytes(info.state().bytes()))
-                .row("Maximum Bucket Size", Words.byteLimit(config.maxBytes()))
-                .row("Storage", Words.of(config.storage()))
+                .row("Maximum Bucket Size", ApiValueFormatter.byteLimit(config.maxBytes()))
+                .row("Storage", ApiValueFormatter.format(config.storage()))
                 .row("Backing Store Kind", "JetStream")
                 .row("JetStream Stream", config.name());
         List<String> metadata = new ArrayList<>();
-        new ServerMetadata(config.metadata()).ofUsers().forEach((key, value) -> metadata.add(key + ": " + value));
-        list(columns, "Metadata", metadata);
+        new AssetMetadata(config.metadata()).userEntries().forEach((key, value) -> metadata.add(key + ": " + value));
+        addList(columns, "Metadata", metadata);
         ClusterInfo cluster = info.cluster();
         if (cluster != null) {
             columns.section("Cluster Information").row("Name", cluster.name()).row("Leader", cluster.leader());
-            cluster.replicas().forEach(replica -> columns.row("Replica", Replicas.ofStream(replica, context.style())));
+            cluster.replicas()
+                    .forEach(replica ->
+                            columns.row("Replica", ReplicaFormatter.formatStreamReplica(replica, context.style())));
         }
         return columns.render(context);
     }
 
-    private static String storeOf(StreamInfo info) {
+    private static String storeName(StreamInfo info) {
         return info.config().name().substring(PREFIX.length());
     }
 
-    private static void list(Columns columns, String label, List<String> values) {
+    private static void addList(ColumnBlock columns, String label, List<String> items) {
         String first = label;
-        for (String value : values) {
+        for (String value : items) {
             columns.row(first, value);
             first = "";
         }
     }
 
     /** An object, in the store since then. */
-    public static String object(StoredObject object, Instant modified, ReportContext context) {
-        Columns columns = new Columns("Object information for " + object.bucket() + " > " + object.name())
+    public static String renderObject(ObjectInfo object, Instant modified, ReportContext context) {
+        ColumnBlock columns = new ColumnBlock("Object information for " + object.bucket() + " > " + object.name())
                 .rowIfNotEmpty("Description", object.description())
                 .row("Size", Humanize.bytes(object.size()))
                 .row("Modification Time", Humanize.localTime(modified, context.zone()))
                 .row("Chunks", Humanize.commas(object.chunks()))
-                .row("Digest", digest(object.digest()));
+                .row("Digest", formatDigest(object.digest()));
         List<String> headers = new ArrayList<>();
-        for (Headers.Header each : object.headers().fields()) {
-            headers.add(each.name() + ": " + each.value());
+        for (Headers.Header header : object.headers().fields()) {
+            headers.add(header.name() + ": " + header.value());
         }
-        list(columns, "Headers", headers);
+        addList(columns, "Headers", headers);
         return columns.render(context);
     }
 
     /** {@code SHA-256=} and Base64 in, {@code SHA-256 } and hexadecimal digits out. */
-    private static String digest(String digest) {
+    private static String formatDigest(String digest) {
         int end = digest.indexOf('=');
         return end < 0
                 ? digest
@@ -88,29 +90,30 @@ public final class ObjectReport {
     }
 
     /** Stores by size, an empty line after them. */
-    public static String stores(List<StreamInfo> streams, ReportContext context) {
+    public static String renderStores(List<StreamInfo> streams, ReportContext context) {
         List<StreamInfo> sorted = new ArrayList<>(streams);
         sorted.sort(Comparator.comparing(stream -> stream.state().bytes()));
-        Table table =
-                Table.titled("Object Store Buckets").header("Bucket", "Description", "Created", "Size", "Last Update");
+        TextTable table = TextTable.titled("Object Store Buckets")
+                .header("Bucket", "Description", "Created", "Size", "Last Update");
         for (StreamInfo stream : sorted) {
             table.row(
-                    storeOf(stream),
+                    storeName(stream),
                     stream.config().description(),
                     Humanize.localTime(stream.created(), context.zone()),
                     Humanize.bytes(stream.state().bytes()),
                     Humanize.duration(
-                            context.style(), Humanize.between(stream.state().lastTs(), stream.ts())));
+                            context.style(),
+                            Humanize.nanosBetween(stream.state().lastTs(), stream.ts())));
         }
         return table.render(context) + "\n";
     }
 
-    /** One line of {@link #contents}. */
-    public record Row(StoredObject object, Instant modified) {}
+    /** One line of {@link #renderContents}. */
+    public record Row(ObjectInfo object, Instant modified) {}
 
     /** The objects of a store, an empty line after them. */
-    public static String contents(List<Row> rows, ReportContext context) {
-        Table table = Table.titled("Bucket Contents").header("Name", "Size", "Time");
+    public static String renderContents(List<Row> rows, ReportContext context) {
+        TextTable table = TextTable.titled("Bucket Contents").header("Name", "Size", "Time");
         rows.forEach(row -> table.row(
                 row.object().name(),
                 Humanize.bytes(row.object().size()),

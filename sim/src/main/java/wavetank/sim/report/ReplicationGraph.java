@@ -20,7 +20,7 @@ final class ReplicationGraph {
         for (StreamInfo stream : streams) {
             graph.add(stream);
         }
-        return graph.text();
+        return graph.toDot();
     }
 
     private void add(StreamInfo stream) {
@@ -48,7 +48,7 @@ final class ReplicationGraph {
         return ids.computeIfAbsent(name, key -> ids.size() + 1);
     }
 
-    private String text() {
+    private String toDot() {
         StringBuilder out = new StringBuilder("digraph  {\n\tlabel=\"Stream Replication Structure\";\n");
         Map<String, Integer> byName = new TreeMap<>(ids);
         for (Map.Entry<String, Integer> node : byName.entrySet()) {

@@ -10,49 +10,51 @@ import wavetank.sim.json.GoDuration;
 
 /** {@code server info}: what one server is and does; natscli v0.4.0 in every style. */
 public final class ServerInfoReport {
-    private static final long NANOS = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private ServerInfoReport() {}
 
     /** The whole block, no empty line at the end. */
-    public static String render(ServerVariables v, ReportContext context) {
-        String name = v.serverId().equals(v.serverName()) ? v.serverId() : v.serverName() + " (" + v.serverId() + ")";
-        Columns columns = new Columns("Server information for " + name);
-        process(columns, v, context);
+    public static String render(ServerVariables varz, ReportContext context) {
+        String name = varz.serverId().equals(varz.serverName())
+                ? varz.serverId()
+                : varz.serverName() + " (" + varz.serverId() + ")";
+        ColumnBlock columns = new ColumnBlock("Server information for " + name);
+        addProcess(columns, varz, context);
         columns.section("Connection Details")
-                .row("Auth Required", Boolean.toString(v.authRequired()))
+                .row("Auth Required", Boolean.toString(varz.authRequired()))
                 .row("TLS Required", "false")
-                .row("Host", v.host() + ":" + v.port());
-        list(columns, "Client URLs", v.connectUrls());
-        jetStream(columns, v);
-        limits(columns, v.limits());
-        statistics(columns, v);
-        clusters(columns, v);
+                .row("Host", varz.host() + ":" + varz.port());
+        addList(columns, "Client URLs", varz.connectUrls());
+        addJetStream(columns, varz);
+        addLimits(columns, varz.limits());
+        addStatistics(columns, varz);
+        addClusters(columns, varz);
         return columns.render(context);
     }
 
-    private static void process(Columns columns, ServerVariables v, ReportContext context) {
+    private static void addProcess(ColumnBlock columns, ServerVariables varz, ReportContext context) {
         columns.section("Process Details")
-                .row("Version", v.version())
-                .row("Git Commit", v.gitCommit())
-                .row("Go Version", v.go())
-                .row("Start Time", Humanize.localTime(v.start(), context.zone()))
-                .row("Configuration Load Time", Humanize.localTime(v.configLoadTime(), context.zone()))
-                .rowIfNotEmpty("Configuration Digest", v.configDigest())
-                .row("Uptime", GoDuration.age(v.uptimeNanos()));
+                .row("Version", varz.version())
+                .row("Git Commit", varz.gitCommit())
+                .row("Go Version", varz.go())
+                .row("Start Time", Humanize.localTime(varz.start(), context.zone()))
+                .row("Configuration Load Time", Humanize.localTime(varz.configLoadTime(), context.zone()))
+                .rowIfNotEmpty("Configuration Digest", varz.configDigest())
+                .row("Uptime", GoDuration.formatUptime(varz.uptimeNanos()));
     }
 
-    private static void list(Columns columns, String label, List<String> values) {
-        String once = label;
-        for (String value : values) {
-            columns.row(once, value);
-            once = "";
+    private static void addList(ColumnBlock columns, String label, List<String> items) {
+        String rowLabel = label;
+        for (String value : items) {
+            columns.row(rowLabel, value);
+            rowLabel = "";
         }
     }
 
-    private static void jetStream(Columns columns, ServerVariables v) {
-        JetStreamConfig config = v.jetStreamConfig();
-        JetStreamUsage usage = v.jetStreamStats();
+    private static void addJetStream(ColumnBlock columns, ServerVariables varz) {
+        JetStreamConfig config = varz.jetStreamConfig();
+        JetStreamUsage usage = varz.jetStreamStats();
         if (config == null || usage == null || config.storeDir().isEmpty()) {
             return;
         }
@@ -73,12 +75,12 @@ public final class ServerInfoReport {
                 .row("Maximum File Storage", Humanize.bytes(config.maxStorage()))
                 .rowIfNotEmpty("Unique Tag", config.uniqueTag())
                 .row("Cluster Message Compression", Boolean.toString(config.compressOk()));
-        jetStreamLimits(columns, v.jetStreamLimits());
+        addJetStreamLimits(columns, varz.jetStreamLimits());
         columns.row("Strict API Parsing", Boolean.toString(config.strict()));
     }
 
     /** The tool shows the limit of requests in a batch a second time, under a name that is not its own. */
-    private static void jetStreamLimits(Columns columns, @Nullable JetStreamLimits limits) {
+    private static void addJetStreamLimits(ColumnBlock columns, @Nullable JetStreamLimits limits) {
         if (limits == null) {
             return;
         }
@@ -94,25 +96,25 @@ public final class ServerInfoReport {
     }
 
     private static String duration(long nanos) {
-        return Humanize.duration(Style.MODERN, nanos);
+        return Humanize.duration(CliStyle.MODERN, nanos);
     }
 
     private static String orUnlimited(long limit) {
         return limit == 0 ? "unlimited" : Humanize.commas(limit);
     }
 
-    private static void limits(Columns columns, ServerVariables.Limits limits) {
+    private static void addLimits(ColumnBlock columns, ServerVariables.Limits limits) {
         columns.section("Limits")
                 .row("Maximum Connections", Humanize.commas(limits.maxConnections()))
                 .row("Maximum Subscriptions", "0")
                 .row("Maximum Payload", Humanize.bytes(limits.maxPayload()))
-                .row("TLS Timeout", duration(((long) limits.tlsTimeout()) * NANOS))
+                .row("TLS Timeout", duration(((long) limits.tlsTimeout()) * NANOS_PER_SECOND))
                 .row("Write Deadline", duration(limits.writeDeadlineNanos()));
     }
 
-    private static void statistics(Columns columns, ServerVariables v) {
-        ServerVariables.Counters counters = v.counters();
-        ServerVariables.Machine process = v.process();
+    private static void addStatistics(ColumnBlock columns, ServerVariables varz) {
+        ServerVariables.Counters counters = varz.counters();
+        ServerVariables.ProcessStats process = varz.process();
         columns.section("Statistics")
                 .row("CPU Cores", process.cores() + " " + Humanize.fixed(process.cpu(), 2) + "%")
                 .rowIf(process.maxProcs() > 0, "GOMAXPROCS", Integer.toString(process.maxProcs()))
@@ -130,16 +132,16 @@ public final class ServerInfoReport {
                 .row("Slow Consumers", Humanize.commas(counters.slowConsumers()));
     }
 
-    private static void clusters(Columns columns, ServerVariables v) {
-        ServerVariables.Cluster cluster = v.cluster();
+    private static void addClusters(ColumnBlock columns, ServerVariables varz) {
+        ServerVariables.Cluster cluster = varz.cluster();
         if (!cluster.urls().isEmpty()) {
             columns.section("Cluster")
                     .row("Name", cluster.name())
-                    .rowIfNotEmpty("Tags", String.join(", ", v.tags()))
+                    .rowIfNotEmpty("Tags", String.join(", ", varz.tags()))
                     .row("Host", cluster.host() + ":" + cluster.port());
-            list(columns, "URLs", cluster.urls());
+            addList(columns, "URLs", cluster.urls());
         }
-        ServerVariables.Gateway gateway = v.gateway();
+        ServerVariables.Gateway gateway = varz.gateway();
         if (!gateway.gateways().isEmpty()) {
             columns.section("Super Cluster")
                     .row("Name", gateway.name())
@@ -148,7 +150,7 @@ public final class ServerInfoReport {
                     .map(ServerVariables.RemoteGateway::name)
                     .sorted()
                     .toList();
-            list(columns, "Clusters", names);
+            addList(columns, "Clusters", names);
         }
     }
 }

@@ -11,18 +11,18 @@ public final class StreamInfoReport {
 
     /** What {@code stream info} prints: the block and one empty line. {@code stateOnly}: option {@code --state}. */
     public static String render(StreamInfo info, boolean stateOnly, ReportContext context) {
-        return block(info, stateOnly, context) + "\n";
+        return renderBlock(info, stateOnly, context) + "\n";
     }
 
     /** What other commands print of a stream: heading to last row, no empty line after it. */
-    public static String block(StreamInfo info, boolean stateOnly, ReportContext context) {
+    public static String renderBlock(StreamInfo info, boolean stateOnly, ReportContext context) {
         return context.style().isModern()
-                ? new ModernStreamInfo(info, context).block(stateOnly)
-                : new ClassicStreamInfo(info, context).block(stateOnly);
+                ? new ModernStreamInfoRenderer(info, context).render(stateOnly)
+                : new ClassicStreamInfoRenderer(info, context).render(stateOnly);
     }
 
     /** What {@code stream add} and {@code stream copy} print: that the stream was created, an empty line, the block. */
-    public static String created(StreamInfo info, ReportContext context) {
-        return "Stream " + info.config().name() + " was created\n\n" + block(info, false, context);
+    public static String renderCreated(StreamInfo info, ReportContext context) {
+        return "Stream " + info.config().name() + " was created\n\n" + renderBlock(info, false, context);
     }
 }

@@ -28,29 +28,29 @@ public final class StreamReport {
      * @param cluster streams of other clusters are left out; empty: none are
      * @param raw numbers without units and commas
      * @param leaders adds the {@link LeaderReport}
-     * @param rawSlip raw rows as v0.4.0 writes them, API Level forgotten and the replicas in its place; for comparisons with it
+     * @param omitRawApiLevel raw rows as v0.4.0 writes them, API Level forgotten and the replicas in its place; for comparisons with it
      */
-    public record Options(Sort sort, String cluster, boolean raw, boolean leaders, boolean rawSlip) {
+    public record Options(Sort sort, String cluster, boolean raw, boolean leaders, boolean omitRawApiLevel) {
         public static final Options DEFAULT = new Options(Sort.BYTES, "", false, false, false);
 
         public Options sortedBy(Sort sort) {
-            return new Options(sort, cluster, raw, leaders, rawSlip);
+            return new Options(sort, cluster, raw, leaders, omitRawApiLevel);
         }
 
         public Options inCluster(String cluster) {
-            return new Options(sort, cluster, raw, leaders, rawSlip);
+            return new Options(sort, cluster, raw, leaders, omitRawApiLevel);
         }
 
         public Options withRaw(boolean raw) {
-            return new Options(sort, cluster, raw, leaders, rawSlip);
+            return new Options(sort, cluster, raw, leaders, omitRawApiLevel);
         }
 
         public Options withLeaders(boolean leaders) {
-            return new Options(sort, cluster, raw, leaders, rawSlip);
+            return new Options(sort, cluster, raw, leaders, omitRawApiLevel);
         }
 
-        public Options withRawSlip(boolean rawSlip) {
-            return new Options(sort, cluster, raw, leaders, rawSlip);
+        public Options withOmitRawApiLevel(boolean omitRawApiLevel) {
+            return new Options(sort, cluster, raw, leaders, omitRawApiLevel);
         }
     }
 
@@ -58,7 +58,7 @@ public final class StreamReport {
     private final ApiResponse.StreamList list;
     private final Options options;
     private final ReportContext context;
-    private final Style style;
+    private final CliStyle style;
 
     private StreamReport(ApiResponse.StreamList list, Options options, ReportContext context) {
         this.list = list;
@@ -73,73 +73,75 @@ public final class StreamReport {
      * style {@code docs} and after tables of missing streams).
      */
     public static String render(ApiResponse.StreamList list, Options options, ReportContext context) {
-        String start = start(context);
+        String preamble = preamble(context);
         StreamReport report = new StreamReport(list, options, context);
         boolean empty = report.streams.isEmpty()
                 && list.missing().isEmpty()
                 && list.offline().isEmpty();
-        return empty ? start + "No Streams defined\n" : start + report.tables();
+        return empty ? preamble + "No Streams defined\n" : preamble + report.renderTables();
     }
 
     /** What is printed before the streams are asked for. */
-    public static String start(ReportContext context) {
-        return context.style() == Style.DOCS ? "Obtaining Stream stats\n" : "Obtaining Stream stats\n\n";
+    public static String preamble(ReportContext context) {
+        return context.style() == CliStyle.DOCS ? "Obtaining Stream stats\n" : "Obtaining Stream stats\n\n";
     }
 
     /**
      * Option {@code --dot}: the GraphViz text of the replication, to be written to a file; empty when no stream has a mirror or source,
      * for then the tool writes none.
      */
-    public static String dot(ApiResponse.StreamList list, Options options) {
+    public static String renderDot(ApiResponse.StreamList list, Options options) {
         List<StreamInfo> streams = streamsOf(list, options);
-        return streams.stream().anyMatch(StreamReport::replicates) ? ReplicationGraph.render(streams) : "";
+        return streams.stream().anyMatch(StreamReport::hasUpstream) ? ReplicationGraph.render(streams) : "";
     }
 
     private static List<StreamInfo> streamsOf(ApiResponse.StreamList list, Options options) {
         List<StreamInfo> streams = new ArrayList<>();
         for (StreamInfo stream : list.streams()) {
-            boolean elsewhere = !options.cluster().isEmpty()
+            boolean inOtherCluster = !options.cluster().isEmpty()
                     && stream.cluster() != null
                     && !stream.cluster().name().equals(options.cluster());
-            if (!elsewhere) {
+            if (!inOtherCluster) {
                 streams.add(stream);
             }
         }
-        streams.sort(
-                order(options.sort()).thenComparing(stream -> stream.config().name()));
+        streams.sort(comparator(options.sort())
+                .thenComparing(stream -> stream.config().name()));
         return streams;
     }
 
-    private static Comparator<StreamInfo> order(Sort sort) {
+    private static Comparator<StreamInfo> comparator(Sort sort) {
         return switch (sort) {
             case CONSUMERS -> Comparator.comparing(stream -> stream.state().consumerCount());
             case MESSAGES -> Comparator.comparing(stream -> stream.state().messages());
             case NAME -> Comparator.comparing(stream -> stream.config().name());
             case STORAGE ->
-                Comparator.comparing(stream -> Words.of(stream.config().storage()));
+                Comparator.comparing(
+                        stream -> ApiValueFormatter.format(stream.config().storage()));
             case BYTES -> Comparator.comparing(stream -> stream.state().bytes());
         };
     }
 
-    private String tables() {
-        String gap = style == Style.DOCS ? "" : "\n";
-        StringBuilder out = new StringBuilder(table().render(context)).append(gap);
-        if (streams.stream().anyMatch(StreamReport::replicates)) {
-            out.append(replication().render(context)).append(gap);
+    private String renderTables() {
+        String separator = style == CliStyle.DOCS ? "" : "\n";
+        StringBuilder out = new StringBuilder(table().render(context)).append(separator);
+        if (streams.stream().anyMatch(StreamReport::hasUpstream)) {
+            out.append(replicationTable().render(context)).append(separator);
         }
         if (options.leaders()) {
             LeaderReport leaders = new LeaderReport("Streams");
             streams.forEach(stream -> leaders.add(stream.cluster()));
             if (!leaders.isEmpty()) {
-                out.append(leaders.render(context)).append(gap);
+                out.append(leaders.render(context)).append(separator);
             }
         }
-        return out.append(MissingReport.render("Streams", list.missing(), list.offline(), context))
+        return out.append(MissingAssetsReport.render("Streams", list.missing(), list.offline(), context))
                 .toString();
     }
 
-    private Table table() {
-        Table table = Table.titled(style == Style.DOCS ? "" : "Stream Report").header(header());
+    private TextTable table() {
+        TextTable table =
+                TextTable.titled(style == CliStyle.DOCS ? "" : "Stream Report").header(header());
         for (StreamInfo stream : streams) {
             table.row(row(stream));
         }
@@ -179,23 +181,23 @@ public final class StreamReport {
 
     private List<Object> row(StreamInfo stream) {
         String name = stream.config().name();
-        String storage = Words.of(stream.config().storage());
-        String placement = Words.placement(stream.config());
+        String storage = ApiValueFormatter.format(stream.config().storage());
+        String placement = ApiValueFormatter.placement(stream.config());
         Object consumers = count(stream.state().consumerCount());
         Object messages = count(stream.state().messages());
         Object bytes = options.raw()
                 ? (Object) stream.state().bytes()
                 : Humanize.bytes(stream.state().bytes());
-        String lost = options.raw() ? rawLost(stream.state()) : ModernStreamInfo.lost(stream.state());
+        String lost = options.raw() ? rawLost(stream.state()) : ModernStreamInfoRenderer.formatLost(stream.state());
         Object deleted = count(stream.state().numDeleted());
-        String replicas = PeerList.render(stream.cluster(), style);
-        String level = new ServerMetadata(stream.config().metadata()).levelOrZero();
+        String replicas = PeerListFormatter.render(stream.cluster(), style);
+        String level = new AssetMetadata(stream.config().metadata()).requiredLevelOrZero();
         return switch (style) {
             case DOCS -> List.of(name, consumers, messages, bytes, storage, lost, deleted, replicas);
             case CLASSIC -> List.of(name, storage, consumers, messages, bytes, lost, deleted, replicas);
             case CLASSIC_UTF8 -> List.of(name, storage, placement, consumers, messages, bytes, lost, deleted, replicas);
             case MODERN ->
-                options.raw() && options.rawSlip()
+                options.raw() && options.omitRawApiLevel()
                         ? List.of(name, storage, placement, consumers, messages, bytes, lost, deleted, replicas)
                         : List.of(name, storage, placement, consumers, messages, bytes, lost, deleted, level, replicas);
         };
@@ -211,12 +213,12 @@ public final class StreamReport {
         return options.raw() ? (Object) value : Humanize.commas(value);
     }
 
-    private static boolean replicates(StreamInfo stream) {
+    private static boolean hasUpstream(StreamInfo stream) {
         return stream.config().mirror() != null || !stream.config().sources().isEmpty();
     }
 
-    private Table replication() {
-        Table table = Table.titled("Replication Report").header(replicationHeader());
+    private TextTable replicationTable() {
+        TextTable table = TextTable.titled("Replication Report").header(replicationHeader());
         for (StreamInfo stream : streams) {
             if (stream.mirror() != null) {
                 table.row(replicationRow(stream, "Mirror", stream.mirror()));
@@ -270,7 +272,7 @@ public final class StreamReport {
 
     private Object active(StreamSourceInfo source) {
         return options.raw()
-                ? new Table.Cell(Humanize.goDuration(source.activeNanos()), true)
+                ? new TextTable.Cell(Humanize.goDuration(source.activeNanos()), true)
                 : Humanize.duration(style, source.activeNanos());
     }
 

@@ -18,16 +18,16 @@ public final class SubjectReport {
 
     /** The table of the first {@code top} subjects; its totals are of these, too. */
     public String render(int top, ReportContext context) {
-        Table table = Table.titled(top == 1 ? "Top Subject Report" : "Top " + top + " Active Subjects Report")
+        TextTable table = TextTable.titled(top == 1 ? "Top Subject Report" : "Top " + top + " Active Subjects Report")
                 .header("Subject", "Message Count", "Bytes");
         List<Map.Entry<String, DataStats>> busiest = subjects.entrySet().stream()
-                .sorted(Comparator.comparingLong(each -> -each.getValue().msgs()))
+                .sorted(Comparator.comparingLong(entry -> -entry.getValue().msgs()))
                 .limit(top)
                 .toList();
         DataStats total = DataStats.NONE;
-        for (Map.Entry<String, DataStats> each : busiest) {
-            DataStats stats = each.getValue();
-            table.row(each.getKey(), Humanize.commas(stats.msgs()), Humanize.bytes(stats.bytes()));
+        for (Map.Entry<String, DataStats> entry : busiest) {
+            DataStats stats = entry.getValue();
+            table.row(entry.getKey(), Humanize.commas(stats.msgs()), Humanize.bytes(stats.bytes()));
             total = total.plus(stats);
         }
         return table.footer("Totals", Humanize.commas(total.msgs()), Humanize.bytes(total.bytes()))

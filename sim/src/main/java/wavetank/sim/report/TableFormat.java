@@ -13,7 +13,7 @@ public enum TableFormat {
     TSV;
 
     /** The format that a value of {@code NATS_TABLE_FORMAT} asks for; anything unknown draws boxes. */
-    public static TableFormat named(String value) {
+    public static TableFormat forName(String value) {
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "md", "markdown" -> MARKDOWN;
             case "csv" -> CSV;

@@ -11,17 +11,17 @@ import wavetank.sim.scenario.Action;
 final class AppliedFault {
     final String id;
     final String kind;
-    final long at;
+    final long appliedAt;
     final List<SimServer> servers;
 
     /** What was done; empty: it was done elsewhere. */
     final Optional<Action.Fault> action;
 
     /** The links that it is about. */
-    final List<Divisions.Pair> links;
+    final List<PartitionResolver.DirectedLink> links;
 
-    /** When all of it had been done; later than {@link #at} for one that takes its time. */
-    final long until;
+    /** When all of it had been done; later than {@link #appliedAt} for one that takes its time. */
+    final long completedAt;
 
     Optional<Runnable> undo = Optional.empty();
 
@@ -32,49 +32,49 @@ final class AppliedFault {
     final List<SimServer> halted = new ArrayList<>();
 
     /** Servers that it may still halt. */
-    private int waiting;
+    private int pendingHalts;
 
     AppliedFault(
             String id,
             String kind,
-            long at,
-            long takes,
+            long appliedAt,
+            long durationMicros,
             List<SimServer> servers,
             Optional<Action.Fault> action,
-            List<Divisions.Pair> links) {
+            List<PartitionResolver.DirectedLink> links) {
         this.id = id;
         this.kind = kind;
         this.action = action;
         this.links = links;
-        this.at = at;
-        this.until = at + takes;
+        this.appliedAt = appliedAt;
+        this.completedAt = appliedAt + durationMicros;
         this.servers = servers;
-        this.waiting = servers.size();
+        this.pendingHalts = servers.size();
     }
 
-    boolean isInForce() {
+    boolean isActive() {
         return undo.isPresent();
     }
 
     /** Whether that server suffers from it: it was done to the server, or to one of its links. */
-    boolean isAbout(SimServer server) {
+    boolean affects(SimServer server) {
         return servers.contains(server)
                 || links.stream().anyMatch(link -> link.from() == server || link.to() == server);
     }
 
-    void halts(SimServer server) {
+    void markHalted(SimServer server) {
         halted.add(server);
-        waiting--;
+        pendingHalts--;
     }
 
     /** It is no longer this fault that keeps the server from running; with the last one it is over. */
     void release(SimServer server, long now) {
-        if (halted.remove(server) && halted.isEmpty() && waiting == 0 && isInForce()) {
-            end(now);
+        if (halted.remove(server) && halted.isEmpty() && pendingHalts == 0 && isActive()) {
+            markUndone(now);
         }
     }
 
-    void end(long now) {
+    void markUndone(long now) {
         undo = Optional.empty();
         undoneAt = OptionalLong.of(now);
     }

@@ -1,42 +1,42 @@
 package wavetank.sim.run;
 
-import static wavetank.core.kernel.Micros.NANOS;
+import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
 import static wavetank.core.kernel.Micros.SECOND;
 
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.Delivery;
 import wavetank.core.api.Headers;
 import wavetank.core.api.Payload;
-import wavetank.core.kernel.Purpose;
-import wavetank.sim.cluster.ClientListener;
+import wavetank.core.kernel.RandomStream;
+import wavetank.sim.cluster.ResponseListener;
 import wavetank.sim.cluster.SimClient;
 import wavetank.sim.json.RequestWriter;
-import wavetank.sim.scenario.Workload;
+import wavetank.sim.scenario.WorkloadSpec;
 
 /** Pulls from a consumer in batches and acknowledges a share of what it gets. */
-final class ConsumeWorkload implements ClientWork, ClientListener {
-    private static final long EXPIRES = 5 * SECOND;
-    private static final long ASK_AGAIN_AFTER = 2 * SECOND;
+final class ConsumeWorkload implements WorkloadDriver, ResponseListener {
+    private static final long PULL_EXPIRY = 5 * SECOND;
+    private static final long NO_RESPONDERS_BACKOFF = 2 * SECOND;
 
-    private final Scene scene;
-    private final Workload.Consume spec;
+    private final RunContext context;
+    private final WorkloadSpec.Consume spec;
     private boolean running;
     private boolean everStarted;
-    private final LastingClient connection;
-    private long request;
-    private long asked;
-    private int got;
+    private final ReconnectingClient connection;
+    private long requestId;
+    private long pullCount;
+    private int receivedInBatch;
     private long received;
     private long redelivered;
 
-    ConsumeWorkload(Scene scene, Workload.Consume spec) {
-        this.scene = scene;
+    ConsumeWorkload(RunContext context, WorkloadSpec.Consume spec) {
+        this.context = context;
         this.spec = spec;
-        this.connection = new LastingClient(scene, spec.common(), "consumer", 0, client -> pull());
+        this.connection = new ReconnectingClient(context, spec.common(), "consumer", 0, client -> pull());
     }
 
     @Override
-    public Workload.Consume spec() {
+    public WorkloadSpec.Consume spec() {
         return spec;
     }
 
@@ -65,43 +65,43 @@ final class ConsumeWorkload implements ClientWork, ClientListener {
     }
 
     private void pull() {
-        SimClient connected = connection.present();
-        if (!running || connected == null) {
+        SimClient client = connection.currentOrNull();
+        if (!running || client == null) {
             return;
         }
-        connected.forget(request);
-        got = 0;
-        long pull = ++asked;
-        ApiRequest.Next next = new ApiRequest.Next(spec.batch(), EXPIRES * NANOS, false, 0, 0);
-        request = connected.request(
+        client.cancelRequest(requestId);
+        receivedInBatch = 0;
+        long pullNumber = ++pullCount;
+        ApiRequest.Next next = new ApiRequest.Next(spec.batch(), PULL_EXPIRY * NANOS_PER_MICRO, false, 0, 0);
+        requestId = client.request(
                 "$JS.API.CONSUMER.MSG.NEXT." + spec.stream() + "." + spec.consumer(),
                 Headers.NONE,
                 RequestWriter.write(next),
                 this);
-        scene.cluster().loop().at(scene.cluster().now() + EXPIRES + SECOND, () -> {
-            if (pull == asked) {
+        context.cluster().loop().at(context.cluster().now() + PULL_EXPIRY + SECOND, () -> {
+            if (pullNumber == pullCount) {
                 pull();
             }
         });
     }
 
     @Override
-    public void answered(Headers headers, Payload payload) {
+    public void onResponse(Headers headers, Payload payload) {
         pull();
     }
 
     @Override
-    public void noResponders() {
-        long pull = asked;
-        scene.cluster().loop().at(scene.cluster().now() + ASK_AGAIN_AFTER, () -> {
-            if (pull == asked) {
+    public void onNoResponders() {
+        long pullNumber = pullCount;
+        context.cluster().loop().at(context.cluster().now() + NO_RESPONDERS_BACKOFF, () -> {
+            if (pullNumber == pullCount) {
                 pull();
             }
         });
     }
 
     @Override
-    public void delivered(Delivery delivery) {
+    public void onDelivery(Delivery delivery) {
         if (delivery.isStatus()) {
             pull();
             return;
@@ -109,16 +109,16 @@ final class ConsumeWorkload implements ClientWork, ClientListener {
         received++;
         redelivered += delivery.delivered() > 1 ? 1 : 0;
         acknowledge(delivery);
-        if (++got == spec.batch()) {
+        if (++receivedInBatch == spec.batch()) {
             pull();
         }
     }
 
-    private void acknowledge(Delivery d) {
-        SimClient connected = connection.present();
-        double chance = scene.cluster().random().unit(Purpose.CLIENT, d.streamSeq(), received, 0);
-        if (connected != null && chance < spec.ackShare()) {
-            connected.publish(d.reply(), Headers.NONE, Payload.of("+ACK"));
+    private void acknowledge(Delivery delivery) {
+        SimClient client = connection.currentOrNull();
+        double draw = context.cluster().random().unit(RandomStream.CLIENT, delivery.streamSeq(), received, 0);
+        if (client != null && draw < spec.ackFraction()) {
+            client.publish(delivery.reply(), Headers.NONE, Payload.of("+ACK"));
         }
     }
 }

@@ -12,31 +12,31 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Headers;
 import wavetank.core.api.Payload;
-import wavetank.sim.cluster.ClientListener;
+import wavetank.sim.cluster.ResponseListener;
 import wavetank.sim.cluster.SimClient;
 import wavetank.sim.json.ResponseReader;
-import wavetank.sim.scenario.Workload;
+import wavetank.sim.scenario.WorkloadSpec;
 
 /** Publishes at a rate and keeps book of what was acknowledged (section 7 of the format). */
-final class PublishWorkload implements ClientWork {
+final class PublishWorkload implements WorkloadDriver {
     /** A message that was acknowledged: its id, its place in the stream, and when. */
-    record Acked(String id, String stream, long seq, long at) {}
+    record AckedMessage(String id, String stream, long seq, long at) {}
 
-    private static final long RETRY_AFTER = 250 * MILLISECOND;
+    private static final long RETRY_DELAY = 250 * MILLISECOND;
 
     /** One of its publishers; connected to server k modulo the number of servers. */
     private final class Publisher {
         final int number;
-        final LastingClient connection;
+        final ReconnectingClient connection;
         long counter;
 
         /** Sent while there was no connection: written when there is one again, as client libraries do. */
-        private final Deque<Message> buffered = new ArrayDeque<>();
+        private final Deque<PendingPublish> buffered = new ArrayDeque<>();
 
         Publisher(int number) {
             this.number = number;
-            int home = number % scene.cluster().servers().size();
-            this.connection = new LastingClient(scene, spec.common(), "publisher", home, this::flush);
+            int preferredServer = number % context.cluster().servers().size();
+            this.connection = new ReconnectingClient(context, spec.common(), "publisher", preferredServer, this::flush);
         }
 
         private void flush(SimClient client) {
@@ -46,12 +46,12 @@ final class PublishWorkload implements ClientWork {
         }
 
         /** How far the rate is used up by what was sent before the workload was stopped. */
-        long skipped() {
+        long elapsedScheduleMicros() {
             return spec.rate().dueMicros(counter * publishers.size());
         }
 
         /** When its next message is due: the workload's messages go round its publishers. */
-        long due() {
+        long nextDueAt() {
             return startedAt + spec.rate().dueMicros(counter * publishers.size() + number);
         }
 
@@ -59,46 +59,46 @@ final class PublishWorkload implements ClientWork {
             if (!running) {
                 return;
             }
-            new Message(this, (number + 1) + "-" + ++counter).send();
-            scene.cluster().loop().at(due(), this::tick);
+            new PendingPublish(this, (number + 1) + "-" + ++counter).send();
+            context.cluster().loop().at(nextDueAt(), this::tick);
         }
     }
 
     /** A message until it is acknowledged or given up. */
-    private final class Message implements ClientListener {
+    private final class PendingPublish implements ResponseListener {
         final Publisher publisher;
         final String id;
-        final long firstSentAt = scene.cluster().now();
-        int tries;
-        int pauses;
-        long request;
+        final long firstSentAt = context.cluster().now();
+        int attempts;
+        int retryGeneration;
+        long requestId;
 
         @Nullable
         SimClient sentBy;
 
-        boolean over;
+        boolean finished;
 
-        Message(Publisher publisher, String id) {
+        PendingPublish(Publisher publisher, String id) {
             this.publisher = publisher;
             this.id = id;
-            open++;
+            inFlight++;
         }
 
         void send() {
-            if (over) {
+            if (finished) {
                 return;
             }
-            tries++;
-            SimClient client = publisher.connection.present();
+            attempts++;
+            SimClient client = publisher.connection.currentOrNull();
             if (client == null) {
                 publisher.buffered.add(this);
             } else {
                 write(client);
             }
-            int attempt = tries;
-            scene.cluster().loop().at(scene.cluster().now() + spec.ackTimeoutMicros(), () -> {
-                if (!over && attempt == tries) {
-                    again();
+            int attempt = attempts;
+            context.cluster().loop().at(context.cluster().now() + spec.ackTimeoutMicros(), () -> {
+                if (!finished && attempt == attempts) {
+                    retryOrFail();
                 }
             });
         }
@@ -106,76 +106,76 @@ final class PublishWorkload implements ClientWork {
         void write(SimClient client) {
             sentBy = client;
             Headers headers = Headers.of("Nats-Msg-Id", spec.name() + "-" + id);
-            request = client.request(spec.to(), headers, Payload.sized(id, spec.sizeBytes()), this);
+            requestId = client.request(spec.to(), headers, Payload.sized(id, spec.sizeBytes()), this);
         }
 
-        private void again() {
-            forget();
-            if (tries > spec.retry()) {
-                over = true;
-                open--;
+        private void retryOrFail() {
+            cancelRequest();
+            if (attempts > spec.retry()) {
+                finished = true;
+                inFlight--;
                 errors++;
                 return;
             }
-            int attempt = ++pauses;
-            scene.cluster().loop().at(scene.cluster().now() + RETRY_AFTER, () -> {
-                if (attempt == pauses) {
+            int attempt = ++retryGeneration;
+            context.cluster().loop().at(context.cluster().now() + RETRY_DELAY, () -> {
+                if (attempt == retryGeneration) {
                     send();
                 }
             });
         }
 
-        private void forget() {
+        private void cancelRequest() {
             SimClient client = sentBy;
             if (client != null) {
-                client.forget(request);
+                client.cancelRequest(requestId);
                 sentBy = null;
             }
             publisher.buffered.remove(this);
         }
 
         @Override
-        public void answered(Headers headers, Payload payload) {
-            if (over) {
+        public void onResponse(Headers headers, Payload payload) {
+            if (finished) {
                 return;
             }
             ApiResponse response = ResponseReader.read(payload);
             if (response instanceof ApiResponse.PubAck ack) {
-                over = true;
-                open--;
-                forget();
-                acked.add(new Acked(
+                finished = true;
+                inFlight--;
+                cancelRequest();
+                acked.add(new AckedMessage(
                         spec.name() + "-" + id,
                         ack.stream(),
                         ack.seq(),
-                        scene.cluster().now()));
-                latencies.add(scene.cluster().now() - firstSentAt);
+                        context.cluster().now()));
+                latencies.add(context.cluster().now() - firstSentAt);
             } else {
-                again();
+                retryOrFail();
             }
         }
 
         @Override
-        public void noResponders() {
-            if (!over) {
-                again();
+        public void onNoResponders() {
+            if (!finished) {
+                retryOrFail();
             }
         }
     }
 
-    private final Scene scene;
-    private final Workload.Publish spec;
+    private final RunContext context;
+    private final WorkloadSpec.Publish spec;
     private final List<Publisher> publishers = new ArrayList<>();
-    private final List<Acked> acked = new ArrayList<>();
+    private final List<AckedMessage> acked = new ArrayList<>();
     private final LongList latencies = new LongArrayList();
     private boolean running;
     private boolean everStarted;
     private long startedAt;
-    private long open;
+    private long inFlight;
     private long errors;
 
-    PublishWorkload(Scene scene, Workload.Publish spec) {
-        this.scene = scene;
+    PublishWorkload(RunContext context, WorkloadSpec.Publish spec) {
+        this.context = context;
         this.spec = spec;
         for (int i = 0; i < spec.publishers(); i++) {
             publishers.add(new Publisher(i));
@@ -183,7 +183,7 @@ final class PublishWorkload implements ClientWork {
     }
 
     @Override
-    public Workload.Publish spec() {
+    public WorkloadSpec.Publish spec() {
         return spec;
     }
 
@@ -194,33 +194,33 @@ final class PublishWorkload implements ClientWork {
         }
         running = true;
         everStarted = true;
-        startedAt = scene.cluster().now() - publishers.get(0).skipped();
+        startedAt = context.cluster().now() - publishers.get(0).elapsedScheduleMicros();
         for (Publisher publisher : publishers) {
             publisher.connection.open();
-            scene.cluster().loop().at(publisher.due(), publisher::tick);
+            context.cluster().loop().at(publisher.nextDueAt(), publisher::tick);
         }
     }
 
     @Override
     public void stop() {
         running = false;
-        publishers.forEach(publisher -> publisher.connection.release());
+        publishers.forEach(publisher -> publisher.connection.stopReconnecting());
     }
 
     @Override
     public boolean isDone() {
-        return everStarted && !running && open == 0;
+        return everStarted && !running && inFlight == 0;
     }
 
-    long acked() {
+    long ackedCount() {
         return acked.size();
     }
 
-    long errors() {
+    long errorCount() {
         return errors;
     }
 
-    List<Acked> acknowledged() {
+    List<AckedMessage> ackedMessages() {
         return acked;
     }
 

@@ -2,7 +2,7 @@ package wavetank.sim.run;
 
 import java.util.List;
 import java.util.OptionalDouble;
-import wavetank.sim.scenario.Place;
+import wavetank.sim.scenario.SourceLocation;
 
 /**
  * What came of a run.
@@ -32,36 +32,42 @@ public record RunResult(
     }
 
     /** How all begins that tells that what an expectation is about did not occur: no new leader, nothing to measure. */
-    static final String NOTHING = "there was no";
+    static final String NO_DATA_PREFIX = "there was no";
 
     /**
      * One expectation and whether it was met.
      *
-     * @param place where the scenario has it, or the entry that should have come to something
+     * @param location where the scenario has it, or the entry that should have come to something
      * @param actual what came instead; times are µs, for who reads it by program
-     * @param told the same for people
-     * @param percent in how many percent of the seeds it must be; empty = in this run
+     * @param description the same for people
+     * @param requiredPercent in how many percent of the seeds it must be; empty = in this run
      */
-    public record Outcome(Place place, String text, boolean met, String actual, String told, OptionalDouble percent) {
+    public record Outcome(
+            SourceLocation location,
+            String text,
+            boolean met,
+            String actual,
+            String description,
+            OptionalDouble requiredPercent) {
         /** Whether it stands against this run that it was not met. */
-        public boolean fails() {
-            return !met && percent.isEmpty();
+        public boolean failsRun() {
+            return !met && requiredPercent.isEmpty();
         }
 
         /** Whether nothing came at all, so that there was nothing to measure or to count. */
-        public boolean isNothing() {
-            return actual.startsWith(NOTHING) || actual.equals("0");
+        public boolean hasNoData() {
+            return actual.startsWith(NO_DATA_PREFIX) || actual.equals("0");
         }
     }
 
     /** Whether something does not hold. */
-    public boolean fails() {
+    public boolean isFailure() {
         return verdict == Verdict.FAIL;
     }
 
     /** Expectations that were not met. */
-    public long unmet() {
-        return expectations.stream().filter(Outcome::fails).count();
+    public long unmetCount() {
+        return expectations.stream().filter(Outcome::failsRun).count();
     }
 
     public RunResult {

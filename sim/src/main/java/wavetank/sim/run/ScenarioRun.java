@@ -13,27 +13,27 @@ import wavetank.sim.check.Violation;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.ClusterSpec;
 import wavetank.sim.cluster.SimCluster;
-import wavetank.sim.explain.ElectionWitness;
+import wavetank.sim.explain.ElectionRecorder;
+import wavetank.sim.explain.ExplainContext;
 import wavetank.sim.explain.Explainer;
 import wavetank.sim.explain.Explanation;
-import wavetank.sim.explain.Stage;
-import wavetank.sim.nats.Programs;
+import wavetank.sim.nats.ProgramRunner;
 import wavetank.sim.nats.Prompter;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.scenario.Action;
-import wavetank.sim.scenario.CommandLine;
-import wavetank.sim.scenario.Entry;
-import wavetank.sim.scenario.Expected;
-import wavetank.sim.scenario.Group;
-import wavetank.sim.scenario.Place;
+import wavetank.sim.scenario.DeclaredExpectation;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.NatsCommandLine;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.Template;
-import wavetank.sim.scenario.When;
-import wavetank.sim.scenario.file.LineReader;
-import wavetank.sim.scenario.text.Durations;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.TextTemplate;
+import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.scenario.Trigger;
+import wavetank.sim.scenario.file.ActionLineParser;
+import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.ShellWords;
-import wavetank.sim.trace.Observers;
+import wavetank.sim.trace.CompositeObserver;
 import wavetank.sim.trace.TraceWriter;
 
 /** One run of a scenario with one seed, from an empty cluster to its result. */
@@ -41,114 +41,123 @@ public final class ScenarioRun {
     /** As many faults as a report of a violation names. */
     private static final int REPORTED_FAULTS = 3;
 
-    private static final long REST = 30 * SECOND;
+    private static final long DEFAULT_TAIL = 30 * SECOND;
 
     /** {@code time}: µs since t0. */
-    private record Figures(long time, long steps, long acked, long digest) {}
+    private record RunTotals(long time, long steps, long acked, long digest) {}
 
     private final Scenario scenario;
     private final long seed;
     private final RunOutput output;
-    private final Scene scene;
-    private final Story story;
-    private final Workloads workloads;
-    private final Chooser chooser;
-    private final Conditions conditions;
-    private final Faults faults;
-    private final Commands commands;
-    private final Expectations expectations;
-    private final Timeline timeline;
-    private final Referee referee;
-    private final Settlement settlement;
-    private final ClusterObserver watching;
-    private Runnable looks;
-    private final List<ClusterObserver> spectators = new ArrayList<>();
-    private final List<Entry> led = new ArrayList<>();
-    private final Style style;
-    private final boolean checks;
-    private Optional<ViolationReport> found = Optional.empty();
+    private final RunContext context;
+    private final ClusterEventLogger eventLogger;
+    private final WorkloadManager workloads;
+    private final SelectorResolver selectors;
+    private final ConditionEvaluator conditions;
+    private final FaultInjector faults;
+    private final CommandRunner commands;
+    private final ExpectationEvaluator expectations;
+    private final TimelineExecutor timeline;
+    private final ViolationPolicy violationPolicy;
+    private final ConvergenceCheck convergenceCheck;
+    private final ClusterObserver baseObserver;
+    private Runnable afterEachEvent;
+    private final List<ClusterObserver> extraObservers = new ArrayList<>();
+    private final List<TimelineEntry> manualEntries = new ArrayList<>();
+    private final CliStyle style;
+    private final boolean checksEnabled;
+    private Optional<ViolationReport> violationReport = Optional.empty();
 
     /** What the run was, before its end was asked whether all goes on. */
-    private Optional<Figures> end = Optional.empty();
+    private Optional<RunTotals> totalsBeforeProgressCheck = Optional.empty();
 
-    private Optional<ElectionWitness> witness = Optional.empty();
-    private Optional<NemesisPlayer> nemesis = Optional.empty();
-    private List<Entry> left = List.of();
+    private Optional<ElectionRecorder> electionRecorder = Optional.empty();
+    private Optional<NemesisDriver> nemesis = Optional.empty();
+    private List<TimelineEntry> remainingEntries = List.of();
     private boolean isCopy;
     private boolean violated;
 
-    public ScenarioRun(Scenario scenario, long seed, Style style, RunOutput output) {
+    public ScenarioRun(Scenario scenario, long seed, CliStyle style, RunOutput output) {
         this(scenario, seed, style, output, true);
     }
 
-    /** {@code checks}: whether rules are held against what happens; expectations are in any case. */
-    public ScenarioRun(Scenario scenario, long seed, Style style, RunOutput output, boolean checks) {
+    /** {@code checksEnabled}: whether rules are held against what happens; expectations are in any case. */
+    public ScenarioRun(Scenario scenario, long seed, CliStyle style, RunOutput output, boolean checksEnabled) {
         this.scenario = scenario;
         this.seed = seed;
         this.output = output;
-        this.checks = checks;
-        ClusterSpec spec = ClusterSpecs.of(scenario, seed);
+        this.checksEnabled = checksEnabled;
+        ClusterSpec spec = ClusterSpecFactory.create(scenario, seed);
         SimCluster cluster = new SimCluster(spec);
-        this.scene = new Scene(scenario, cluster);
-        this.story = new Story(scene, output);
-        this.workloads = new Workloads(scene);
-        this.chooser = new Chooser(scene);
-        this.conditions = new Conditions(scene, chooser, workloads);
-        this.faults = new Faults(scene, chooser, output);
-        this.commands = new Commands(scene, style, output);
-        this.referee = new Referee(scene, faults, checks);
-        Acknowledgments acknowledgments = new Acknowledgments();
-        this.expectations = new Expectations(
-                scene,
-                chooser,
+        this.context = new RunContext(scenario, cluster);
+        this.eventLogger = new ClusterEventLogger(context, output);
+        this.workloads = new WorkloadManager(context);
+        this.selectors = new SelectorResolver(context);
+        this.conditions = new ConditionEvaluator(context, selectors, workloads);
+        this.faults = new FaultInjector(context, selectors, output);
+        this.commands = new CommandRunner(context, style, output);
+        this.violationPolicy = new ViolationPolicy(context, faults, checksEnabled);
+        PubAckRecorder pubAcks = new PubAckRecorder();
+        this.expectations = new ExpectationEvaluator(
+                context,
+                selectors,
                 conditions,
                 commands,
                 workloads,
                 faults,
-                story,
-                acknowledgments,
-                referee.assets(),
+                eventLogger,
+                pubAcks,
+                violationPolicy.jetStreamChecker(),
                 output);
-        this.timeline = new Timeline(
-                scene, chooser, conditions, faults, commands, workloads, expectations, this::answer, output);
-        this.settlement = new Settlement(scene, chooser, faults, referee);
-        this.watching = watching(acknowledgments);
-        cluster.observe(watching);
-        this.looks = story::look;
-        cluster.loop().afterEach(looks);
+        this.timeline = new TimelineExecutor(
+                context,
+                selectors,
+                conditions,
+                faults,
+                commands,
+                workloads,
+                expectations,
+                this::explainUnlessCopy,
+                output);
+        this.convergenceCheck = new ConvergenceCheck(context, selectors, faults, violationPolicy);
+        this.baseObserver = createBaseObserver(pubAcks);
+        cluster.setObserver(baseObserver);
+        this.afterEachEvent = eventLogger::checkForChanges;
+        cluster.loop().setAfterEachEvent(afterEachEvent);
         this.style = style;
         if (scenario.timeline().stream().anyMatch(e -> e.action().orElse(null) instanceof Action.Explain)) {
-            watchElections();
+            recordElections();
         }
     }
 
     /** Without checks, too, somebody must know which messages have been removed if they are counted. */
-    private ClusterObserver watching(Acknowledgments acknowledgments) {
-        if (checks) {
-            return new Observers(story, acknowledgments, referee.groups(), referee.assets());
+    private ClusterObserver createBaseObserver(PubAckRecorder pubAcks) {
+        if (checksEnabled) {
+            return new CompositeObserver(
+                    eventLogger, pubAcks, violationPolicy.raftChecker(), violationPolicy.jetStreamChecker());
         }
         return workloads.publishers().isEmpty()
-                ? new Observers(story, acknowledgments)
-                : new Observers(story, acknowledgments, referee.assets());
+                ? new CompositeObserver(eventLogger, pubAcks)
+                : new CompositeObserver(eventLogger, pubAcks, violationPolicy.jetStreamChecker());
     }
 
     /** Remembers from now on how leaders come to lead, to be asked about it; to be called before anything happens. */
-    public void watchElections() {
-        witness = Optional.of(new ElectionWitness());
-        cluster().observe(watchers());
+    public void recordElections() {
+        electionRecorder = Optional.of(new ElectionRecorder());
+        cluster().setObserver(allObservers());
     }
 
-    private ClusterObserver watchers() {
-        List<ClusterObserver> all = new ArrayList<>(spectators);
-        all.add(watching);
-        witness.ifPresent(all::add);
-        return all.size() == 1 ? watching : new Observers(all.toArray(ClusterObserver[]::new));
+    private ClusterObserver allObservers() {
+        List<ClusterObserver> all = new ArrayList<>(extraObservers);
+        all.add(baseObserver);
+        electionRecorder.ifPresent(all::add);
+        return all.size() == 1 ? baseObserver : new CompositeObserver(all.toArray(ClusterObserver[]::new));
     }
 
     /** Somebody watches the cluster, too; to be called before anything happens. */
-    public void watch(ClusterObserver spectator) {
-        spectators.add(spectator);
-        cluster().observe(watchers());
+    public void addObserver(ClusterObserver observer) {
+        extraObservers.add(observer);
+        cluster().setObserver(allObservers());
     }
 
     public Scenario scenario() {
@@ -156,44 +165,44 @@ public final class ScenarioRun {
     }
 
     /** A time of the cluster, µs, as time since t0. */
-    public long since(long clusterTime) {
-        return scene.since(clusterTime);
+    public long toRunTime(long clusterTime) {
+        return context.toRunTime(clusterTime);
     }
 
     /** What a RAFT group serves, by the group's name; empty when that is not known any more. */
-    public Optional<Group> served(String raftGroup) {
-        return story.asset(raftGroup);
+    public Optional<GroupRef> groupOf(String raftGroup) {
+        return eventLogger.groupOf(raftGroup);
     }
 
     /** The cluster that is run. */
     public SimCluster cluster() {
-        return scene.cluster();
+        return context.cluster();
     }
 
     /** Somebody looks at the cluster after each event from t0 on, and changes nothing; to be called before anything happens. */
-    public void afterEach(Runnable look) {
-        Runnable before = looks;
-        looks = () -> {
+    public void afterEach(Runnable callback) {
+        Runnable before = afterEachEvent;
+        afterEachEvent = () -> {
             before.run();
-            if (scene.hasBegun()) {
-                look.run();
+            if (context.hasStarted()) {
+                callback.run();
             }
         };
-        cluster().loop().afterEach(looks);
+        cluster().loop().setAfterEachEvent(afterEachEvent);
     }
 
     /** Writes a trace, whole lines with their line feeds, to {@code lines}; to be called before anything happens. */
     public void trace(Consumer<String> lines) {
-        watch(tracer(lines));
+        addObserver(tracer(lines));
     }
 
     private ClusterObserver tracer(Consumer<String> lines) {
-        return new TraceWriter(server -> cluster().servers().get(server).name(), scene::since, lines);
+        return new TraceWriter(server -> cluster().servers().get(server).name(), context::toRunTime, lines);
     }
 
     /** What is so in the cluster right now. */
-    public Situation situation() {
-        return scene.situation();
+    public ClusterInspector inspector() {
+        return context.inspector();
     }
 
     /** Runs a command of the tool as {@code nats LINE} would be typed; {@code answers} to its prompts, none = nobody is there to ask. */
@@ -207,145 +216,150 @@ public final class ScenarioRun {
     }
 
     /** Refuses a scenario that needs what this version does not have. */
-    public static void check(Scenario scenario) {
-        Timeline.check(scenario.file(), scenario.timeline());
-        Timeline.check(scenario.file(), scenario.faults());
+    public static void requireSupported(Scenario scenario) {
+        TimelineExecutor.requireSupported(scenario.file(), scenario.timeline());
+        TimelineExecutor.requireSupported(scenario.file(), scenario.faults());
     }
 
     /** Brings the cluster to t0. */
     public void setUp() {
-        new Setup(scene).run();
-        reachT0();
+        new ClusterSetup(context).run();
+        markT0();
     }
 
-    private void reachT0() {
-        LinkRules.apply(scenario.network(), cluster());
-        scene.begin();
-        conditions.begin();
+    private void markT0() {
+        LinkConfigurer.apply(scenario.network(), cluster());
+        context.markT0();
+        conditions.recordInitialLeaders();
     }
 
     /** Runs it all: set-up, timeline, shows, settling, expectations. {@code until}: µs after t0 at which it stops; once it settles, it settles to the end. */
     public RunResult run(OptionalLong until) {
-        check(scenario);
-        output.started(seed);
-        orViolated(() -> play(until));
-        RunResult result = judge();
-        result.anomalies().forEach(output::anomaly);
-        output.finished(result);
+        requireSupported(scenario);
+        output.onRunStarted(seed);
+        runCatchingViolation(() -> execute(until));
+        RunResult result = computeResult();
+        result.anomalies().forEach(output::onAnomaly);
+        output.onRunFinished(result);
         return result;
     }
 
-    private ViolationReport report(Violation v) {
-        List<String> servers =
-                v.servers().stream().map(i -> cluster().servers().get(i).name()).toList();
-        String file = ShellWords.quoted(scenario.file());
+    private ViolationReport createReport(Violation violation) {
+        List<String> servers = violation.servers().stream()
+                .map(i -> cluster().servers().get(i).name())
+                .toList();
+        String file = ShellWords.quote(scenario.file());
         return new ViolationReport(
-                v.invariant(),
-                scene.time(),
-                cluster().loop().steps(),
+                violation.invariant(),
+                context.time(),
+                cluster().loop().eventCount(),
                 seed,
-                story.name(v.group()),
+                eventLogger.name(violation.group()),
                 servers,
-                v.expected(),
-                v.actual(),
-                faults.latest(REPORTED_FAULTS),
-                "./wavetank run " + file + " --seed " + seed + " --until " + Durations.print(scene.time()),
+                violation.expected(),
+                violation.actual(),
+                faults.describeRecent(REPORTED_FAULTS),
+                "./wavetank run " + file + " --seed " + seed + " --until " + DurationFormat.format(context.time()),
                 "./wavetank shrink " + file + " --seed " + seed);
     }
 
-    private void play(OptionalLong until) {
+    private void execute(OptionalLong until) {
         setUp();
-        beginLoad();
+        startWorkloadsAndFaults();
         long stop = until.orElse(Micros.NEVER);
-        timeline.play(scenario.timeline(), stop);
-        long whole = endOfRun();
-        timeline.advanceTo(Math.min(stop, whole));
-        show();
+        timeline.execute(scenario.timeline(), stop);
+        long runEnd = endOfRun();
+        timeline.advanceTo(Math.min(stop, runEnd));
+        runShowCommands();
         workloads.stop(Optional.empty());
-        boolean settles = scenario.settle().enabled() && stop > whole;
+        boolean settles = scenario.settle().enabled() && stop > runEnd;
         if (settles) {
-            settlement.run();
+            convergenceCheck.run();
         }
-        for (Expected expected : scenario.expect()) {
+        for (DeclaredExpectation expected : scenario.expect()) {
             if (settles) {
                 expectations.checkSettled(expected);
             } else {
                 expectations.check(expected);
             }
         }
-        if (settles && referee.looks()) {
-            end = Optional.of(figures());
-            commands.end();
-            new Progress(scene, referee).check();
+        if (settles && violationPolicy.isEnabled()) {
+            totalsBeforeProgressCheck = Optional.of(currentTotals());
+            commands.stopBackgroundCommands();
+            new ProgressCheck(context, violationPolicy).check();
         }
     }
 
-    private Figures figures() {
-        return new Figures(
-                scene.time(),
-                cluster().loop().steps(),
-                workloads.acked(),
+    private RunTotals currentTotals() {
+        return new RunTotals(
+                context.time(),
+                cluster().loop().eventCount(),
+                workloads.ackedCount(),
                 cluster().digest());
     }
 
     /** From t0 on clients work, and faults may come. */
-    private void beginLoad() {
-        workloads.begin();
-        new TimedFaults(scene, faults, output).begin();
-        nemesis = scenario.nemesis().map(spec -> new NemesisPlayer(scene, spec, faults, output));
-        nemesis.ifPresent(NemesisPlayer::begin);
+    private void startWorkloadsAndFaults() {
+        workloads.scheduleAll();
+        new FaultScheduler(context, faults, output).scheduleNext();
+        nemesis = scenario.nemesis().map(spec -> new NemesisDriver(context, spec, faults, output));
+        nemesis.ifPresent(NemesisDriver::scheduleNext);
     }
 
     /** What the nemesis has done so far, as the scenario's {@code faults} would do it again. */
-    public List<Entry> struck() {
-        return nemesis.map(NemesisPlayer::struck).orElse(List.of());
+    public List<TimelineEntry> injectedFaults() {
+        return nemesis.map(NemesisDriver::injectedFaults).orElse(List.of());
     }
 
     /** Begins a run that is led by hand: the cluster stands at t0, the workloads begin. */
-    public void begin() {
-        begin(0);
+    public void startInteractive() {
+        startInteractive(0);
     }
 
-    /** As {@link #begin()}, but t0 is not before {@code earliest}: µs since the cluster's clocks showed the scenario's epoch. */
-    public void begin(long earliest) {
-        check(scenario);
-        new Setup(scene).run();
+    /** As {@link #startInteractive()}, but t0 is not before {@code earliest}: µs since the cluster's clocks showed the scenario's epoch. */
+    public void startInteractive(long earliest) {
+        requireSupported(scenario);
+        new ClusterSetup(context).run();
         cluster().loop().runUntil(earliest);
-        reachT0();
-        beginLoad();
+        markT0();
+        startWorkloadsAndFaults();
     }
 
     /**
-     * Reads a line that was typed, as an entry to {@link #play}.
+     * Reads a line that was typed, as an entry to {@link #execute}.
      *
      * @param source what messages call the place, before the number of the line, from 1
      * @throws ScenarioException when it is none, or cannot be played
      */
-    public LineReader.Typed read(String source, int number, String line) {
-        LineReader.Typed typed =
-                LineReader.read(source, number, line, soFar(), scene.situation().known());
-        Timeline.check(source, List.of(typed.entry()));
+    public ActionLineParser.ParsedEntry parseLine(String source, int number, String line) {
+        ActionLineParser.ParsedEntry typed = ActionLineParser.parse(
+                source,
+                number,
+                line,
+                scenarioWithManualEntries(),
+                context.inspector().knownNames());
+        TimelineExecutor.requireSupported(source, List.of(typed.parseEntry()));
         return typed;
     }
 
     /** The scenario with what has been played by hand at the end of its timeline. */
-    private Scenario soFar() {
+    private Scenario scenarioWithManualEntries() {
         Scenario.Builder draft = scenario.toBuilder();
-        List<Entry> entries = new ArrayList<>(scenario.timeline());
-        entries.addAll(led);
+        List<TimelineEntry> entries = new ArrayList<>(scenario.timeline());
+        entries.addAll(manualEntries);
         draft.timeline = entries;
         return draft.build();
     }
 
     /** Plays an entry at once, as if it were the next of the timeline. */
-    public void play(Entry entry) {
-        led.add(entry);
-        orViolated(() -> timeline.play(List.of(entry), Micros.NEVER));
+    public void execute(TimelineEntry entry) {
+        manualEntries.add(entry);
+        runCatchingViolation(() -> timeline.execute(List.of(entry), Micros.NEVER));
     }
 
     /** What the command or request that came last printed. */
     public String lastOutput() {
-        return commands.last().text();
+        return commands.lastResult().text();
     }
 
     /**
@@ -355,144 +369,153 @@ public final class ScenarioRun {
      * @return how long that was, µs: a wait of that length does the same
      */
     public long step(Consumer<String> lines) {
-        long before = scene.time();
-        cluster().observe(new Observers(tracer(lines), watchers()));
+        long before = context.time();
+        cluster().setObserver(new CompositeObserver(tracer(lines), allObservers()));
         cluster().loop().step(cluster().now() + Micros.MINUTE);
-        scene.advanceTo(scene.time());
-        cluster().observe(watchers());
-        long passed = scene.time() - before;
-        led.add(waiting(passed));
-        timeline.countOne();
-        return passed;
+        context.advanceTo(context.time());
+        cluster().setObserver(allObservers());
+        long elapsed = context.time() - before;
+        manualEntries.add(waitEntry(elapsed));
+        timeline.countExternalAction();
+        return elapsed;
     }
 
-    private static Entry waiting(long micros) {
+    private static TimelineEntry waitEntry(long micros) {
         return entry(new Action.Wait(micros));
     }
 
     /** Who is asked from now on by commands that come without answers, by where a question's line goes. */
-    public void asking(Function<Consumer<String>, Prompter> asker) {
-        commands.asking(asker);
+    public void setPrompterFactory(Function<Consumer<String>, Prompter> factory) {
+        commands.setPrompterFactory(factory);
     }
 
     /** What commands may run messages through from now on; at first there is nothing. No traffic depends on it. */
-    public void running(Programs programs) {
-        commands.running(programs);
+    public void setPrograms(ProgramRunner programs) {
+        commands.setPrograms(programs);
     }
 
     /** The exit status of the tool's command that ran last. */
     public int lastExit() {
-        return commands.last().exit();
+        return commands.lastResult().exit();
     }
 
     /**
      * Answers a question about what is so now. Nothing changes by it.
      *
-     * @throws wavetank.sim.explain.QuestionException when that is no question, or names what is not there
+     * @throws wavetank.sim.explain.InvalidQuestionException when that is no question, or names what is not there
      */
     public Explanation explain(List<String> words) {
-        return new Explainer(stage()).answer(words);
+        return new Explainer(explainContext()).explain(words);
     }
 
     /** A copy is never asked: whoever explains reads the original's answer. */
-    private Optional<Explanation> answer(List<String> words) {
+    private Optional<Explanation> explainUnlessCopy(List<String> words) {
         return isCopy ? Optional.empty() : Optional.of(explain(words));
     }
 
-    private Stage.Rehearsal stage() {
-        return new RunStage(scene, commands, new Ailments(scene, faults), witness, new RunStage.Again() {
-            @Override
-            public Stage.Rehearsal copy() {
-                return ScenarioRun.this.copy().stage();
-            }
+    private ExplainContext.Fork explainContext() {
+        return new RunExplainContext(
+                context,
+                commands,
+                new FaultDescriptions(context, faults),
+                electionRecorder,
+                new RunExplainContext.Replayer() {
+                    @Override
+                    public ExplainContext.Fork copy() {
+                        return ScenarioRun.this.copy().explainContext();
+                    }
 
-            @Override
-            public void replay(Function<SimCluster, ClusterObserver> observer) {
-                ScenarioRun.this.replay(observer);
-            }
+                    @Override
+                    public void replay(Function<SimCluster, ClusterObserver> observer) {
+                        ScenarioRun.this.replay(observer);
+                    }
 
-            @Override
-            public List<String> violation() {
-                return found.map(ViolationReport::lines).orElse(List.of());
-            }
-        });
+                    @Override
+                    public List<String> violation() {
+                        return violationReport.map(ViolationReport::lines).orElse(List.of());
+                    }
+                });
     }
 
     /** Plays again what has been played, rules and all, so that a violation comes at the same event. */
     private void replay(Function<SimCluster, ClusterObserver> observer) {
-        ScenarioRun again = new ScenarioRun(scenario, seed, style, new Silence(), checks);
-        again.isCopy = true;
-        again.cluster().observe(new Observers(observer.apply(again.cluster()), again.watchers()));
-        again.setUp();
-        again.beginLoad();
-        again.orViolated(() -> again.timeline.playLike(
-                soFar().timeline(), violated ? Micros.NEVER - 1 : timeline.performed(), scene.time()));
+        ScenarioRun replayRun = new ScenarioRun(scenario, seed, style, new NoOpOutput(), checksEnabled);
+        replayRun.isCopy = true;
+        replayRun
+                .cluster()
+                .setObserver(new CompositeObserver(observer.apply(replayRun.cluster()), replayRun.allObservers()));
+        replayRun.setUp();
+        replayRun.startWorkloadsAndFaults();
+        replayRun.runCatchingViolation(() -> replayRun.timeline.replayUpTo(
+                scenarioWithManualEntries().timeline(),
+                violated ? Micros.NEVER - 1 : timeline.performedCount(),
+                context.time()));
     }
 
     /** Does it up to where a rule is broken, if one is. */
-    private void orViolated(Runnable play) {
+    private void runCatchingViolation(Runnable action) {
         try {
-            play.run();
+            action.run();
         } catch (ViolationException e) {
             violated = true;
-            ViolationReport report = report(e.violation());
-            found = Optional.of(report);
-            output.violation(report);
+            ViolationReport report = createReport(e.violation());
+            violationReport = Optional.of(report);
+            output.onViolation(report);
         }
     }
 
     /** A second run that has come to this very point by the same way; commands given by {@link #nats} are not part of it. */
     private ScenarioRun copy() {
-        ScenarioRun copy = new ScenarioRun(scenario, seed, style, new Silence(), false);
+        ScenarioRun copy = new ScenarioRun(scenario, seed, style, new NoOpOutput(), false);
         copy.isCopy = true;
         copy.setUp();
-        copy.beginLoad();
-        copy.timeline.playLike(soFar().timeline(), timeline.performed(), scene.time());
+        copy.startWorkloadsAndFaults();
+        copy.timeline.replayUpTo(scenarioWithManualEntries().timeline(), timeline.performedCount(), context.time());
         if (copy.cluster().digest() != cluster().digest()) {
-            throw new AssertionError("the copy of the run went another way by " + scene.timeText());
+            throw new AssertionError("the copy of the run went another way by " + context.formatTime());
         }
         return copy;
     }
 
     /** The entry that was played last is this one from now on: what was not known before it was played is in it. */
-    public void replaceLast(Entry entry) {
-        led.set(led.size() - 1, entry);
+    public void replaceLastEntry(TimelineEntry entry) {
+        manualEntries.set(manualEntries.size() - 1, entry);
     }
 
     /** Time since t0, µs. */
     public long time() {
-        return scene.time();
+        return context.time();
     }
 
     /** How it stands: the result if the run were over. */
     public RunResult result() {
-        return judge();
+        return computeResult();
     }
 
     /** Plays the timeline up to {@code time} after t0, and nothing more; µs. */
-    public void playTo(long time) {
-        check(scenario);
-        beginLoad();
-        orViolated(() -> {
-            left = timeline.play(scenario.timeline(), time);
+    public void runTo(long time) {
+        requireSupported(scenario);
+        startWorkloadsAndFaults();
+        runCatchingViolation(() -> {
+            remainingEntries = timeline.execute(scenario.timeline(), time);
             timeline.advanceTo(time);
         });
     }
 
-    /** Goes on after {@link #playTo}: the rest of the timeline, and on to the end of {@code run for}. */
-    public void playOn() {
-        orViolated(() -> {
-            timeline.play(left, Micros.NEVER);
+    /** Goes on after {@link #runTo}: the rest of the timeline, and on to the end of {@code run for}. */
+    public void runRemaining() {
+        runCatchingViolation(() -> {
+            timeline.execute(remainingEntries, Micros.NEVER);
             timeline.advanceTo(endOfRun());
         });
     }
 
     /** Plays the timeline, and on to the end of {@code run for}; nothing more. */
-    public void playToEnd() {
-        check(scenario);
-        beginLoad();
-        orViolated(() -> {
-            timeline.play(scenario.timeline(), Micros.NEVER);
+    public void runToEnd() {
+        requireSupported(scenario);
+        startWorkloadsAndFaults();
+        runCatchingViolation(() -> {
+            timeline.execute(scenario.timeline(), Micros.NEVER);
             timeline.advanceTo(endOfRun());
         });
     }
@@ -500,35 +523,35 @@ public final class ScenarioRun {
     /** The end of {@code run for}: as said, else 30 s after the last entry; never before now. */
     private long endOfRun() {
         if (scenario.runForMicros().isPresent()) {
-            return Math.max(scene.time(), scenario.runForMicros().getAsLong());
+            return Math.max(context.time(), scenario.runForMicros().getAsLong());
         }
-        boolean quiet = scenario.timeline().isEmpty() && scenario.workloads().isEmpty();
-        return scene.time() + (quiet ? 0 : REST);
+        boolean idle = scenario.timeline().isEmpty() && scenario.workloads().isEmpty();
+        return context.time() + (idle ? 0 : DEFAULT_TAIL);
     }
 
-    private void show() {
-        List<CommandLine> commandLines = new ArrayList<>(scenario.show());
+    private void runShowCommands() {
+        List<NatsCommandLine> commandLines = new ArrayList<>(scenario.show());
         if (commandLines.isEmpty() && scenario.timeline().isEmpty()) {
             commandLines.add(command("server", "report", "jetstream"));
             commandLines.add(command("stream", "report"));
         }
-        for (CommandLine line : commandLines) {
-            timeline.play(List.of(entry(new Action.Show(line))), Micros.NEVER);
+        for (NatsCommandLine line : commandLines) {
+            timeline.execute(List.of(entry(new Action.Show(line))), Micros.NEVER);
         }
     }
 
-    private static CommandLine command(String... words) {
-        List<Template> arguments = new ArrayList<>();
+    private static NatsCommandLine command(String... words) {
+        List<TextTemplate> arguments = new ArrayList<>();
         for (String word : words) {
-            arguments.add(Template.literal(word));
+            arguments.add(TextTemplate.literal(word));
         }
-        return new CommandLine(Template.literal("nats " + String.join(" ", words)), arguments);
+        return new NatsCommandLine(TextTemplate.literal("nats " + String.join(" ", words)), arguments);
     }
 
-    private static Entry entry(Action action) {
-        return new Entry(
-                Place.NOWHERE,
-                new When.Next(),
+    private static TimelineEntry entry(Action action) {
+        return new TimelineEntry(
+                SourceLocation.UNKNOWN,
+                new Trigger.Next(),
                 Optional.of(action),
                 OptionalLong.empty(),
                 Optional.empty(),
@@ -538,26 +561,27 @@ public final class ScenarioRun {
                 Optional.empty());
     }
 
-    private RunResult judge() {
-        long minimum = scenario.checks().minimum().orElse(workloads.publishers().isEmpty() ? 0 : 1);
-        Figures run = end.orElseGet(this::figures);
+    private RunResult computeResult() {
+        long minimum =
+                scenario.checks().minAcked().orElse(workloads.publishers().isEmpty() ? 0 : 1);
+        RunTotals totals = totalsBeforeProgressCheck.orElseGet(this::currentTotals);
         RunResult.Verdict verdict = RunResult.Verdict.PASS;
-        List<Anomaly> anomalies = referee.anomalies();
+        List<Anomaly> anomalies = violationPolicy.anomalies();
         if (violated || !expectations.allMet() || !anomalies.stream().allMatch(Anomaly::allowed)) {
             verdict = RunResult.Verdict.FAIL;
-        } else if (run.acked() < minimum) {
+        } else if (totals.acked() < minimum) {
             verdict = RunResult.Verdict.INCONCLUSIVE;
         }
         return new RunResult(
                 verdict,
                 seed,
-                run.time(),
-                run.steps(),
+                totals.time(),
+                totals.steps(),
                 faults.applied().size(),
-                run.acked(),
-                expectations.lost(),
-                settlement.unexpected(),
-                run.digest(),
+                totals.acked(),
+                expectations.lostCount(),
+                convergenceCheck.unexpectedCount(),
+                totals.digest(),
                 anomalies,
                 expectations.outcomes());
     }

@@ -12,163 +12,170 @@ import wavetank.core.api.Headers;
 import wavetank.core.api.Payload;
 import wavetank.core.kernel.Micros;
 import wavetank.core.server.JetStreamServer;
-import wavetank.sim.cluster.ClientListener;
+import wavetank.sim.cluster.ResponseListener;
 import wavetank.sim.cluster.SimClient;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.nats.Connection;
+import wavetank.sim.nats.CliConnection;
 
 /** A tool's connection into the simulated cluster: while it waits, the simulation goes on. */
-final class SimConnection implements Connection {
+final class SimConnection implements CliConnection {
     /** Collects what comes for one request. */
-    private static final class Answers implements ClientListener {
+    private static final class ReplyCollector implements ResponseListener {
         final SimCluster cluster;
-        final long since;
-        final List<Reply> replies = new ArrayList<>();
-        boolean nobody;
+        final long sentAt;
+        final List<Message> replies = new ArrayList<>();
+        boolean sawNoResponders;
         long lastAt;
 
-        Answers(SimCluster cluster) {
+        ReplyCollector(SimCluster cluster) {
             this.cluster = cluster;
-            this.since = cluster.now();
-            this.lastAt = since;
+            this.sentAt = cluster.now();
+            this.lastAt = sentAt;
         }
 
         @Override
-        public void answered(Headers headers, Payload payload) {
-            add(new Reply(headers, payload, "", "", cluster.now() - since));
+        public void onResponse(Headers headers, Payload payload) {
+            add(new Message(headers, payload, "", "", cluster.now() - sentAt));
         }
 
         @Override
-        public void delivered(Delivery d) {
-            add(new Reply(d.headers(), d.payload(), d.subject(), d.reply(), cluster.now() - since));
+        public void onDelivery(Delivery delivery) {
+            add(new Message(
+                    delivery.headers(),
+                    delivery.payload(),
+                    delivery.subject(),
+                    delivery.reply(),
+                    cluster.now() - sentAt));
         }
 
-        private void add(Reply reply) {
+        private void add(Message reply) {
             replies.add(reply);
             lastAt = cluster.now();
         }
 
         @Override
-        public void noResponders() {
-            nobody = true;
+        public void onNoResponders() {
+            sawNoResponders = true;
         }
     }
 
     private static final String SYSTEM_ACCOUNT = "$SYS";
     private static final int PORT = 4222;
-    private static final String LOCAL = "127.0.0.1";
+    private static final String LOCALHOST = "127.0.0.1";
     private static final long MAX_PAYLOAD = 1 << 20;
     private static final long PING_TIMEOUT = 5 * Micros.SECOND;
 
     /** The next message of a consumer that cannot be: its client's own server says at once that nobody listens. */
-    private static final String NOBODY = "$JS.API.CONSUMER.MSG.NEXT.-.-";
+    private static final String NO_RESPONDERS_SUBJECT = "$JS.API.CONSUMER.MSG.NEXT.-.-";
 
     private final SimCluster cluster;
     private final SimClient client;
-    private final Listening listening;
+    private final CommandSubscriptions subscriptions;
 
     /** A connection that is not made again when it breaks. */
     SimConnection(SimCluster cluster, SimClient client) {
         this(cluster, client, Optional::empty);
     }
 
-    /** {@code again} makes another connection for the same user, if there is a server. */
-    SimConnection(SimCluster cluster, SimClient client, Supplier<Optional<SimClient>> again) {
+    /** {@code reconnect} makes another connection for the same user, if there is a server. */
+    SimConnection(SimCluster cluster, SimClient client, Supplier<Optional<SimClient>> reconnect) {
         this.cluster = cluster;
         this.client = client;
-        this.listening = new Listening(cluster, client, again);
+        this.subscriptions = new CommandSubscriptions(cluster, client, reconnect);
     }
 
     @Override
-    public Greeting greeting() {
+    public ConnectionInfo info() {
         SimServer server = cluster.servers().get(client.server());
         JetStreamServer process = server.serverOrNull();
-        return new Greeting(
+        return new ConnectionInfo(
                 server.name(),
                 process == null ? "" : process.spec().id(),
                 server.release().toString(),
                 server.cluster(),
                 "nats://" + server.name() + ":" + PORT,
-                LOCAL + ":" + PORT,
+                LOCALHOST + ":" + PORT,
                 client.account(),
                 client.account().equals(SYSTEM_ACCOUNT),
                 client.id(),
-                LOCAL,
+                LOCALHOST,
                 MAX_PAYLOAD);
     }
 
     @Override
     public long ping() {
         long start = cluster.now();
-        request(NOBODY, Headers.NONE, Payload.of(""), PING_TIMEOUT);
+        request(NO_RESPONDERS_SUBJECT, Headers.NONE, Payload.of(""), PING_TIMEOUT);
         return cluster.now() - start;
     }
 
     @Override
-    public Answer request(String subject, Headers headers, Payload body, long timeoutMicros) {
-        Answers answers = new Answers(cluster);
-        long request = client.request(subject, headers, body, answers);
-        wait(timeoutMicros, answers, 1, 0);
-        client.forget(request);
-        if (!answers.replies.isEmpty()) {
-            return new Answer.Got(answers.replies.get(0));
+    public RequestResult request(String subject, Headers headers, Payload body, long timeoutMicros) {
+        ReplyCollector collector = new ReplyCollector(cluster);
+        long requestId = client.request(subject, headers, body, collector);
+        awaitReplies(timeoutMicros, collector, 1, 0);
+        client.cancelRequest(requestId);
+        if (!collector.replies.isEmpty()) {
+            return new RequestResult.Success(collector.replies.get(0));
         }
-        if (answers.nobody) {
-            return new Answer.NoResponders();
+        if (collector.sawNoResponders) {
+            return new RequestResult.NoResponders();
         }
-        return client.isConnected() ? new Answer.TimedOut() : new Answer.Disconnected();
+        return client.isConnected() ? new RequestResult.TimedOut() : new RequestResult.Disconnected();
     }
 
     @Override
-    public List<Reply> requestMany(String subject, Headers headers, Payload body, Gather until) {
-        Answers answers = new Answers(cluster);
-        long request = client.request(subject, headers, body, answers);
-        wait(until.timeoutMicros(), answers, until.expected(), until.quietMicros());
-        client.forget(request);
-        return List.copyOf(answers.replies);
+    public List<Message> requestMany(String subject, Headers headers, Payload body, GatherLimits until) {
+        ReplyCollector collector = new ReplyCollector(cluster);
+        long requestId = client.request(subject, headers, body, collector);
+        awaitReplies(until.timeoutMicros(), collector, until.expected(), until.quietMicros());
+        client.cancelRequest(requestId);
+        return List.copyOf(collector.replies);
     }
 
-    private void wait(long timeoutMicros, Answers answers, int expected, long quietMicros) {
+    private void awaitReplies(long timeoutMicros, ReplyCollector collector, int expected, long quietMicros) {
         long deadline = cluster.now() + timeoutMicros;
-        while (cluster.now() < deadline && !isDone(answers, expected)) {
-            boolean quiet = quietMicros > 0 && !answers.replies.isEmpty();
-            long until = quiet ? Math.min(deadline, answers.lastAt + quietMicros) : deadline;
-            int before = answers.replies.size();
-            boolean moved = cluster.loop()
-                    .runUntilHandled(until, () -> answers.replies.size() > before || isDone(answers, expected));
-            if (quiet && !moved) {
+        while (cluster.now() < deadline && !isDone(collector, expected)) {
+            boolean quiet = quietMicros > 0 && !collector.replies.isEmpty();
+            long until = quiet ? Math.min(deadline, collector.lastAt + quietMicros) : deadline;
+            int before = collector.replies.size();
+            boolean progressed = cluster.loop()
+                    .runUntilHandled(until, () -> collector.replies.size() > before || isDone(collector, expected));
+            if (quiet && !progressed) {
                 return;
             }
         }
     }
 
-    private boolean isDone(Answers answers, int expected) {
-        return answers.nobody || !client.isConnected() || (expected > 0 && answers.replies.size() >= expected);
+    private boolean isDone(ReplyCollector collector, int expected) {
+        return collector.sawNoResponders
+                || !client.isConnected()
+                || (expected > 0 && collector.replies.size() >= expected);
     }
 
     @Override
     public void publish(String subject, String reply, Headers headers, Payload body) {
         if (reply.isEmpty()) {
-            listening.client().publish(subject, headers, body);
+            subscriptions.client().publish(subject, headers, body);
         } else {
-            listening.publish(subject, reply, headers, body);
+            subscriptions.publish(subject, reply, headers, body);
         }
     }
 
     @Override
-    public Runnable listen(String subject, String queue, Consumer<Reply> listener) {
-        return listening.add(subject, queue, listener);
+    public Runnable subscribe(String subject, String queue, Consumer<Message> listener) {
+        return subscriptions.add(subject, queue, listener);
     }
 
     @Override
-    public void stay(Runnable broken, Runnable restored) {
-        listening.stay(broken, restored);
+    public void runUntilInterrupted(Runnable onDisconnect, Runnable onReconnect) {
+        subscriptions.keepInBackground(onDisconnect, onReconnect);
     }
 
     /** Whether its listeners live on after the command. */
-    boolean stays() {
-        return listening.stays();
+    boolean isInBackground() {
+        return subscriptions.isInBackground();
     }
 
     @Override
@@ -182,23 +189,23 @@ final class SimConnection implements Connection {
     }
 
     @Override
-    public Runnable later(long micros, Runnable task) {
-        boolean[] off = {false};
+    public Runnable schedule(long micros, Runnable task) {
+        boolean[] cancelled = {false};
         cluster.loop().at(cluster.now() + micros, () -> {
-            if (!off[0]) {
+            if (!cancelled[0]) {
                 task.run();
             }
         });
-        return () -> off[0] = true;
+        return () -> cancelled[0] = true;
     }
 
     @Override
     public Instant now() {
-        return cluster.spec().at(cluster.now());
+        return cluster.spec().wallClockAt(cluster.now());
     }
 
     void close() {
-        listening.end();
+        subscriptions.unsubscribeAll();
         client.close();
     }
 }

@@ -7,33 +7,33 @@ import wavetank.sim.cluster.ClientLibrary;
 import wavetank.sim.cluster.SimClient;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.nats.Connection;
+import wavetank.sim.nats.CliConnection;
 import wavetank.sim.nats.Dialer;
 
 /** Connects the tool to the simulated cluster. */
 public final class SimDialer implements Dialer {
     private static final String NO_SERVERS = "nats: no servers available for connection";
-    private static final String PRESET_NAME = "NATS CLI Version v0.4.0";
-    private static final String TOOL = "NATS CLI Version 0.4.0";
+    private static final String DEFAULT_CLIENT_NAME = "NATS CLI Version v0.4.0";
+    private static final String WIRE_CLIENT_NAME = "NATS CLI Version 0.4.0";
     private static final String UNAUTHORIZED = "nats: Authorization Violation";
 
     private final SimCluster cluster;
-    private final Supplier<Optional<SimServer>> usual;
-    private @Nullable SimConnection last;
+    private final Supplier<Optional<SimServer>> defaultServer;
+    private @Nullable SimConnection lastConnection;
 
-    /** {@code usual}: the server to connect to when the command names none. */
-    public SimDialer(SimCluster cluster, Supplier<Optional<SimServer>> usual) {
+    /** {@code defaultServer}: the server to connect to when the command names none. */
+    public SimDialer(SimCluster cluster, Supplier<Optional<SimServer>> defaultServer) {
         this.cluster = cluster;
-        this.usual = usual;
+        this.defaultServer = defaultServer;
     }
 
     /** The first server that is up, in topology order. */
-    public static Optional<SimServer> firstUp(SimCluster cluster) {
+    public static Optional<SimServer> firstReachable(SimCluster cluster) {
         return cluster.servers().stream().filter(cluster::isReachable).findFirst();
     }
 
     @Override
-    public Connection dial(Target target) throws RefusedException {
+    public CliConnection dial(Target target) throws RefusedException {
         SimServer server = find(target.servers()).orElseThrow(() -> new RefusedException(NO_SERVERS));
         String account = cluster.accountOf(target.user(), target.password());
         if (account == null) {
@@ -41,9 +41,9 @@ public final class SimDialer implements Dialer {
         }
         SimConnection connection =
                 new SimConnection(cluster, connect(server, account, target), () -> find(target.servers())
-                        .or(() -> firstUp(cluster)) // clients learn of all servers
+                        .or(() -> firstReachable(cluster)) // clients learn of all servers
                         .map(other -> connect(other, account, target)));
-        last = connection;
+        lastConnection = connection;
         return connection;
     }
 
@@ -53,23 +53,23 @@ public final class SimDialer implements Dialer {
 
     /** What the tool's client library says of itself; the name that is preset for the tool loses its {@code v}, as on the wire. */
     private static ClientLibrary library(String name) {
-        return new ClientLibrary(name.equals(PRESET_NAME) ? TOOL : name, "go", "1.51.0");
+        return new ClientLibrary(name.equals(DEFAULT_CLIENT_NAME) ? WIRE_CLIENT_NAME : name, "go", "1.51.0");
     }
 
-    /** The command is over; gives whether it goes on listening, until {@link #end}. */
-    public boolean hangUp() {
-        SimConnection connection = last;
-        if (connection != null && connection.stays()) {
+    /** The command is over; gives whether it goes on listening, until {@link #close}. */
+    public boolean finishCommand() {
+        SimConnection connection = lastConnection;
+        if (connection != null && connection.isInBackground()) {
             return true;
         }
-        end();
+        close();
         return false;
     }
 
     /** Nothing is heard any more. */
-    void end() {
-        SimConnection connection = last;
-        last = null;
+    void close() {
+        SimConnection connection = lastConnection;
+        lastConnection = null;
         if (connection != null) {
             connection.close();
         }
@@ -77,7 +77,7 @@ public final class SimDialer implements Dialer {
 
     private Optional<SimServer> find(String servers) {
         if (servers.isEmpty()) {
-            return usual.get();
+            return defaultServer.get();
         }
         for (String url : com.google.common.base.Splitter.on(',').split(servers)) {
             Optional<SimServer> server = byUrl(url.strip());
@@ -93,7 +93,7 @@ public final class SimDialer implements Dialer {
         String host =
                 url.replaceFirst("^[a-z]+://", "").replaceFirst("^[^@]*@", "").replaceFirst(":\\d+$", "");
         if (host.equals("localhost") || host.equals("127.0.0.1")) {
-            return usual.get();
+            return defaultServer.get();
         }
         SimServer server = cluster.server(host);
         return server != null && cluster.isReachable(server) ? Optional.of(server) : Optional.empty();

@@ -3,21 +3,21 @@ package wavetank.sim.run;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.text.Durations;
+import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
 /** A run as a document to read (section 6.3 of the format). */
 public final class TextOutput implements RunOutput {
     private final Scenario scenario;
     private final String version;
-    private final Style style;
+    private final CliStyle style;
     private final boolean quiet;
     private final Consumer<String> out;
     private boolean lineOpen;
 
-    public TextOutput(Scenario scenario, String version, Style style, boolean quiet, Consumer<String> out) {
+    public TextOutput(Scenario scenario, String version, CliStyle style, boolean quiet, Consumer<String> out) {
         this.scenario = scenario;
         this.version = version;
         this.style = style;
@@ -26,23 +26,23 @@ public final class TextOutput implements RunOutput {
     }
 
     @Override
-    public void started(long seed) {
+    public void onRunStarted(long seed) {
         if (!quiet) {
-            line("wavetank " + version + " · " + scenario.file() + " · seed " + seed + " · server "
-                    + scenario.profile().word() + " · timing "
-                    + scenario.timing().word() + " · style " + style.optionName());
+            printLine("wavetank " + version + " · " + scenario.file() + " · seed " + seed + " · server "
+                    + scenario.profile().keyword() + " · timing "
+                    + scenario.timing().keyword() + " · style " + style.optionName());
         }
     }
 
     @Override
-    public void entry(long time, String line) {
+    public void onEntry(long time, String line) {
         if (!quiet) {
-            line("── " + Durations.print(time) + " " + line);
+            printLine("── " + DurationFormat.format(time) + " " + line);
         }
     }
 
     @Override
-    public void printed(String text) {
+    public void onCommandOutput(String text) {
         if (!quiet && !text.isEmpty()) {
             out.accept(text);
             lineOpen = !text.endsWith("\n");
@@ -50,59 +50,60 @@ public final class TextOutput implements RunOutput {
     }
 
     @Override
-    public void command(long time, String line, int exit, String stdout, String stderr) {}
+    public void onCommandFinished(long time, String line, int exit, String stdout, String stderr) {}
 
     @Override
-    public void story(long time, String line) {
-        if (!quiet && style != Style.DOCS) {
-            line("·· " + Durations.printMillis(time) + " " + line);
+    public void onClusterEvent(long time, String line) {
+        if (!quiet && style != CliStyle.DOCS) {
+            printLine("·· " + DurationFormat.formatMillis(time) + " " + line);
         }
     }
 
     @Override
-    public void fault(long time, String id, String kind, List<String> servers, boolean undone) {
+    public void onFault(long time, String id, String kind, List<String> servers, boolean undone) {
         if (!quiet && undone) {
-            line("── " + Durations.print(time) + " " + kind + " undone (" + id + ")");
+            printLine("── " + DurationFormat.format(time) + " " + kind + " undone (" + id + ")");
         }
     }
 
     @Override
-    public void violation(ViolationReport report) {
-        report.lines().forEach(this::line);
+    public void onViolation(ViolationReport report) {
+        report.lines().forEach(this::printLine);
     }
 
     @Override
-    public void anomaly(Anomaly anomaly) {
+    public void onAnomaly(Anomaly anomaly) {
         if (!quiet || !anomaly.allowed()) {
-            line("ANOMALY " + anomaly.invariant() + " " + anomaly.invariant().title() + ": "
-                    + Numbers.grouped(anomaly.count()) + ", first at " + Durations.print(anomaly.first())
+            printLine("ANOMALY " + anomaly.invariant() + " "
+                    + anomaly.invariant().title() + ": "
+                    + Numbers.formatGrouped(anomaly.count()) + ", first at " + DurationFormat.format(anomaly.firstAt())
                     + (anomaly.allowed() ? ", allowed" : ", not allowed"));
         }
     }
 
     @Override
-    public void unmet(long time, RunResult.Outcome outcome) {
-        line("UNMET " + outcome.text() + " at " + Durations.print(time) + ": "
-                + outcome.told().stripTrailing());
+    public void onExpectationFailed(long time, RunResult.Outcome outcome) {
+        printLine("UNMET " + outcome.text() + " at " + DurationFormat.format(time) + ": "
+                + outcome.description().stripTrailing());
     }
 
     @Override
-    public void finished(RunResult r) {
-        line(String.format(
+    public void onRunFinished(RunResult result) {
+        printLine(String.format(
                 Locale.ROOT,
                 "%s seed=%d virtual=%s steps=%s faults=%s acked=%s lost=%s unexpected=%s digest=%016x",
-                r.verdict(),
-                r.seed(),
-                Durations.print(r.virtualMicros()),
-                Numbers.grouped(r.steps()),
-                Numbers.grouped(r.faults()),
-                Numbers.grouped(r.acked()),
-                Numbers.grouped(r.lost()),
-                Numbers.grouped(r.unexpected()),
-                r.digest()));
+                result.verdict(),
+                result.seed(),
+                DurationFormat.format(result.virtualMicros()),
+                Numbers.formatGrouped(result.steps()),
+                Numbers.formatGrouped(result.faults()),
+                Numbers.formatGrouped(result.acked()),
+                Numbers.formatGrouped(result.lost()),
+                Numbers.formatGrouped(result.unexpected()),
+                result.digest()));
     }
 
-    private void line(String text) {
+    private void printLine(String text) {
         out.accept((lineOpen ? "\n" : "") + text + "\n");
         lineOpen = false;
     }

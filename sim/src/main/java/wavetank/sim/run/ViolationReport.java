@@ -3,7 +3,7 @@ package wavetank.sim.run;
 import java.util.ArrayList;
 import java.util.List;
 import wavetank.sim.check.Invariant;
-import wavetank.sim.scenario.text.Durations;
+import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
 /**
@@ -14,8 +14,8 @@ import wavetank.sim.scenario.text.Numbers;
  * @param group as people call it, with the name of its RAFT group
  * @param servers names
  * @param faults the last ones before it, oldest first
- * @param repeat the command that shows it again
- * @param reduce the command that leaves out of the scenario what it does not take
+ * @param reproduceCommand the command that shows it again
+ * @param shrinkCommand the command that leaves out of the scenario what it does not take
  */
 public record ViolationReport(
         Invariant invariant,
@@ -27,8 +27,8 @@ public record ViolationReport(
         String expected,
         String actual,
         List<String> faults,
-        String repeat,
-        String reduce) {
+        String reproduceCommand,
+        String shrinkCommand) {
     public ViolationReport {
         servers = List.copyOf(servers);
         faults = List.copyOf(faults);
@@ -37,15 +37,15 @@ public record ViolationReport(
     /** The report, line by line. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add("VIOLATION " + invariant + " " + invariant.title() + " at " + Durations.print(at) + " step "
-                + Numbers.grouped(step) + " seed " + seed);
+        lines.add("VIOLATION " + invariant + " " + invariant.title() + " at " + DurationFormat.format(at) + " step "
+                + Numbers.formatGrouped(step) + " seed " + seed);
         lines.add("  group: " + group);
         lines.add("  servers: " + (servers.isEmpty() ? "none" : String.join(", ", servers)));
         lines.add("  expected: " + expected);
         lines.add("  actual: " + actual);
         lines.add("  faults: " + (faults.isEmpty() ? "none" : String.join(", ", faults)));
-        lines.add("  repeat: " + repeat);
-        lines.add("  reduce: " + reduce);
+        lines.add("  repeat: " + reproduceCommand);
+        lines.add("  reduce: " + shrinkCommand);
         return lines;
     }
 }

@@ -24,7 +24,7 @@ public record AccountSpec(String name, List<User> users, boolean jetStream, Acco
     }
 
     /** Who asks when nobody is named: the first user of the first account with JetStream, which also has what names no account. */
-    public static String usualUser(List<AccountSpec> accounts) {
+    public static String defaultUser(List<AccountSpec> accounts) {
         return accounts.stream()
                 .filter(account -> account.jetStream() && !account.users().isEmpty())
                 .map(account -> account.users().get(0).user())

@@ -5,16 +5,16 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import wavetank.sim.scenario.DiskSpec.Budget;
-import wavetank.sim.scenario.FaultWords.CrashPoint;
-import wavetank.sim.scenario.FaultWords.Direction;
-import wavetank.sim.scenario.FaultWords.DiskOperation;
-import wavetank.sim.scenario.FaultWords.FileKind;
-import wavetank.sim.scenario.FaultWords.MessageKind;
-import wavetank.sim.scenario.FaultWords.PartitionMode;
-import wavetank.sim.scenario.FaultWords.Unsynced;
-import wavetank.sim.scenario.text.Durations;
+import wavetank.sim.scenario.FaultOptions.CrashPoint;
+import wavetank.sim.scenario.FaultOptions.Direction;
+import wavetank.sim.scenario.FaultOptions.DiskOperation;
+import wavetank.sim.scenario.FaultOptions.FileKind;
+import wavetank.sim.scenario.FaultOptions.MessageKind;
+import wavetank.sim.scenario.FaultOptions.PartitionMode;
+import wavetank.sim.scenario.FaultOptions.UnsyncedWrites;
+import wavetank.sim.scenario.text.DurationFormat;
 
-/** What an entry does: a {@link Fault}, a {@link Remedy} or an {@link Operation}. Times in virtual µs, sizes in bytes. */
+/** What an entry does: a {@link Fault}, a {@link Recovery} or an {@link Operation}. Times in virtual µs, sizes in bytes. */
 public sealed interface Action {
     /** Its word in files, such as {@code power off}. */
     String kind();
@@ -28,8 +28,8 @@ public sealed interface Action {
     }
 
     /** An action that chooses servers, so that {@code as} can name them. */
-    sealed interface OnServers extends Action {
-        Selector target();
+    sealed interface ServerAction extends Action {
+        ServerSelector target();
 
         @Override
         default String subject() {
@@ -40,25 +40,25 @@ public sealed interface Action {
     /** Does damage; gets a fault id. */
     sealed interface Fault extends Action {
         /** Whether {@code for} can undo it. */
-        default boolean undoable() {
+        default boolean isReversible() {
             return true;
         }
 
         /** How long it lasts if the entry does not say {@code for}, µs; empty: until somebody undoes it. */
-        default OptionalLong lastsMicros() {
+        default OptionalLong defaultDurationMicros() {
             return OptionalLong.empty();
         }
     }
 
     /** Undoes damage or adds to the cluster. */
-    sealed interface Remedy extends Action {}
+    sealed interface Recovery extends Action {}
 
     /** What operators and clients do. */
     sealed interface Operation extends Action {}
 
     // Network
 
-    record Partition(Division division, Direction direction, PartitionMode mode) implements Fault {
+    record Partition(PartitionLayout layout, Direction direction, PartitionMode mode) implements Fault {
         @Override
         public String kind() {
             return "partition";
@@ -66,13 +66,13 @@ public sealed interface Action {
 
         @Override
         public String subject() {
-            return division.text();
+            return layout.text();
         }
     }
 
     /** From everybody; from clients too unless {@code keepClients}. */
-    record Isolate(Selector target, Direction direction, PartitionMode mode, boolean keepClients)
-            implements Fault, OnServers {
+    record Isolate(ServerSelector target, Direction direction, PartitionMode mode, boolean keepClients)
+            implements Fault, ServerAction {
         @Override
         public String kind() {
             return "isolate";
@@ -91,7 +91,8 @@ public sealed interface Action {
         }
     }
 
-    record Slow(Links links, Optional<Latency> latency, OptionalLong bandwidth, OptionalDouble loss) implements Fault {
+    record Slow(LinkSelector links, Optional<LatencySpec> latency, OptionalLong bandwidth, OptionalDouble loss)
+            implements Fault {
         @Override
         public String kind() {
             return "slow";
@@ -103,37 +104,38 @@ public sealed interface Action {
         }
     }
 
-    record Clog(Selector target) implements Fault, OnServers {
+    record Clog(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "clog";
         }
 
         @Override
-        public OptionalLong lastsMicros() {
+        public OptionalLong defaultDurationMicros() {
             return OptionalLong.of(5_000_000);
         }
     }
 
     /** They clog one by one within {@code overMicros}, and are free again one by one within as much. */
-    record Swizzle(Selector target, long overMicros) implements Fault, OnServers {
+    record Swizzle(ServerSelector target, long overMicros) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "swizzle";
         }
 
         @Override
-        public OptionalLong lastsMicros() {
+        public OptionalLong defaultDurationMicros() {
             return OptionalLong.of(2 * overMicros);
         }
 
         @Override
-        public boolean undoable() {
+        public boolean isReversible() {
             return false;
         }
     }
 
-    record Drop(List<MessageKind> messages, Selector from, Selector to, double probability) implements Fault {
+    record Drop(List<MessageKind> messages, ServerSelector from, ServerSelector to, double probability)
+            implements Fault {
         public Drop {
             messages = List.copyOf(messages);
         }
@@ -145,11 +147,11 @@ public sealed interface Action {
 
         @Override
         public String subject() {
-            return String.join(" ", messages.stream().map(MessageKind::word).toList());
+            return String.join(" ", messages.stream().map(MessageKind::keyword).toList());
         }
     }
 
-    record Heal(Healed what) implements Remedy {
+    record Heal(HealTarget target) implements Recovery {
         @Override
         public String kind() {
             return "heal";
@@ -157,22 +159,22 @@ public sealed interface Action {
 
         @Override
         public String subject() {
-            return what.text();
+            return target.text();
         }
     }
 
     // Process and clock
 
     /** The instant between two storage effects of one step, the n-th time it comes. */
-    record Crash(CrashPoint point, int occurrence) {
+    record CrashTrigger(CrashPoint point, int occurrence) {
         /** As it stands behind what is done: {@code after wal append}. */
-        private static String text(Optional<Crash> during) {
-            return during.map(c -> " " + c.point.word() + (c.occurrence > 1 ? ", occurrence " + c.occurrence : ""))
+        private static String text(Optional<CrashTrigger> during) {
+            return during.map(c -> " " + c.point.keyword() + (c.occurrence > 1 ? ", occurrence " + c.occurrence : ""))
                     .orElse("");
         }
     }
 
-    record Kill(Selector target, Optional<Crash> during) implements Fault, OnServers {
+    record Kill(ServerSelector target, Optional<CrashTrigger> during) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "kill";
@@ -180,13 +182,13 @@ public sealed interface Action {
 
         @Override
         public String subject() {
-            return target.text() + Crash.text(during);
+            return target.text() + CrashTrigger.text(during);
         }
     }
 
     /** Servers go off one after the other, {@code withinMicros} in all. */
-    record PowerOff(Selector target, long withinMicros, Unsynced unsynced, Optional<Crash> during)
-            implements Fault, OnServers {
+    record PowerOff(ServerSelector target, long withinMicros, UnsyncedWrites unsynced, Optional<CrashTrigger> during)
+            implements Fault, ServerAction {
         @Override
         public String kind() {
             return "power off";
@@ -194,11 +196,11 @@ public sealed interface Action {
 
         @Override
         public String subject() {
-            return target.text() + Crash.text(during);
+            return target.text() + CrashTrigger.text(during);
         }
     }
 
-    record Stop(Selector target) implements Fault, OnServers {
+    record Stop(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "stop";
@@ -206,40 +208,40 @@ public sealed interface Action {
     }
 
     /** {@code recoveryMicros}: time that JetStream takes beyond the model's. */
-    record Start(Selector target, long recoveryMicros) implements Remedy, OnServers {
+    record Start(ServerSelector target, long recoveryMicros) implements Recovery, ServerAction {
         @Override
         public String kind() {
             return "start";
         }
     }
 
-    record Restart(Selector target, long downMicros, long recoveryMicros) implements Fault, OnServers {
+    record Restart(ServerSelector target, long downMicros, long recoveryMicros) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "restart";
         }
 
         @Override
-        public boolean undoable() {
+        public boolean isReversible() {
             return false;
         }
     }
 
-    record Pause(Selector target) implements Fault, OnServers {
+    record Pause(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "pause";
         }
     }
 
-    record Resume(Selector target) implements Remedy, OnServers {
+    record Resume(ServerSelector target) implements Recovery, ServerAction {
         @Override
         public String kind() {
             return "resume";
         }
     }
 
-    record LameDuck(Selector target) implements Fault, OnServers {
+    record LameDuck(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "lame duck";
@@ -247,7 +249,7 @@ public sealed interface Action {
     }
 
     /** {@code metaOnly}: the meta group's directory alone. */
-    record Wipe(Selector target, boolean metaOnly) implements Fault, OnServers {
+    record Wipe(ServerSelector target, boolean metaOnly) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "wipe";
@@ -259,13 +261,13 @@ public sealed interface Action {
         }
 
         @Override
-        public boolean undoable() {
+        public boolean isReversible() {
             return false;
         }
     }
 
     /** What the meta group decides is stored and acknowledged, but not carried out. */
-    record PauseApplies(Selector target) implements Fault, OnServers {
+    record PauseApplies(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "pause applies";
@@ -273,14 +275,14 @@ public sealed interface Action {
     }
 
     /** They never stand for the leadership of the meta group. */
-    record Observe(Selector target) implements Fault, OnServers {
+    record Observe(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "observe";
         }
     }
 
-    record Upgrade(Selector target, ServerProfile to) implements Fault, OnServers {
+    record Upgrade(ServerSelector target, ServerProfile to) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "upgrade";
@@ -288,17 +290,17 @@ public sealed interface Action {
 
         @Override
         public String subject() {
-            return target.text() + " to " + to.word();
+            return target.text() + " to " + to.keyword();
         }
 
         @Override
-        public boolean undoable() {
+        public boolean isReversible() {
             return false;
         }
     }
 
     /** {@code cluster} absent: the only one. */
-    record AddServer(String name, Optional<String> cluster, List<String> tags) implements Remedy {
+    record AddServer(String name, Optional<String> cluster, List<String> tags) implements Recovery {
         public AddServer {
             tags = List.copyOf(tags);
         }
@@ -319,19 +321,19 @@ public sealed interface Action {
 
     /** Wall clock only, but {@code driftPpm} acts on timers too. */
     record Clock(
-            Selector target,
+            ServerSelector target,
             OptionalLong skewMicros,
             OptionalDouble driftPpm,
             OptionalLong jumpMicros,
             Optional<Strobe> strobe)
-            implements Fault, OnServers {
+            implements Fault, ServerAction {
         @Override
         public String kind() {
             return "clock";
         }
     }
 
-    record Overload(Selector target, double factor) implements Fault, OnServers {
+    record Overload(ServerSelector target, double factor) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "overload";
@@ -341,23 +343,23 @@ public sealed interface Action {
     // Disk
 
     /** Damage to a kind of file; not undoable. */
-    sealed interface Damage extends Fault, OnServers {
+    sealed interface DiskFault extends Fault, ServerAction {
         FileKind file();
 
         @Override
-        default boolean undoable() {
+        default boolean isReversible() {
             return false;
         }
 
         @Override
         default String subject() {
-            return file().word() + " of " + target().text();
+            return file().keyword() + " of " + target().text();
         }
     }
 
-    /** {@code record}: which one, from 1, for {@link FaultWords.Where#RECORD}. */
-    record FlipBits(Selector target, FileKind file, int bits, FaultWords.Where where, OptionalLong record)
-            implements Damage {
+    /** {@code record}: which one, from 1, for {@link FaultOptions.FileRegion#RECORD}. */
+    record FlipBits(ServerSelector target, FileKind file, int bits, FaultOptions.FileRegion region, OptionalLong record)
+            implements DiskFault {
         @Override
         public String kind() {
             return "flip bits";
@@ -365,42 +367,42 @@ public sealed interface Action {
     }
 
     /** {@code bytes} absent: a Zipf-distributed part of the file. */
-    record Truncate(Selector target, FileKind file, OptionalLong bytes) implements Damage {
+    record Truncate(ServerSelector target, FileKind file, OptionalLong bytes) implements DiskFault {
         @Override
         public String kind() {
             return "truncate";
         }
     }
 
-    record TearTail(Selector target, FileKind file) implements Damage {
+    record TearTail(ServerSelector target, FileKind file) implements DiskFault {
         @Override
         public String kind() {
             return "tear tail";
         }
     }
 
-    record StaleChunks(Selector target, FileKind file, long chunkBytes, double probability) implements Damage {
+    record StaleChunks(ServerSelector target, FileKind file, long chunkBytes, double probability) implements DiskFault {
         @Override
         public String kind() {
             return "stale chunks";
         }
     }
 
-    record Misdirect(Selector target, FileKind file, int writes) implements Damage {
+    record Misdirect(ServerSelector target, FileKind file, int writes) implements DiskFault {
         @Override
         public String kind() {
             return "misdirect";
         }
     }
 
-    record LoseFsync(Selector target, FileKind file, int count) implements Damage {
+    record LoseFsync(ServerSelector target, FileKind file, int count) implements DiskFault {
         @Override
         public String kind() {
             return "lose fsync";
         }
     }
 
-    record IoError(Selector target, FileKind file, DiskOperation operation, int count) implements Damage {
+    record IoError(ServerSelector target, FileKind file, DiskOperation operation, int count) implements DiskFault {
         @Override
         public String kind() {
             return "io error";
@@ -408,12 +410,12 @@ public sealed interface Action {
 
         /** The disk is mended, and what has failed starts again. */
         @Override
-        public boolean undoable() {
+        public boolean isReversible() {
             return true;
         }
     }
 
-    record FillDisk(Selector target) implements Fault, OnServers {
+    record FillDisk(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
             return "fill disk";
@@ -421,7 +423,8 @@ public sealed interface Action {
     }
 
     /** By a factor, or to a latency. */
-    record SlowDisk(Selector target, double factor, Optional<Latency> latency) implements Fault, OnServers {
+    record SlowDisk(ServerSelector target, double factor, Optional<LatencySpec> latency)
+            implements Fault, ServerAction {
         @Override
         public String kind() {
             return "slow disk";
@@ -437,14 +440,14 @@ public sealed interface Action {
 
         @Override
         public String subject() {
-            return budget.word();
+            return budget.keyword();
         }
     }
 
     // Operators and clients
 
     /** Somebody asks a group's leader to hand over, and waits for nothing. */
-    record StepDown(Group group) implements Fault {
+    record StepDown(GroupRef group) implements Fault {
         @Override
         public String kind() {
             return "step-down";
@@ -456,13 +459,13 @@ public sealed interface Action {
         }
 
         @Override
-        public boolean undoable() {
+        public boolean isReversible() {
             return false;
         }
     }
 
     /** A command that must succeed unless the entry expects otherwise. */
-    record Run(CommandLine command) implements Operation {
+    record Run(NatsCommandLine command) implements Operation {
         @Override
         public String kind() {
             return "run";
@@ -480,7 +483,7 @@ public sealed interface Action {
     }
 
     /** A command that is only looked at. */
-    record Show(CommandLine command) implements Operation {
+    record Show(NatsCommandLine command) implements Operation {
         @Override
         public String kind() {
             return "show";
@@ -498,7 +501,7 @@ public sealed interface Action {
     }
 
     /** A raw request. {@code body}: JSON, or empty. {@code user}: without one, who runs commands. */
-    record Api(Template requestSubject, Template body, Optional<String> user) implements Operation {
+    record Api(TextTemplate requestSubject, TextTemplate body, Optional<String> user) implements Operation {
         @Override
         public String kind() {
             return "api";
@@ -511,7 +514,7 @@ public sealed interface Action {
     }
 
     /** A question to the simulator: {@code placement ORDERS}. */
-    record Explain(Template line, List<Template> arguments) implements Operation {
+    record Explain(TextTemplate line, List<TextTemplate> arguments) implements Operation {
         public Explain {
             arguments = List.copyOf(arguments);
         }
@@ -573,7 +576,7 @@ public sealed interface Action {
 
         @Override
         public String subject() {
-            return Durations.print(micros);
+            return DurationFormat.format(micros);
         }
     }
 }

@@ -1,9 +1,9 @@
 package wavetank.sim.scenario;
 
-import wavetank.sim.scenario.text.Word;
+import wavetank.sim.scenario.text.Keyword;
 
 /** The checkers by their ids. */
-public enum CheckId implements Word {
+public enum CheckId implements Keyword {
     S1("election safety"),
     S2("log matching"),
     S3("leader append-only"),
@@ -52,7 +52,7 @@ public enum CheckId implements Word {
     }
 
     @Override
-    public String word() {
+    public String keyword() {
         return name();
     }
 }

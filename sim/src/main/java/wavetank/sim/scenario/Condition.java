@@ -10,32 +10,32 @@ public sealed interface Condition {
         }
     }
 
-    record HasLeader(Group group) implements Condition {}
+    record HasLeader(GroupRef group) implements Condition {}
 
     /** No live member announces leadership. */
-    record HasNoLeader(Group group) implements Condition {}
+    record HasNoLeader(GroupRef group) implements Condition {}
 
-    record LeaderIs(Group group, Selector server) implements Condition {}
+    record LeaderIs(GroupRef group, ServerSelector server) implements Condition {}
 
     /** Since t0, or since the last such condition that was met. */
-    record LeaderChanged(Group group) implements Condition {}
+    record LeaderChanged(GroupRef group) implements Condition {}
 
     /** A leader, and every peer of the assignment current and not catching up, seen by the leader. */
-    record IsCurrent(Group group) implements Condition {}
+    record IsCurrent(GroupRef group) implements Condition {}
 
     /** At least so many RAFT entries, as in reports. */
-    record ReplicaLags(Selector server, Group group, long entries) implements Condition {}
+    record ReplicaLags(ServerSelector server, GroupRef group, long entries) implements Condition {}
 
     /** So many peers in the assignment, all of them members of the group. */
-    record HasReplicas(Group group, int count) implements Condition {}
+    record HasReplicas(GroupRef group, int count) implements Condition {}
 
     /** Each of them so many, of streams and consumers. */
-    record HoldsReplicas(Selector servers, int count) implements Condition {}
+    record HoldsReplicas(ServerSelector servers, int count) implements Condition {}
 
-    record IsOffline(Selector server) implements Condition {}
+    record IsOffline(ServerSelector server) implements Condition {}
 
     /** None of them is called offline. */
-    record IsOnline(Selector servers) implements Condition {}
+    record IsOnline(ServerSelector servers) implements Condition {}
 
     record HasMessages(String stream, long atLeast) implements Condition {}
 

@@ -2,31 +2,31 @@ package wavetank.sim.scenario;
 
 import static wavetank.core.kernel.Micros.MILLISECOND;
 
-import wavetank.sim.scenario.text.Word;
+import wavetank.sim.scenario.text.Keyword;
 
 /** How long disks take, and how much damage a scenario may do to them. {@code read} is per 64 KiB. */
-public record DiskSpec(Latency write, Latency fsync, Latency read, Budget budget) {
+public record DiskSpec(LatencySpec write, LatencySpec fsync, LatencySpec read, Budget budget) {
     /** Whether the last good copy of a committed record may be hit. */
-    public enum Budget implements Word {
+    public enum Budget implements Keyword {
         RECOVERABLE("recoverable"),
         UNRESTRICTED("unrestricted");
 
-        private final String word;
+        private final String keyword;
 
-        Budget(String word) {
-            this.word = word;
+        Budget(String keyword) {
+            this.keyword = keyword;
         }
 
         @Override
-        public String word() {
-            return word;
+        public String keyword() {
+            return keyword;
         }
     }
 
     /** The sync time is fitted to real hand-overs of leadership, see {@code ./wavetank conformance}; the others are choices. */
     public static final DiskSpec DEFAULT = new DiskSpec(
-            new Latency.Fixed(30),
-            new Latency.Lognormal(1_600, 13 * MILLISECOND),
-            new Latency.Fixed(50),
+            new LatencySpec.Fixed(30),
+            new LatencySpec.Lognormal(1_600, 13 * MILLISECOND),
+            new LatencySpec.Fixed(50),
             Budget.UNRESTRICTED);
 }

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  * @param capacity queued messages
  */
 public record LinkRule(
-        Optional<Latency> latency,
+        Optional<LatencySpec> latency,
         OptionalDouble loss,
         OptionalDouble duplicate,
         OptionalDouble reorder,
@@ -27,7 +27,7 @@ public record LinkRule(
             OptionalLong.empty());
 
     /** A rule that says only how long messages take. */
-    public static LinkRule ofLatency(Latency latency) {
+    public static LinkRule ofLatency(LatencySpec latency) {
         return new LinkRule(
                 Optional.of(latency),
                 OptionalDouble.empty(),
@@ -37,14 +37,14 @@ public record LinkRule(
                 OptionalLong.empty());
     }
 
-    /** This rule, with {@code general} where it is silent. */
-    public LinkRule over(LinkRule general) {
+    /** This rule, with {@code defaults} where it is silent. */
+    public LinkRule withDefaults(LinkRule defaults) {
         return new LinkRule(
-                latency.or(general::latency),
-                loss.isPresent() ? loss : general.loss,
-                duplicate.isPresent() ? duplicate : general.duplicate,
-                reorder.isPresent() ? reorder : general.reorder,
-                bandwidth.isPresent() ? bandwidth : general.bandwidth,
-                capacity.isPresent() ? capacity : general.capacity);
+                latency.or(defaults::latency),
+                loss.isPresent() ? loss : defaults.loss,
+                duplicate.isPresent() ? duplicate : defaults.duplicate,
+                reorder.isPresent() ? reorder : defaults.reorder,
+                bandwidth.isPresent() ? bandwidth : defaults.bandwidth,
+                capacity.isPresent() ? capacity : defaults.capacity);
     }
 }

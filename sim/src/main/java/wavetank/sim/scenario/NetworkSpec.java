@@ -3,26 +3,26 @@ package wavetank.sim.scenario;
 import static wavetank.core.kernel.Micros.MILLISECOND;
 
 import java.util.List;
-import wavetank.sim.scenario.text.Word;
+import wavetank.sim.scenario.text.Keyword;
 
 /** Links between servers and clients. {@code route}, {@code gateway} and {@code client} have their defaults filled in. */
 public record NetworkSpec(
         Transport transport, LinkRule route, LinkRule gateway, LinkRule client, List<PairRule> pairs) {
     /** What kind of connection carries the messages. */
-    public enum Transport implements Word {
+    public enum Transport implements Keyword {
         /** In order, nothing twice; a loss becomes a delay. */
         TCP("tcp"),
         DATAGRAM("datagram");
 
-        private final String word;
+        private final String keyword;
 
-        Transport(String word) {
-            this.word = word;
+        Transport(String keyword) {
+            this.keyword = keyword;
         }
 
         @Override
-        public String word() {
-            return word;
+        public String keyword() {
+            return keyword;
         }
     }
 
@@ -30,12 +30,12 @@ public record NetworkSpec(
     public record PairRule(String from, String to, LinkRule rule) {}
 
     /** Choices of this project, to be measured. */
-    public static final LinkRule DEFAULT_ROUTE = LinkRule.ofLatency(new Latency.Lognormal(250, MILLISECOND));
+    public static final LinkRule DEFAULT_ROUTE = LinkRule.ofLatency(new LatencySpec.Lognormal(250, MILLISECOND));
 
     public static final LinkRule DEFAULT_GATEWAY =
-            LinkRule.ofLatency(new Latency.Lognormal(20 * MILLISECOND, 35 * MILLISECOND));
+            LinkRule.ofLatency(new LatencySpec.Lognormal(20 * MILLISECOND, 35 * MILLISECOND));
 
-    public static final LinkRule DEFAULT_CLIENT = LinkRule.ofLatency(new Latency.Fixed(100));
+    public static final LinkRule DEFAULT_CLIENT = LinkRule.ofLatency(new LatencySpec.Fixed(100));
 
     public static final NetworkSpec DEFAULT =
             new NetworkSpec(Transport.TCP, DEFAULT_ROUTE, DEFAULT_GATEWAY, DEFAULT_CLIENT, List.of());
@@ -49,7 +49,7 @@ public record NetworkSpec(
         LinkRule rule = sameCluster ? route : gateway;
         for (PairRule pair : pairs) {
             if (pair.from().equals(from) && pair.to().equals(to)) {
-                rule = pair.rule().over(rule);
+                rule = pair.rule().withDefaults(rule);
             }
         }
         return rule;

@@ -10,7 +10,7 @@ public record Rate(long events, long perMicros) {
 
     /** When event k (from 0) is due, µs after the first. Exact: no error adds up. */
     public long dueMicros(long k) {
-        long rounds = k / events;
-        return rounds * perMicros + k % events * perMicros / events;
+        long periods = k / events;
+        return periods * perMicros + k % events * perMicros / events;
     }
 }

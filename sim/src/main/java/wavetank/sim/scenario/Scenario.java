@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  *
  * @param file its name, as messages and output give it
  * @param title one line
- * @param about why it is interesting; may be empty
+ * @param description why it is interesting; may be empty
  * @param epoch wall clock at virtual time 0
  * @param zone local zone of reports
  * @param metaLeader who leads the meta group at t0
@@ -23,12 +23,12 @@ import java.util.OptionalLong;
  * @param user who runs commands that name nobody
  * @param config options of all servers, as far as a server has none of its own
  * @param show commands whose output is printed after the end of {@code run for}
- * @param notes on configuration files of servers that it stands on, a line each, with their places
+ * @param warnings on configuration files of servers that it stands on, a line each, with their places
  */
 public record Scenario(
         String file,
         String title,
-        String about,
+        String description,
         ServerProfile profile,
         TimingProfile timing,
         Seeds seeds,
@@ -42,17 +42,17 @@ public record Scenario(
         NetworkSpec network,
         DiskSpec disk,
         List<StreamSpec> streams,
-        List<Workload> workloads,
-        List<Entry> timeline,
-        List<Entry> faults,
-        Optional<Nemesis> nemesis,
+        List<WorkloadSpec> workloads,
+        List<TimelineEntry> timeline,
+        List<TimelineEntry> faults,
+        Optional<NemesisSpec> nemesis,
         OptionalLong runForMicros,
-        Settle settle,
-        Checks checks,
-        List<Allow> allow,
-        List<Expected> expect,
-        List<CommandLine> show,
-        List<String> notes) {
+        SettleSpec settle,
+        CheckSettings checks,
+        List<AllowedAnomaly> allow,
+        List<DeclaredExpectation> expect,
+        List<NatsCommandLine> show,
+        List<String> warnings) {
     public static final Instant DEFAULT_EPOCH =
             LocalDate.of(2026, 1, 1).atStartOfDay(ZoneOffset.UTC).toInstant();
 
@@ -65,7 +65,7 @@ public record Scenario(
         allow = List.copyOf(allow);
         expect = List.copyOf(expect);
         show = List.copyOf(show);
-        notes = List.copyOf(notes);
+        warnings = List.copyOf(warnings);
     }
 
     /** A draft with the defaults of the format. */
@@ -74,19 +74,19 @@ public record Scenario(
     }
 
     /** A scenario of servers alone. */
-    public static Scenario of(String title, Foundation foundation) {
-        Builder draft = builder(title, foundation.topology());
-        draft.accounts = foundation.accounts();
-        draft.user = foundation.user();
-        draft.notes = foundation.notes();
-        return draft.build();
+    public static Scenario of(String title, ClusterDefinition definition) {
+        Builder builder = builder(title, definition.topology());
+        builder.accounts = definition.accounts();
+        builder.user = definition.user();
+        builder.warnings = definition.warnings();
+        return builder.build();
     }
 
     /** {@link #user} with the password. */
-    public AccountSpec.User whoAsks() {
+    public AccountSpec.User defaultCredentials() {
         return accounts.stream()
                 .flatMap(account -> account.users().stream())
-                .filter(known -> known.user().equals(user))
+                .filter(candidate -> candidate.user().equals(user))
                 .findFirst()
                 .orElse(new AccountSpec.User(user, user));
     }
@@ -97,17 +97,17 @@ public record Scenario(
     }
 
     /** The same with other seeds. */
-    public Scenario withSeeds(Seeds others) {
-        Builder draft = toBuilder();
-        draft.seeds = others;
-        return draft.build();
+    public Scenario withSeeds(Seeds newSeeds) {
+        Builder builder = toBuilder();
+        builder.seeds = newSeeds;
+        return builder.build();
     }
 
     /** A mutable draft of a {@link Scenario}. */
     public static final class Builder {
         public String file = "scenario";
         public String title;
-        public String about = "";
+        public String description = "";
         public ServerProfile profile = ServerProfile.V2_14_5;
         public TimingProfile timing = TimingProfile.PRODUCTION;
         public Seeds seeds = Seeds.ONE;
@@ -121,17 +121,17 @@ public record Scenario(
         public NetworkSpec network = NetworkSpec.DEFAULT;
         public DiskSpec disk = DiskSpec.DEFAULT;
         public List<StreamSpec> streams = List.of();
-        public List<Workload> workloads = List.of();
-        public List<Entry> timeline = List.of();
-        public List<Entry> faults = List.of();
-        public Optional<Nemesis> nemesis = Optional.empty();
+        public List<WorkloadSpec> workloads = List.of();
+        public List<TimelineEntry> timeline = List.of();
+        public List<TimelineEntry> faults = List.of();
+        public Optional<NemesisSpec> nemesis = Optional.empty();
         public OptionalLong runForMicros = OptionalLong.empty();
-        public Settle settle = Settle.DEFAULT;
-        public Checks checks = Checks.DEFAULT;
-        public List<Allow> allow = List.of();
-        public List<Expected> expect = List.of();
-        public List<CommandLine> show = List.of();
-        public List<String> notes = List.of();
+        public SettleSpec settle = SettleSpec.DEFAULT;
+        public CheckSettings checks = CheckSettings.DEFAULT;
+        public List<AllowedAnomaly> allow = List.of();
+        public List<DeclaredExpectation> expect = List.of();
+        public List<NatsCommandLine> show = List.of();
+        public List<String> warnings = List.of();
 
         private Builder(String title, Topology topology) {
             this.title = title;
@@ -141,7 +141,7 @@ public record Scenario(
         private Builder(Scenario s) {
             file = s.file;
             title = s.title;
-            about = s.about;
+            description = s.description;
             profile = s.profile;
             timing = s.timing;
             seeds = s.seeds;
@@ -165,14 +165,14 @@ public record Scenario(
             allow = s.allow;
             expect = s.expect;
             show = s.show;
-            notes = s.notes;
+            warnings = s.warnings;
         }
 
         public Scenario build() {
             return new Scenario(
                     file,
                     title,
-                    about,
+                    description,
                     profile,
                     timing,
                     seeds,
@@ -196,7 +196,7 @@ public record Scenario(
                     allow,
                     expect,
                     show,
-                    notes);
+                    warnings);
         }
     }
 }

@@ -3,13 +3,13 @@ package wavetank.sim.scenario;
 /** A scenario that cannot be run as written; the message is {@code FILE:LINE:COL: what, and what would be right}. */
 public final class ScenarioException extends RuntimeException {
     private final String file;
-    private final Place place;
+    private final SourceLocation location;
     private final String problem;
 
-    public ScenarioException(String file, Place place, String problem) {
-        super(file + ":" + place.line() + ":" + place.column() + ": " + problem);
+    public ScenarioException(String file, SourceLocation location, String problem) {
+        super(file + ":" + location.line() + ":" + location.column() + ": " + problem);
         this.file = file;
-        this.place = place;
+        this.location = location;
         this.problem = problem;
     }
 
@@ -17,8 +17,8 @@ public final class ScenarioException extends RuntimeException {
         return file;
     }
 
-    public Place place() {
-        return place;
+    public SourceLocation location() {
+        return location;
     }
 
     /** The message without file and place. */

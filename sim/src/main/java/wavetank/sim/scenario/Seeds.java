@@ -37,7 +37,7 @@ public record Seeds(List<Range> ranges) {
     }
 
     /** Whether there is more than one. */
-    public boolean several() {
+    public boolean isMultiple() {
         return ranges.size() > 1 || ranges.get(0).first() != ranges.get(0).last();
     }
 

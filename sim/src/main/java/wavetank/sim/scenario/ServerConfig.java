@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.scenario.text.Durations;
+import wavetank.sim.scenario.text.DurationFormat;
 
 /**
  * Servers' own options; names as in the server's configuration. What is absent is not set.
@@ -28,9 +28,9 @@ public record ServerConfig(
     }
 
     /** NATS {@code DEFAULT_LAME_DUCK_DURATION}, {@code DEFAULT_LAME_DUCK_GRACE_PERIOD}. */
-    public static final long LAME_DUCK_DURATION = 2 * Micros.MINUTE;
+    public static final long DEFAULT_LAME_DUCK_DURATION = 2 * Micros.MINUTE;
 
-    public static final long LAME_DUCK_GRACE_PERIOD = 10 * Micros.SECOND;
+    public static final long DEFAULT_LAME_DUCK_GRACE_PERIOD = 10 * Micros.SECOND;
 
     /** Nothing is set. */
     public static final ServerConfig NONE = new ServerConfig(
@@ -44,46 +44,46 @@ public record ServerConfig(
             OptionalLong.empty());
 
     /** What cannot be together. */
-    public Optional<String> problem() {
-        long duration = lameDuckDurationMicros.orElse(LAME_DUCK_DURATION);
-        long grace = lameDuckGracePeriodMicros.orElse(LAME_DUCK_GRACE_PERIOD);
+    public Optional<String> validate() {
+        long duration = lameDuckDurationMicros.orElse(DEFAULT_LAME_DUCK_DURATION);
+        long grace = lameDuckGracePeriodMicros.orElse(DEFAULT_LAME_DUCK_GRACE_PERIOD);
         return grace < duration
                 ? Optional.empty()
-                : Optional.of("lame_duck_grace_period " + Durations.print(grace)
-                        + " must be shorter than lame_duck_duration " + Durations.print(duration));
+                : Optional.of("lame_duck_grace_period " + DurationFormat.format(grace)
+                        + " must be shorter than lame_duck_duration " + DurationFormat.format(duration));
     }
 
     /** What this one sets, and of the rest what the other one does. */
-    public ServerConfig over(ServerConfig other) {
+    public ServerConfig withDefaults(ServerConfig other) {
         return new ServerConfig(
                 sync.or(() -> other.sync),
-                first(pingIntervalMicros, other.pingIntervalMicros),
-                first(lameDuckDurationMicros, other.lameDuckDurationMicros),
-                first(lameDuckGracePeriodMicros, other.lameDuckGracePeriodMicros),
+                firstPresent(pingIntervalMicros, other.pingIntervalMicros),
+                firstPresent(lameDuckDurationMicros, other.lameDuckDurationMicros),
+                firstPresent(lameDuckGracePeriodMicros, other.lameDuckGracePeriodMicros),
                 maxHaAssets.isPresent() ? maxHaAssets : other.maxHaAssets,
                 uniqueTag.or(() -> other.uniqueTag),
-                first(metaCompact, other.metaCompact),
-                first(metaCompactSize, other.metaCompactSize));
+                firstPresent(metaCompact, other.metaCompact),
+                firstPresent(metaCompactSize, other.metaCompactSize));
     }
 
     /** What this one sets otherwise than the other does. */
-    public ServerConfig without(ServerConfig other) {
+    public ServerConfig difference(ServerConfig other) {
         return new ServerConfig(
-                sync.filter(own -> !sync.equals(other.sync)),
-                rest(pingIntervalMicros, other.pingIntervalMicros),
-                rest(lameDuckDurationMicros, other.lameDuckDurationMicros),
-                rest(lameDuckGracePeriodMicros, other.lameDuckGracePeriodMicros),
+                sync.filter(value -> !sync.equals(other.sync)),
+                ifDifferent(pingIntervalMicros, other.pingIntervalMicros),
+                ifDifferent(lameDuckDurationMicros, other.lameDuckDurationMicros),
+                ifDifferent(lameDuckGracePeriodMicros, other.lameDuckGracePeriodMicros),
                 maxHaAssets.equals(other.maxHaAssets) ? OptionalInt.empty() : maxHaAssets,
-                uniqueTag.filter(own -> !uniqueTag.equals(other.uniqueTag)),
-                rest(metaCompact, other.metaCompact),
-                rest(metaCompactSize, other.metaCompactSize));
+                uniqueTag.filter(value -> !uniqueTag.equals(other.uniqueTag)),
+                ifDifferent(metaCompact, other.metaCompact),
+                ifDifferent(metaCompactSize, other.metaCompactSize));
     }
 
-    private static OptionalLong rest(OptionalLong own, OptionalLong other) {
-        return own.equals(other) ? OptionalLong.empty() : own;
+    private static OptionalLong ifDifferent(OptionalLong value, OptionalLong other) {
+        return value.equals(other) ? OptionalLong.empty() : value;
     }
 
-    private static OptionalLong first(OptionalLong one, OptionalLong other) {
-        return one.isPresent() ? one : other;
+    private static OptionalLong firstPresent(OptionalLong preferred, OptionalLong other) {
+        return preferred.isPresent() ? preferred : other;
     }
 }

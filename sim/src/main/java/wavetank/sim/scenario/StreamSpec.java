@@ -7,22 +7,22 @@ import wavetank.core.api.StreamConfig;
 /**
  * A stream that exists before t0.
  *
- * @param place where the file says it
+ * @param location where the file says it
  * @param config as it is sent to the server, which fills in what is not set
  * @param messages stored before t0
  * @param placedOn its servers, in order; empty = as the meta leader places it
  * @param leader who leads it at t0
  */
 public record StreamSpec(
-        Place place,
+        SourceLocation location,
         String account,
         StreamConfig config,
-        Optional<Fill> messages,
+        Optional<Preload> messages,
         List<String> placedOn,
         Optional<String> leader,
         List<ConsumerSpec> consumers) {
     /** So many messages of so many bytes each. */
-    public record Fill(long count, int sizeBytes) {}
+    public record Preload(long count, int sizeBytes) {}
 
     public StreamSpec {
         placedOn = List.copyOf(placedOn);

@@ -1,20 +1,20 @@
 package wavetank.sim.scenario;
 
-import wavetank.sim.scenario.text.Word;
+import wavetank.sim.scenario.text.Keyword;
 
 /** Which timers the RAFT groups run with. */
-public enum TimingProfile implements Word {
+public enum TimingProfile implements Keyword {
     PRODUCTION("production"),
     TEST_SUITE("test-suite");
 
-    private final String word;
+    private final String keyword;
 
-    TimingProfile(String word) {
-        this.word = word;
+    TimingProfile(String keyword) {
+        this.keyword = keyword;
     }
 
     @Override
-    public String word() {
-        return word;
+    public String keyword() {
+        return keyword;
     }
 }

@@ -9,9 +9,9 @@ import java.util.OptionalInt;
 /** Clusters and their servers; several clusters are joined by a full mesh of gateways. */
 public record Topology(List<Cluster> clusters) {
     /** NATS limits of a server's JetStream unless a file sets others: 1 GiB memory, 10 GiB file. */
-    public static final long MAX_MEMORY = 1L << 30;
+    public static final long DEFAULT_MAX_MEMORY = 1L << 30;
 
-    public static final long MAX_FILE = 10L << 30;
+    public static final long DEFAULT_MAX_FILE = 10L << 30;
 
     /** Servers in topology order. */
     public record Cluster(String name, List<Server> servers) {
@@ -35,12 +35,12 @@ public record Topology(List<Cluster> clusters) {
         }
 
         /** The same, with these options before its own. */
-        Server with(ServerConfig stronger) {
-            return new Server(name, tags, maxMemory, maxFile, stronger.over(config), ports);
+        Server withOverrides(ServerConfig overrides) {
+            return new Server(name, tags, maxMemory, maxFile, overrides.withDefaults(config), ports);
         }
 
         public static Server named(String name) {
-            return new Server(name, List.of(), MAX_MEMORY, MAX_FILE, ServerConfig.NONE, Ports.NONE);
+            return new Server(name, List.of(), DEFAULT_MAX_MEMORY, DEFAULT_MAX_FILE, ServerConfig.NONE, Ports.NONE);
         }
     }
 
@@ -55,23 +55,24 @@ public record Topology(List<Cluster> clusters) {
 
     /** Cluster {@code C1} with servers n1 … nk. */
     public static Topology ofServers(int count) {
-        return new Topology(List.of(new Cluster("C1", numbered(count, ""))));
+        return new Topology(List.of(new Cluster("C1", numberedServers(count, ""))));
     }
 
     /** A cluster whose servers are called n1-c1 … for the name C1. */
     public static Cluster cluster(String name, int count) {
-        return new Cluster(name, numbered(count, "-" + name.toLowerCase(Locale.ROOT)));
+        return new Cluster(name, numberedServers(count, "-" + name.toLowerCase(Locale.ROOT)));
     }
 
     /** The same, with these options before the servers' own. */
-    public Topology with(ServerConfig config) {
+    public Topology withOverrides(ServerConfig config) {
         return new Topology(clusters.stream()
                 .map(c -> new Cluster(
-                        c.name(), c.servers().stream().map(s -> s.with(config)).toList()))
+                        c.name(),
+                        c.servers().stream().map(s -> s.withOverrides(config)).toList()))
                 .toList());
     }
 
-    private static List<Server> numbered(int count, String suffix) {
+    private static List<Server> numberedServers(int count, String suffix) {
         List<Server> servers = new ArrayList<>();
         for (int k = 1; k <= count; k++) {
             servers.add(Server.named("n" + k + suffix));

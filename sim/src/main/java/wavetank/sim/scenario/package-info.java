@@ -1,6 +1,6 @@
 /**
  * A scenario as data: a cluster, its streams and clients, what happens to it, and what must come out. {@link
- * wavetank.sim.scenario.Scenario} is the whole; {@link wavetank.sim.scenario.Action}, {@link wavetank.sim.scenario.Selector},
+ * wavetank.sim.scenario.Scenario} is the whole; {@link wavetank.sim.scenario.Action}, {@link wavetank.sim.scenario.ServerSelector},
  * {@link wavetank.sim.scenario.Condition} and {@link wavetank.sim.scenario.Expectation} are the vocabulary.
  *
  * <p>The map: {@code text} has forms of text without meaning of their own, {@code phrase} reads the sentences (selectors,

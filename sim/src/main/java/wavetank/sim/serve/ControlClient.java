@@ -19,8 +19,8 @@ public final class ControlClient {
         }
     }
 
-    private static final int CONNECT_MILLIS = 2_000;
-    private static final int ANSWER_MILLIS = 30_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+    private static final int RESPONSE_TIMEOUT_MILLIS = 30_000;
     private static final int DEFAULT_PORT = 4222;
 
     private ControlClient() {}
@@ -30,23 +30,23 @@ public final class ControlClient {
      *
      * @param url of any server of the cluster, up or not, such as {@code nats://127.0.0.1:4222}
      */
-    public static ControlAnswer ask(String url, String line) throws UnreachableException {
-        byte[] answer;
+    public static ControlResponse send(String url, String line) throws UnreachableException {
+        byte[] response;
         try (Socket socket = new Socket()) {
-            int port =
-                    ControlPorts.of(port(url)).orElseThrow(() -> new IOException("no server of this machine is there"));
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);
-            socket.setSoTimeout(ANSWER_MILLIS);
+            int port = ControlPortRegistry.lookup(port(url))
+                    .orElseThrow(() -> new IOException("no server of this machine is there"));
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_TIMEOUT_MILLIS);
+            socket.setSoTimeout(RESPONSE_TIMEOUT_MILLIS);
             socket.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
-            answer = socket.getInputStream().readAllBytes();
+            response = socket.getInputStream().readAllBytes();
         } catch (IOException | IllegalArgumentException e) {
             throw new UnreachableException("no served cluster answers at " + url + ": " + e.getMessage());
         }
-        if (answer.length == 0) {
+        if (response.length == 0) {
             throw new UnreachableException(url + " has closed the connection");
         }
-        String done = WireJson.readDone(answer);
-        return done == null ? ControlAnswer.refused(WireJson.readError(answer)) : ControlAnswer.done(done);
+        String result = WireJson.readOk(response);
+        return result == null ? ControlResponse.error(WireJson.readError(response)) : ControlResponse.ok(result);
     }
 
     private static int port(String url) {

@@ -19,9 +19,9 @@ import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.wire.Command;
+import wavetank.sim.wire.ClientOperation;
 
 /**
  * A simulated cluster that real clients connect to: a port on loopback for each server. A thread of its own owns the simulator; what clients send reaches it
@@ -31,123 +31,124 @@ public final class ServedCluster implements AutoCloseable {
     public static final int LAST_PORT = 65_535;
 
     /** A port that it should listen on is not to be had; the message says which. */
-    public static final class PortTakenException extends RuntimeException {
+    public static final class PortInUseException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        PortTakenException(String message) {
+        PortInUseException(String message) {
             super(message);
         }
     }
 
-    private static final ControlAnswer OVER = ControlAnswer.refused("the cluster is not served any more");
+    private static final ControlResponse STOPPED_RESPONSE = ControlResponse.error("the cluster is not served any more");
 
-    private static final int QUEUE = 65_536;
+    private static final int QUEUE_CAPACITY = 65_536;
 
     /** When clients are not read any more: an operator's order waits behind so many of their commands. */
-    private static final int CROWDED = 8_192;
+    private static final int HIGH_WATERMARK = 8_192;
 
-    private static final int ROOMY = CROWDED / 4;
+    private static final int LOW_WATERMARK = HIGH_WATERMARK / 4;
 
     /** The same for the bytes of their messages. */
-    private static final long HEAVY = 64 << 20;
+    private static final long MAX_QUEUED_BYTES = 64 << 20;
 
     /** How far virtual time goes between two flushes, µs. */
-    private static final long SLICE = 500;
+    private static final long FLUSH_INTERVAL = 500;
 
     /** How many inputs are taken between two flushes. */
-    private static final int BITE = 1_024;
+    private static final int MAX_INPUTS_PER_FLUSH = 1_024;
 
     /** When virtual time is so far behind, it slips, ns. */
-    private static final long SLIP = 100_000_000;
+    private static final long MAX_CATCH_UP_NANOS = 100_000_000;
 
     /**
      * How far it goes at least, though the answers to what has come in take longer, µs: they are due within a few ms, and without those that follow
      * a crowd of clients would keep time, elections and acknowledgments from going on.
      */
-    private static final long PROGRESS = 10_000;
+    private static final long MIN_ADVANCE = 10_000;
 
     /** What takes longer when all is to end is an order that lets much time pass: nobody waits for it. */
-    private static final long LONGEST_TURN_MILLIS = 2_000;
+    private static final long STOP_GRACE_MILLIS = 2_000;
 
     private static final long BUSY_NANOS = 50_000_000;
     private static final long SHORT_PARK = 100_000;
     private static final long LONG_PARK = 1_000_000;
 
-    private final MpscArrayQueue<Input> queue = new MpscArrayQueue<>(QUEUE);
+    private final MpscArrayQueue<ExternalInput> queue = new MpscArrayQueue<>(QUEUE_CAPACITY);
 
     /** Of the messages in the queue, bytes. */
-    private final AtomicLong weight = new AtomicLong();
+    private final AtomicLong queuedBytes = new AtomicLong();
 
     private final List<Integer> ports = new CopyOnWriteArrayList<>();
     private final List<Integer> httpPorts = new CopyOnWriteArrayList<>();
     private final List<String> names = new CopyOnWriteArrayList<>();
     private final int controlPort;
-    private final Pace pace;
-    private final Doors doors;
+    private final TimeScale timeScale;
+    private final SocketServer sockets;
     private final ScenarioRun run;
-    private final Stage stage;
+    private final SimulationDriver driver;
     private final Optional<Consumer<String>> record;
     private final Optional<Instant> epoch;
     private final Thread thread;
-    private final Map<Long, CompletableFuture<ControlAnswer>> waiting = new ConcurrentHashMap<>();
-    private final AtomicLong orders = new AtomicLong();
+    private final Map<Long, CompletableFuture<ControlResponse>> pendingCommands = new ConcurrentHashMap<>();
+    private final AtomicLong commandCount = new AtomicLong();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile boolean stopping;
-    private volatile boolean over;
+    private volatile boolean terminated;
 
     /** Whether the simulator's thread has to be woken up for what comes in. */
-    private volatile boolean resting;
+    private volatile boolean parked;
 
     private volatile @Nullable Throwable failure;
 
     /** Hears of servers that join. */
-    private volatile IntConsumer joined = server -> {};
+    private volatile IntConsumer joinListener = server -> {};
 
     /**
      * Serves a run that stands at t0. From now on nobody else may touch it.
      *
      * @param output what the run tells
      */
-    private ServedCluster(ScenarioRun run, OrderOutput output, Settings settings, double speed) {
+    private ServedCluster(ScenarioRun run, ControlOutput output, Settings settings, double speed) {
         this.run = run;
         List<SimServer> servers = run.cluster().servers();
         servers.forEach(server -> names.add(server.name()));
-        List<Integer> wanted = new ArrayList<>();
+        List<Integer> requestedPorts = new ArrayList<>();
         for (SimServer server : servers) {
-            wanted.add(port(settings.ports(), server));
+            requestedPorts.add(port(settings.ports(), server));
         }
-        this.pace = new Pace(speed);
-        this.doors = new Doors(
-                new Doors.Inbox() {
+        this.timeScale = new TimeScale(speed);
+        this.sockets = new SocketServer(
+                new SocketServer.InputSink() {
                     @Override
-                    public void put(Input input) {
+                    public void put(ExternalInput input) {
                         ServedCluster.this.put(input);
                     }
 
                     @Override
-                    public boolean isCrowded() {
-                        return queue.size() > CROWDED || weight.get() > HEAVY;
+                    public boolean isOverloaded() {
+                        return queue.size() > HIGH_WATERMARK || queuedBytes.get() > MAX_QUEUED_BYTES;
                     }
                 },
-                wanted,
-                Doors.MAX_PENDING);
+                requestedPorts,
+                SocketServer.MAX_PENDING);
         try {
             for (SimServer server : servers) {
-                ports.add(doors.listen(server.index()));
-                httpPorts.add(doors.listenHttp(server.index(), port(settings.httpPorts(), server)));
+                ports.add(sockets.listen(server.index()));
+                httpPorts.add(sockets.listenHttp(server.index(), port(settings.httpPorts(), server)));
             }
-            controlPort = doors.listenForOrders();
-            ControlPorts.tell(ports, controlPort);
-        } catch (PortTakenException e) {
-            doors.shutDown();
+            controlPort = sockets.listenForControl();
+            ControlPortRegistry.register(ports, controlPort);
+        } catch (PortInUseException e) {
+            sockets.shutDown();
             throw e;
         }
-        this.stage = new Stage(run.cluster(), new Control(run, output, pace), ports, doors);
+        this.driver =
+                new SimulationDriver(run.cluster(), new ControlInterpreter(run, output, timeScale), ports, sockets);
         this.record = settings.record();
         this.epoch = settings.source().epoch();
-        record.ifPresent(lines ->
-                Recording.header(settings.source(), settings.seed(), ports).forEach(lines));
-        this.thread = new Thread(this::live, "wavetank-simulator");
+        record.ifPresent(lines -> SessionRecording.header(settings.source(), settings.seed(), ports)
+                .forEach(lines));
+        this.thread = new Thread(this::runLoop, "wavetank-simulator");
         this.thread.setDaemon(true);
     }
 
@@ -161,11 +162,11 @@ public final class ServedCluster implements AutoCloseable {
      * @param ports of the servers in topology order; a free one for 0 and beyond the list
      * @param httpPorts of their monitoring, likewise
      * @param speed such as {@code 1x} or {@code max}
-     * @param record gets the lines of a {@link Recording}, without line ends
+     * @param record gets the lines of a {@link SessionRecording}, without line ends
      * @param trace gets the trace of what happens, whole lines; see {@link ScenarioRun#trace}
      */
     public record Settings(
-            Recording.Source source,
+            SessionRecording.Source source,
             long seed,
             List<Integer> ports,
             List<Integer> httpPorts,
@@ -175,7 +176,7 @@ public final class ServedCluster implements AutoCloseable {
         /** A topology such as {@code C1:3} at free ports, nothing recorded. */
         public static Settings of(String topology, long seed, String speed) {
             return new Settings(
-                    new Recording.Source(topology, ""),
+                    new SessionRecording.Source(topology, ""),
                     seed,
                     List.of(),
                     List.of(),
@@ -189,14 +190,15 @@ public final class ServedCluster implements AutoCloseable {
      * Serves a cluster: sets it up, opens the ports, and lets time go. No rules are held against what happens.
      *
      * @throws IllegalArgumentException when the speed is none
-     * @throws PortTakenException when a port is not to be had
+     * @throws PortInUseException when a port is not to be had
      */
     public static ServedCluster start(Settings settings) {
-        double factor = Pace.speed(settings.speed())
+        double factor = TimeScale.parseSpeed(settings.speed())
                 .orElseThrow(() ->
                         new IllegalArgumentException("'" + settings.speed() + "' is no speed; 1x, 10x and max are"));
-        OrderOutput output = new OrderOutput();
-        ScenarioRun run = new ScenarioRun(settings.source().scenario(), settings.seed(), Style.MODERN, output, false);
+        ControlOutput output = new ControlOutput();
+        ScenarioRun run =
+                new ScenarioRun(settings.source().scenario(), settings.seed(), CliStyle.MODERN, output, false);
         settings.trace().ifPresent(run::trace);
         settings.source().begin(run);
         ServedCluster served = new ServedCluster(run, output, settings, factor);
@@ -205,15 +207,15 @@ public final class ServedCluster implements AutoCloseable {
     }
 
     /** Whether a text is a speed. */
-    public static boolean isSpeed(String text) {
-        return Pace.speed(text).isPresent();
+    public static boolean isValidSpeed(String text) {
+        return TimeScale.parseSpeed(text).isPresent();
     }
 
     // ---- for its owner
 
     /** From now on that one is told the number of each server that has joined and can be reached. */
-    public void whenJoined(IntConsumer listener) {
-        joined = listener;
+    public void onServerJoined(IntConsumer listener) {
+        joinListener = listener;
     }
 
     /** Servers' names, in topology order; those that have joined since come last. */
@@ -223,7 +225,7 @@ public final class ServedCluster implements AutoCloseable {
 
     /** Where that server's clients connect: {@code nats://127.0.0.1:4222}. */
     public String url(int server) {
-        return "nats://" + Greetings.HOST + ":" + ports.get(server);
+        return "nats://" + InfoMessages.HOST + ":" + ports.get(server);
     }
 
     /** Where the clients of the server of that name connect. */
@@ -233,7 +235,7 @@ public final class ServedCluster implements AutoCloseable {
 
     /** Where that server is monitored: {@code http://127.0.0.1:8222}. */
     public String httpUrl(int server) {
-        return "http://" + Greetings.HOST + ":" + httpPorts.get(server);
+        return "http://" + InfoMessages.HOST + ":" + httpPorts.get(server);
     }
 
     /** All servers' URLs, with commas between. */
@@ -246,24 +248,24 @@ public final class ServedCluster implements AutoCloseable {
     }
 
     /** Does what a line says, such as {@code kill n1}, and waits until it is done; the actions are those of scenarios. */
-    public ControlAnswer order(String line) {
-        CompletableFuture<ControlAnswer> answer = new CompletableFuture<>();
-        long number = orders.incrementAndGet();
-        waiting.put(number, answer);
-        put(new Input.Order(line, answer::complete));
-        if (over) {
-            answer.complete(OVER);
+    public ControlResponse execute(String line) {
+        CompletableFuture<ControlResponse> response = new CompletableFuture<>();
+        long number = commandCount.incrementAndGet();
+        pendingCommands.put(number, response);
+        put(new ExternalInput.ControlCommand(line, response::complete));
+        if (terminated) {
+            response.complete(STOPPED_RESPONSE);
         }
         try {
-            return answer.join();
+            return response.join();
         } finally {
-            waiting.remove(number);
+            pendingCommands.remove(number);
         }
     }
 
     /** How many clients are connected. */
-    int connections() {
-        return doors.connections();
+    int connectionCount() {
+        return sockets.connectionCount();
     }
 
     /** Waits until it is closed. */
@@ -286,8 +288,8 @@ public final class ServedCluster implements AutoCloseable {
         stopping = true;
         LockSupport.unpark(thread);
         try {
-            thread.join(LONGEST_TURN_MILLIS);
-            stage.leave();
+            thread.join(STOP_GRACE_MILLIS);
+            driver.cancel();
             thread.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -296,38 +298,39 @@ public final class ServedCluster implements AutoCloseable {
 
     // ---- inputs
 
-    private void put(Input input) {
-        weight.addAndGet(weight(input));
+    private void put(ExternalInput input) {
+        queuedBytes.addAndGet(payloadBytes(input));
         while (!queue.offer(input) && !stopping) {
             LockSupport.unpark(thread);
             LockSupport.parkNanos(LONG_PARK);
         }
-        if (resting) {
+        if (parked) {
             LockSupport.unpark(thread);
         }
     }
 
-    private static int weight(Input input) {
-        return input instanceof Input.Said said && said.command() instanceof Command.Publish publish
+    private static int payloadBytes(ExternalInput input) {
+        return input instanceof ExternalInput.CommandReceived received
+                        && received.command() instanceof ClientOperation.Publish publish
                 ? publish.headers().length + publish.body().length
                 : 0;
     }
 
     // ---- the simulator's thread
 
-    private void live() {
+    private void runLoop() {
         try {
             epoch.ifPresent(start ->
-                    stage.advanceTo(Duration.between(start, Instant.now()).toNanos() / Micros.NANOS));
-            pace.anchor(System.nanoTime(), stage.now());
+                    driver.advanceTo(Duration.between(start, Instant.now()).toNanos() / Micros.NANOS_PER_MICRO));
+            timeScale.anchor(System.nanoTime(), driver.now());
             long busyAt = System.nanoTime();
             while (!stopping) {
-                boolean busy = turn();
+                boolean busy = runIteration();
                 long now = System.nanoTime();
                 if (busy) {
                     busyAt = now;
-                } else if (!pace.isMax() || stage.connections() == 0) {
-                    rest(now - busyAt < BUSY_NANOS ? SHORT_PARK : LONG_PARK);
+                } else if (!timeScale.isMax() || driver.connectionCount() == 0) {
+                    park(now - busyAt < BUSY_NANOS ? SHORT_PARK : LONG_PARK);
                 }
             }
         } catch (CancellationException e) {
@@ -336,69 +339,71 @@ public final class ServedCluster implements AutoCloseable {
             failure = e;
         } finally {
             stopping = true;
-            stage.flush();
-            record.ifPresent(lines -> lines.accept(Recording.end(stage.now(), stage.digest())));
-            over = true;
-            waiting.values().forEach(answer -> answer.complete(OVER));
-            ControlPorts.forget(ports);
-            doors.shutDown();
+            driver.flush();
+            record.ifPresent(lines -> lines.accept(SessionRecording.formatEnd(driver.now(), driver.digest())));
+            terminated = true;
+            pendingCommands.values().forEach(response -> response.complete(STOPPED_RESPONSE));
+            ControlPortRegistry.unregister(ports);
+            sockets.shutDown();
             stopped.countDown();
         }
     }
 
     /** Waits so long, or until something comes in. */
-    private void rest(long nanos) {
-        resting = true;
+    private void park(long nanos) {
+        parked = true;
         if (queue.isEmpty()) {
             LockSupport.parkNanos(nanos);
         }
-        resting = false;
+        parked = false;
     }
 
     /** Lets time pass up to the wall clock's, takes what has come in, sends what goes out. Whether there was anything. */
-    private boolean turn() {
+    private boolean runIteration() {
         long wall = System.nanoTime();
-        long due = pace.at(wall, stage.now());
-        long least = stage.now() + PROGRESS;
-        while (stage.now() < due && (stage.now() < least || System.nanoTime() - wall < SLIP)) {
-            stage.advanceTo(Math.min(due, stage.now() + SLICE));
-            stage.flush();
+        long target = timeScale.virtualTimeAt(wall, driver.now());
+        long minimum = driver.now() + MIN_ADVANCE;
+        while (driver.now() < target && (driver.now() < minimum || System.nanoTime() - wall < MAX_CATCH_UP_NANOS)) {
+            driver.advanceTo(Math.min(target, driver.now() + FLUSH_INTERVAL));
+            driver.flush();
         }
-        if (stage.now() < due) {
-            pace.anchor(System.nanoTime(), stage.now());
+        if (driver.now() < target) {
+            timeScale.anchor(System.nanoTime(), driver.now());
         }
-        int taken = 0;
-        for (Input input = queue.poll(); input != null; input = taken < BITE ? queue.poll() : null) {
-            taken++;
-            weight.addAndGet(-weight(input));
-            take(input);
+        int handled = 0;
+        for (ExternalInput input = queue.poll();
+                input != null;
+                input = handled < MAX_INPUTS_PER_FLUSH ? queue.poll() : null) {
+            handled++;
+            queuedBytes.addAndGet(-payloadBytes(input));
+            handle(input);
         }
-        if (taken > 0) {
-            stage.flush();
+        if (handled > 0) {
+            driver.flush();
         }
-        if (queue.size() < ROOMY && weight.get() < HEAVY) {
-            doors.refreshed();
+        if (queue.size() < LOW_WATERMARK && queuedBytes.get() < MAX_QUEUED_BYTES) {
+            sockets.resumeReading();
         }
-        return taken > 0;
+        return handled > 0;
     }
 
-    private void take(Input input) {
-        long before = stage.now();
-        record.ifPresent(lines -> lines.accept(Recording.line(before, input)));
-        stage.take(input);
-        if (input instanceof Input.Listens listens) {
-            join(listens);
+    private void handle(ExternalInput input) {
+        long before = driver.now();
+        record.ifPresent(lines -> lines.accept(SessionRecording.formatInput(before, input)));
+        driver.handle(input);
+        if (input instanceof ExternalInput.ListenerStarted started) {
+            registerServer(started);
         }
-        if (input instanceof Input.Order || stage.now() != before) {
-            pace.anchor(System.nanoTime(), stage.now());
+        if (input instanceof ExternalInput.ControlCommand || driver.now() != before) {
+            timeScale.anchor(System.nanoTime(), driver.now());
         }
     }
 
-    private void join(Input.Listens server) {
+    private void registerServer(ExternalInput.ListenerStarted server) {
         ports.add(server.port());
         httpPorts.add(server.httpPort());
         names.add(run.cluster().servers().get(server.server()).name());
-        ControlPorts.tell(ports, controlPort);
-        joined.accept(server.server());
+        ControlPortRegistry.register(ports, controlPort);
+        joinListener.accept(server.server());
     }
 }

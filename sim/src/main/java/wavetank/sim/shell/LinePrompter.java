@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import wavetank.sim.nats.Prompter;
-import wavetank.sim.nats.ScriptedAnswers;
+import wavetank.sim.nats.ScriptedPrompter;
 
 /** Takes the lines after a command as the answers to its prompts (reports.md 5.4). */
 public final class LinePrompter implements Prompter {
@@ -26,33 +26,33 @@ public final class LinePrompter implements Prompter {
         return new LinePrompter(lines, stdout);
     }
 
-    private ScriptedAnswers next() throws UnansweredException {
-        String line = lines.get().orElseThrow(() -> new UnansweredException("EOF"));
-        return new ScriptedAnswers(List.of(line), out);
+    private ScriptedPrompter nextAnswer() throws AbortedException {
+        String line = lines.get().orElseThrow(() -> new AbortedException("EOF"));
+        return new ScriptedPrompter(List.of(line), out);
     }
 
     @Override
-    public boolean canAsk() {
+    public boolean isInteractive() {
         return true;
     }
 
     @Override
-    public String line() {
+    public String readLine() {
         return lines.get().map(line -> line + "\n").orElse("");
     }
 
     @Override
-    public String input(Input question) throws UnansweredException {
-        return next().input(question);
+    public String input(Input question) throws AbortedException {
+        return nextAnswer().input(question);
     }
 
     @Override
-    public boolean confirm(Confirm question) throws UnansweredException {
-        return next().confirm(question);
+    public boolean confirm(Confirm question) throws AbortedException {
+        return nextAnswer().confirm(question);
     }
 
     @Override
-    public String select(Select question) throws UnansweredException {
-        return next().select(question);
+    public String select(Select question) throws AbortedException {
+        return nextAnswer().select(question);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import wavetank.sim.scenario.file.LineReader;
+import wavetank.sim.scenario.file.ActionLineParser;
 
 /** What the shell says about itself. */
 final class ShellHelp {
@@ -30,41 +30,43 @@ final class ShellHelp {
 
     private ShellHelp() {}
 
-    static String all() {
+    static String overview() {
         StringBuilder text = new StringBuilder();
         text.append("Commands of the tool, faults, time; each as in a scenario file, in one line:\n");
-        for (String verb : LineReader.verbs()) {
-            text.append(line(EXAMPLES.getOrDefault(verb, verb), sentence(verb)));
+        for (String verb : ActionLineParser.verbs()) {
+            text.append(formatLine(EXAMPLES.getOrDefault(verb, verb), summary(verb)));
         }
         text.append(
                 "Keys of an action follow it after --, with hyphens for spaces: kill n1-c1 --for 10s --as victim\n");
         text.append(
                 "Servers: n1-c1; n1-c1, n2-c1; leader of X; one follower of X; replicas of X; one; minority; all but n1-c1\n");
         text.append("The shell itself:\n");
-        ShellSession.WORDS.forEach((word, about) -> text.append(line(word, about)));
+        ShellSession.BUILTINS.forEach((command, forVerb) -> text.append(formatLine(command, forVerb)));
         return text.toString();
     }
 
-    private static String sentence(String verb) {
+    private static String summary(String verb) {
         return switch (verb) {
             case "nats" -> "a command of the nats tool";
             case "advance" -> "time passes";
             case "until" -> "time passes until it is so, 60s at most";
-            default -> LineReader.about(verb).orElse("");
+            default -> ActionLineParser.describe(verb).orElse("");
         };
     }
 
-    private static String line(String left, String right) {
+    private static String formatLine(String left, String right) {
         return String.format(Locale.ROOT, "  %-38s %s", left, right).stripTrailing() + "\n";
     }
 
-    static Optional<String> about(String verb) {
-        if (LineReader.verbs().contains(verb)) {
-            return Optional.of(line(EXAMPLES.getOrDefault(verb, verb), sentence(verb)));
+    static Optional<String> forVerb(String verb) {
+        if (ActionLineParser.verbs().contains(verb)) {
+            return Optional.of(formatLine(EXAMPLES.getOrDefault(verb, verb), summary(verb)));
         }
-        List<String> words = ShellSession.WORDS.keySet().stream()
-                .filter(word -> word.split(" ", 2)[0].equals(verb))
+        List<String> commands = ShellSession.BUILTINS.keySet().stream()
+                .filter(command -> command.split(" ", 2)[0].equals(verb))
                 .toList();
-        return words.stream().findFirst().map(word -> line(word, ShellSession.WORDS.getOrDefault(word, "")));
+        return commands.stream()
+                .findFirst()
+                .map(command -> formatLine(command, ShellSession.BUILTINS.getOrDefault(command, "")));
     }
 }

@@ -11,24 +11,24 @@ import java.util.function.Consumer;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.explain.Explainer;
-import wavetank.sim.nats.NatsTool;
-import wavetank.sim.nats.Programs;
+import wavetank.sim.nats.NatsCli;
+import wavetank.sim.nats.ProgramRunner;
 import wavetank.sim.nats.Prompter;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.run.RunOutput;
 import wavetank.sim.run.ScenarioRun;
-import wavetank.sim.scenario.Entry;
-import wavetank.sim.scenario.Group;
-import wavetank.sim.scenario.Place;
+import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.When;
-import wavetank.sim.scenario.file.LineReader;
-import wavetank.sim.scenario.text.Durations;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.scenario.Trigger;
+import wavetank.sim.scenario.file.ActionLineParser;
+import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.ShellWords;
-import wavetank.sim.scenario.text.TextException;
-import wavetank.sim.scenario.yaml.Value;
-import wavetank.sim.scenario.yaml.YamlFile;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.yaml.YamlNode;
+import wavetank.sim.scenario.yaml.YamlReader;
 
 /**
  * A run that is led line by line. What was played is kept, so that it can be played again: from the beginning up to an earlier moment
@@ -36,17 +36,17 @@ import wavetank.sim.scenario.yaml.YamlFile;
  */
 public final class ShellSession {
     /** The words that are no entries of a timeline, and what they do. */
-    static final ImmutableMap<String, String> WORDS = words();
+    static final ImmutableMap<String, String> BUILTINS = builtins();
 
     /** Those of them that nothing follows. */
-    private static final List<String> ALONE = List.of("undo", "history", "quit", "exit");
+    private static final List<String> NO_ARGUMENT_COMMANDS = List.of("undo", "history", "quit", "exit");
 
     /** How entries of the file's own timeline are kept. */
     private static final String PLAY = "play";
 
     /** How it may end, as {@code run} does. */
     public enum Status {
-        FINE,
+        OK,
         FAILED,
         BAD_INPUT
     }
@@ -55,28 +55,28 @@ public final class ShellSession {
     private final String file;
     private final Scenario base;
     private final String text;
-    private final List<Entry> pending;
-    private final List<Value> pendingValues;
-    private final Style style;
-    private final SwitchedOutput output;
+    private final List<TimelineEntry> timeline;
+    private final List<YamlNode> timelineNodes;
+    private final CliStyle style;
+    private final SuppressibleOutput output;
     private final Consumer<String> out;
     private final BiConsumer<String, String> writer;
-    private final List<Typed> typed = new ArrayList<>();
+    private final List<HistoryItem> history = new ArrayList<>();
     private final List<String> answers = new ArrayList<>();
-    private Prompter asked = Prompter.none();
-    private Programs programs = Programs.none();
+    private Prompter prompter = Prompter.none();
+    private ProgramRunner programs = ProgramRunner.none();
     private long seed;
     private ScenarioRun run;
-    private int lines;
-    private int played;
-    private boolean bad;
-    private boolean echoes = true;
+    private int lineNumber;
+    private int timelinePosition;
+    private boolean hadBadInput;
+    private boolean echo = true;
 
     /**
      * A session at t0.
      *
      * @param source as messages call what is typed
-     * @param scenario where it begins; its timeline waits for {@code play}
+     * @param scenario where it begins; its timeline waits for {@code runEntry}
      * @param text the scenario as a file has it
      * @param output takes what happens
      * @param out takes what the shell itself says
@@ -87,29 +87,29 @@ public final class ShellSession {
             Scenario scenario,
             String text,
             long seed,
-            Style style,
+            CliStyle style,
             RunOutput output,
             Consumer<String> out,
             BiConsumer<String, String> writer) {
         this.source = source;
         this.file = scenario.file();
-        this.base = without(scenario, source);
+        this.base = withoutTimeline(scenario, source);
         this.text = text;
-        this.pending = scenario.timeline();
-        this.pendingValues = YamlFile.read(scenario.file(), text)
+        this.timeline = scenario.timeline();
+        this.timelineNodes = YamlReader.read(scenario.file(), text)
                 .flatMap(root -> root.find("timeline"))
-                .map(Value::list)
+                .map(YamlNode::list)
                 .orElse(List.of());
         this.seed = seed;
         this.style = style;
-        this.output = new SwitchedOutput(output);
+        this.output = new SuppressibleOutput(output);
         this.out = out;
         this.writer = writer;
-        this.run = begun();
-        output.started(seed);
+        this.run = startRun();
+        output.onRunStarted(seed);
     }
 
-    private static ImmutableMap<String, String> words() {
+    private static ImmutableMap<String, String> builtins() {
         return ImmutableMap.<String, String>builder()
                 .put("step [N]", "on to the next moment at which anything happens, or the Nth; shows it")
                 .put("play [T]", "the timeline of the scenario file, up to T after t0")
@@ -124,40 +124,40 @@ public final class ShellSession {
     }
 
     /** Without its timeline, and called as what is typed is. */
-    private static Scenario without(Scenario scenario, String source) {
-        Scenario.Builder draft = scenario.toBuilder();
-        draft.timeline = List.of();
-        draft.file = source;
-        return draft.build();
+    private static Scenario withoutTimeline(Scenario scenario, String source) {
+        Scenario.Builder builder = scenario.toBuilder();
+        builder.timeline = List.of();
+        builder.file = source;
+        return builder.build();
     }
 
-    private ScenarioRun begun() {
-        ScenarioRun begun = new ScenarioRun(base, seed, style, output);
-        begun.watchElections();
-        begun.asking(stdout -> new NotingPrompter(asked, stdout, answers));
-        output.mute(true);
+    private ScenarioRun startRun() {
+        ScenarioRun started = new ScenarioRun(base, seed, style, output);
+        started.recordElections();
+        started.setPrompterFactory(stdout -> new RecordingPrompter(prompter, stdout, answers));
+        output.setMuted(true);
         try {
-            begun.begin();
+            started.startInteractive();
         } catch (ScenarioException e) {
-            throw new ScenarioException(file, e.place(), e.problem());
+            throw new ScenarioException(file, e.location(), e.problem());
         }
-        output.mute(false);
-        return begun;
+        output.setMuted(false);
+        return started;
     }
 
     /** Who answers the prompts of commands from now on. */
-    public void asks(Prompter prompter) {
-        asked = prompter;
+    public void setPrompter(Prompter newPrompter) {
+        prompter = newPrompter;
     }
 
     /** What the commands that are typed may run messages through; those of a file's timeline never may. */
-    public void runs(Programs others) {
-        programs = others;
+    public void setPrograms(ProgramRunner runner) {
+        programs = runner;
     }
 
     /** Whether lines are repeated where they are played, as a run does; it is so until it is set otherwise. */
-    public void echoes(boolean repeat) {
-        echoes = repeat;
+    public void setEcho(boolean enabled) {
+        echo = enabled;
     }
 
     /** Time since t0, µs. */
@@ -166,8 +166,9 @@ public final class ShellSession {
     }
 
     public Status status() {
-        boolean failed = typed.stream().anyMatch(Typed::failed) || run.result().fails();
-        return bad ? Status.BAD_INPUT : failed ? Status.FAILED : Status.FINE;
+        boolean failed =
+                history.stream().anyMatch(HistoryItem::failed) || run.result().isFailure();
+        return hadBadInput ? Status.BAD_INPUT : failed ? Status.FAILED : Status.OK;
     }
 
     /** What may be named now: servers, streams, consumers. */
@@ -176,24 +177,24 @@ public final class ShellSession {
         for (SimServer server : run.cluster().servers()) {
             names.add(server.name());
         }
-        for (Group group : run.situation().allGroups()) {
-            names.add(group instanceof Group.Consumer consumer ? consumer.name() : group.text());
+        for (GroupRef group : run.inspector().allGroups()) {
+            names.add(group instanceof GroupRef.Consumer consumer ? consumer.name() : group.text());
         }
         return names;
     }
 
     /** What may follow the words before, as far as that can be listed. */
-    public SortedSet<String> completions(String before) {
-        if (before.equals("nats") || before.startsWith("nats ")) {
-            return NatsTool.words(List.of(before.split("\\s+")).subList(1, before.split("\\s+").length), names());
+    public SortedSet<String> completions(String prefix) {
+        if (prefix.equals("nats") || prefix.startsWith("nats ")) {
+            return NatsCli.completions(List.of(prefix.split("\\s+")).subList(1, prefix.split("\\s+").length), names());
         }
         SortedSet<String> words = names();
         for (String verb : verbs()) {
-            if (verb.startsWith(before + " ")) {
-                words.add(verb.substring(before.length() + 1));
+            if (verb.startsWith(prefix + " ")) {
+                words.add(verb.substring(prefix.length() + 1));
             }
         }
-        if (before.equals("explain")) {
+        if (prefix.equals("explain")) {
             return new TreeSet<>(List.of("placement", "leader", "lag", "quorum", "peer-remove", "step", "violation"));
         }
         words.addAll(List.of("leader of", "one follower of", "followers of", "replicas of", "all", "one"));
@@ -202,8 +203,8 @@ public final class ShellSession {
 
     /** What a line can begin with. */
     public static List<String> verbs() {
-        List<String> verbs = new ArrayList<>(LineReader.verbs());
-        WORDS.keySet().forEach(word -> verbs.add(word.split(" ", 2)[0]));
+        List<String> verbs = new ArrayList<>(ActionLineParser.verbs());
+        BUILTINS.keySet().forEach(word -> verbs.add(word.split(" ", 2)[0]));
         return verbs;
     }
 
@@ -213,30 +214,30 @@ public final class ShellSession {
      * @return whether more lines are wanted
      * @throws ScenarioException when the line is wrong: nothing has happened then, and more lines are welcome
      */
-    public boolean take(String line) {
-        lines++;
+    public boolean execute(String line) {
+        lineNumber++;
         String[] words = line.strip().split("\\s+", 2);
-        String rest = words.length > 1 ? words[1] : "";
-        int at = line.indexOf(rest, line.indexOf(words[0]) + words[0].length());
-        if (!rest.isEmpty() && ALONE.contains(words[0])) {
-            throw wrong(at, "'" + words[0] + "' stands alone");
+        String argument = words.length > 1 ? words[1] : "";
+        int offset = line.indexOf(argument, line.indexOf(words[0]) + words[0].length());
+        if (!argument.isEmpty() && NO_ARGUMENT_COMMANDS.contains(words[0])) {
+            throw error(offset, "'" + words[0] + "' stands alone");
         }
         switch (words[0]) {
             case "" -> {}
             case "quit", "exit" -> {
                 return false;
             }
-            case "help" -> help(rest);
-            case "history" -> history();
-            case "save" -> save(rest, at);
-            case "seed" -> seed(rest, at);
-            case "rewind" -> rewind(rest, at);
+            case "help" -> printHelp(argument);
+            case "history" -> printHistory();
+            case "save" -> save(argument, offset);
+            case "seed" -> seed(argument, offset);
+            case "rewind" -> rewind(argument, offset);
             case "undo" -> undo();
-            case "step" -> step(rest, at);
-            case "play" -> playFile(rest, at);
+            case "step" -> step(argument, offset);
+            case "play" -> runTimeline(argument, offset);
             default -> {
                 if (!line.strip().startsWith("#")) {
-                    play(line);
+                    runEntry(line);
                 }
             }
         }
@@ -244,203 +245,210 @@ public final class ShellSession {
     }
 
     /** A line was wrong, and whoever wrote it is not there to write another. */
-    public void countBad() {
-        bad = true;
+    public void markBadInput() {
+        hadBadInput = true;
     }
 
-    private ScenarioException wrong(int offset, String problem) {
-        return new ScenarioException(source, new Place(lines, Math.max(0, offset) + 1), problem);
+    private ScenarioException error(int offset, String problem) {
+        return new ScenarioException(source, new SourceLocation(lineNumber, Math.max(0, offset) + 1), problem);
     }
 
     // ---- entries
 
-    private void play(String line) {
-        LineReader.Typed read = run.read(source, lines, line);
-        play(line.strip(), read.entry(), read.value());
+    private void runEntry(String line) {
+        ActionLineParser.ParsedEntry parsed = run.parseLine(source, lineNumber, line);
+        runEntry(line.strip(), parsed.parseEntry(), parsed.node());
     }
 
-    private void play(String line, Entry entry, Value value) {
-        Entry toPlay = Typed.toPlay(entry);
+    private void runEntry(String line, TimelineEntry entry, YamlNode value) {
+        TimelineEntry executable = HistoryItem.toExecutable(entry);
         long start = run.time();
-        long failures = run.result().unmet();
+        long failures = run.result().unmetCount();
         answers.clear();
-        output.saidAlready(echoes ? "" : line.replaceFirst("^advance\\s+", "wait "));
+        output.suppressEcho(echo ? "" : line.replaceFirst("^advance\\s+", "wait "));
         try {
-            run.running(line.equals(PLAY) ? Programs.none() : programs);
-            run.play(toPlay);
+            run.setPrograms(line.equals(PLAY) ? ProgramRunner.none() : programs);
+            run.execute(executable);
         } catch (ScenarioException e) {
-            again();
+            replayHistory();
             throw e;
         }
-        boolean isCommand = toPlay.action().orElse(null) instanceof wavetank.sim.scenario.Action.Show;
-        boolean failed = run.result().unmet() > failures || (isCommand && run.lastExit() != 0);
-        Typed done = new Typed(line, toPlay, value, answers, start, run.time(), failed);
-        typed.add(done);
-        run.replaceLast(done.again());
+        boolean isCommand = executable.action().orElse(null) instanceof wavetank.sim.scenario.Action.Show;
+        boolean failed = run.result().unmetCount() > failures || (isCommand && run.lastExit() != 0);
+        HistoryItem item = new HistoryItem(line, executable, value, answers, start, run.time(), failed);
+        history.add(item);
+        run.replaceLastEntry(item.forReplay());
     }
 
-    private void step(String rest, int at) {
-        long count = rest.isEmpty() ? 1 : number(rest, at);
+    private void step(String argument, int offset) {
+        long count = argument.isEmpty() ? 1 : parseCount(argument, offset);
         for (long i = 0; i < count; i++) {
             long start = run.time();
             long[] seen = {0};
-            long passed = run.step(each -> {
+            long elapsed = run.step(event -> {
                 seen[0]++;
-                out.accept(each);
+                out.accept(event);
             });
-            out.accept(seen[0] == 0 ? "it is " + Durations.print(run.time()) + ": timers and commands only\n" : "");
-            String line = "advance " + Durations.print(passed).replace("µ", "u");
-            LineReader.Typed same = LineReader.read(source, lines, line, base, LineReader.Known.NOTHING);
-            typed.add(new Typed(line, same.entry(), same.value(), List.of(), start, run.time(), false));
+            out.accept(
+                    seen[0] == 0 ? "it is " + DurationFormat.format(run.time()) + ": timers and commands only\n" : "");
+            String line = "advance " + DurationFormat.format(elapsed).replace("µ", "u");
+            ActionLineParser.ParsedEntry parsed =
+                    ActionLineParser.parse(source, lineNumber, line, base, ActionLineParser.KnownAssets.NONE);
+            history.add(new HistoryItem(line, parsed.parseEntry(), parsed.node(), List.of(), start, run.time(), false));
         }
     }
 
-    private long number(String text, int at) {
+    private long parseCount(String text, int offset) {
         if (!text.matches("\\d{1,9}") || Long.parseLong(text) == 0) {
-            throw wrong(at, "bad number '" + text + "' (1 or more)");
+            throw error(offset, "bad number '" + text + "' (1 or more)");
         }
         return Long.parseLong(text);
     }
 
-    private long duration(String text, int at, String example) {
+    private long parseDuration(String text, int offset, String example) {
         try {
-            return Durations.parse(text);
-        } catch (TextException e) {
-            throw wrong(at, e.getMessage() + ": '" + example + "'");
+            return DurationFormat.parse(text);
+        } catch (SyntaxException e) {
+            throw error(offset, e.getMessage() + ": '" + example + "'");
         }
     }
 
     /** Entries of the file's own timeline, from where it stopped. */
-    private void playFile(String rest, int at) {
-        if (pending.isEmpty()) {
-            throw wrong(0, "there is no timeline to play (the shell was started without a scenario file that has one)");
+    private void runTimeline(String argument, int offset) {
+        if (timeline.isEmpty()) {
+            throw error(0, "there is no timeline to play (the shell was started without a scenario file that has one)");
         }
-        long until = rest.isEmpty() ? Micros.NEVER : duration(rest, at, "play 45s");
-        while (played < pending.size() && run.time() <= until && due(pending.get(played)) <= until) {
-            Entry next = pending.get(played);
-            Value value = pendingValues.get(played);
-            played++;
-            play(PLAY, next, value);
+        long until = argument.isEmpty() ? Micros.NEVER : parseDuration(argument, offset, "play 45s");
+        while (timelinePosition < timeline.size()
+                && run.time() <= until
+                && dueTime(timeline.get(timelinePosition)) <= until) {
+            TimelineEntry next = timeline.get(timelinePosition);
+            YamlNode value = timelineNodes.get(timelinePosition);
+            timelinePosition++;
+            runEntry(PLAY, next, value);
         }
         if (until != Micros.NEVER && until > run.time()) {
-            play("advance " + Durations.print(until - run.time()).replace("µ", "u"));
+            runEntry("advance " + DurationFormat.format(until - run.time()).replace("µ", "u"));
         }
-        out.accept(played == pending.size() ? "the timeline has been played\n" : "");
+        out.accept(timelinePosition == timeline.size() ? "the timeline has been played\n" : "");
     }
 
-    private long due(Entry entry) {
-        if (entry.when() instanceof When.At at) {
-            return at.micros();
+    private long dueTime(TimelineEntry entry) {
+        if (entry.trigger() instanceof Trigger.At offset) {
+            return offset.micros();
         }
-        return entry.when() instanceof When.After after ? run.time() + after.micros() : run.time();
+        return entry.trigger() instanceof Trigger.After after ? run.time() + after.micros() : run.time();
     }
 
     // ---- again
 
     /** Everything that is kept, from the beginning; nobody hears of it. */
-    private void again() {
-        ScenarioRun fresh = begun();
-        output.mute(true);
-        typed.forEach(each -> fresh.play(each.again()));
-        output.mute(false);
+    private void replayHistory() {
+        ScenarioRun fresh = startRun();
+        output.setMuted(true);
+        history.forEach(item -> fresh.execute(item.forReplay()));
+        output.setMuted(false);
         run = fresh;
-        played = (int) typed.stream().filter(each -> each.text().equals(PLAY)).count();
+        timelinePosition =
+                (int) history.stream().filter(item -> item.text().equals(PLAY)).count();
     }
 
-    private void rewind(String rest, int at) {
-        long by = duration(rest, at, "rewind 10s");
-        if (by > run.time()) {
-            throw wrong(at, "that is before t0: it is " + Durations.print(run.time()) + " now");
+    private void rewind(String argument, int offset) {
+        long amount = parseDuration(argument, offset, "rewind 10s");
+        if (amount > run.time()) {
+            throw error(offset, "that is before t0: it is " + DurationFormat.format(run.time()) + " now");
         }
-        long to = run.time() - by;
-        int before = typed.size();
-        List<Typed> kept = new ArrayList<>();
-        Optional<Typed> cut = Optional.empty();
-        for (Typed each : typed) {
-            if (each.end() <= to) {
-                kept.add(each);
-            } else if (cut.isEmpty()) {
-                cut = Optional.of(each);
+        long target = run.time() - amount;
+        int previousSize = history.size();
+        List<HistoryItem> kept = new ArrayList<>();
+        Optional<HistoryItem> interrupted = Optional.empty();
+        for (HistoryItem item : history) {
+            if (item.end() <= target) {
+                kept.add(item);
+            } else if (interrupted.isEmpty()) {
+                interrupted = Optional.of(item);
             }
         }
-        typed.clear();
-        typed.addAll(kept);
-        again();
-        long left = to - run.time();
-        if (cut.isPresent() && cut.get().isTime() && left > 0) {
-            output.mute(true);
-            play("advance " + Durations.print(left).replace("µ", "u"));
-            output.mute(false);
+        history.clear();
+        history.addAll(kept);
+        replayHistory();
+        long remaining = target - run.time();
+        if (interrupted.isPresent() && interrupted.get().isWait() && remaining > 0) {
+            output.setMuted(true);
+            runEntry("advance " + DurationFormat.format(remaining).replace("µ", "u"));
+            output.setMuted(false);
         }
-        String lost = "; " + (before - kept.size()) + " of " + before + " lines are taken back";
-        out.accept("it is " + Durations.print(run.time()) + (before == kept.size() ? "" : lost) + "\n");
+        String discarded = "; " + (previousSize - kept.size()) + " of " + previousSize + " lines are taken back";
+        out.accept(
+                "it is " + DurationFormat.format(run.time()) + (previousSize == kept.size() ? "" : discarded) + "\n");
     }
 
     private void undo() {
-        if (typed.isEmpty()) {
-            throw wrong(0, "nothing has been done");
+        if (history.isEmpty()) {
+            throw error(0, "nothing has been done");
         }
-        Typed last = typed.remove(typed.size() - 1);
-        again();
-        out.accept("taken back: " + last.text() + "; it is " + Durations.print(run.time()) + "\n");
+        HistoryItem last = history.remove(history.size() - 1);
+        replayHistory();
+        out.accept("taken back: " + last.text() + "; it is " + DurationFormat.format(run.time()) + "\n");
     }
 
-    private void seed(String rest, int at) {
-        if (rest.isEmpty()) {
+    private void seed(String argument, int offset) {
+        if (argument.isEmpty()) {
             out.accept("seed " + seed + "\n");
             return;
         }
-        if (!rest.matches("\\d{1,18}")) {
-            throw wrong(at, "bad seed '" + rest + "' (a whole number)");
+        if (!argument.matches("\\d{1,18}")) {
+            throw error(offset, "bad seed '" + argument + "' (a whole number)");
         }
-        seed = Long.parseLong(rest);
-        List<Typed> before = new ArrayList<>(typed);
-        typed.clear();
-        run = begun();
-        output.mute(true);
-        before.forEach(each -> play(each.text(), each.again(), each.value()));
-        output.mute(false);
-        out.accept("seed " + seed + ": everything has been played again; it is " + Durations.print(run.time()) + "\n");
+        seed = Long.parseLong(argument);
+        List<HistoryItem> previous = new ArrayList<>(history);
+        history.clear();
+        run = startRun();
+        output.setMuted(true);
+        previous.forEach(item -> runEntry(item.text(), item.forReplay(), item.node()));
+        output.setMuted(false);
+        out.accept("seed " + seed + ": everything has been played again; it is " + DurationFormat.format(run.time())
+                + "\n");
     }
 
     // ---- looking
 
-    private void history() {
-        for (Typed each : typed) {
+    private void printHistory() {
+        for (HistoryItem item : history) {
             out.accept(String.format(
-                    java.util.Locale.ROOT, "%10s  %s\n", Durations.printMillis(each.start()), each.text()));
+                    java.util.Locale.ROOT, "%10s  %s\n", DurationFormat.formatMillis(item.start()), item.text()));
         }
     }
 
-    private void save(String name, int at) {
-        String file = unquoted(name, at);
+    private void save(String name, int offset) {
+        String file = unquote(name, offset);
         if (file.isEmpty()) {
-            throw wrong(at, "'save' needs a file: 'save again.yaml'");
+            throw error(offset, "'save' needs a file: 'save again.yaml'");
         }
         try {
-            writer.accept(file, SavedScenario.text(text, seed, typed, run.time()));
+            writer.accept(file, SessionWriter.toYaml(text, seed, history, run.time()));
         } catch (ScenarioException e) {
-            throw wrong(at, "'" + file + "' " + e.problem());
+            throw error(offset, "'" + file + "' " + e.problem());
         }
-        out.accept("saved: ./wavetank run " + ShellWords.quoted(file) + "\n");
+        out.accept("saved: ./wavetank run " + ShellWords.quote(file) + "\n");
     }
 
-    private String unquoted(String name, int at) {
+    private String unquote(String name, int offset) {
         try {
             return String.join(" ", ShellWords.split(name));
-        } catch (TextException e) {
-            throw wrong(at, String.valueOf(e.getMessage()));
+        } catch (SyntaxException e) {
+            throw error(offset, String.valueOf(e.getMessage()));
         }
     }
 
-    private void help(String verb) {
+    private void printHelp(String verb) {
         if (verb.isEmpty()) {
-            out.accept(ShellHelp.all());
+            out.accept(ShellHelp.overview());
         } else if (verb.equals("explain")) {
-            Explainer.QUESTIONS.forEach(question -> out.accept("explain " + question + "\n"));
+            Explainer.QUESTIONS.forEach(query -> out.accept("explain " + query + "\n"));
         } else {
-            out.accept(ShellHelp.about(verb)
-                    .orElseThrow(() -> wrong(5, "there is no '" + verb + "' (help lists what there is)")));
+            out.accept(ShellHelp.forVerb(verb)
+                    .orElseThrow(() -> error(5, "there is no '" + verb + "' (help lists what there is)")));
         }
     }
 }

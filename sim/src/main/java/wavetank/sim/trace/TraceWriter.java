@@ -14,50 +14,51 @@ import wavetank.sim.cluster.ServerState;
  * their traces are.
  */
 public final class TraceWriter implements ClusterObserver {
-    private final IntFunction<String> servers;
+    private final IntFunction<String> serverNames;
     private final LongUnaryOperator clock;
     private final Consumer<String> out;
 
     /**
      * A writer.
      *
-     * @param servers names by index
+     * @param serverNames names by index
      * @param clock from the cluster's time to the one to print, µs
      * @param out takes whole lines, each with its line feed
      */
-    public TraceWriter(IntFunction<String> servers, LongUnaryOperator clock, Consumer<String> out) {
-        this.servers = servers;
+    public TraceWriter(IntFunction<String> serverNames, LongUnaryOperator clock, Consumer<String> out) {
+        this.serverNames = serverNames;
         this.clock = clock;
         this.out = out;
     }
 
     @Override
-    public void delivered(long now, String group, Message m) {
-        line(now, "raft", servers.apply(m.to), group, "<- " + servers.apply(m.from) + " " + m.toMessage());
+    public void onRaftMessage(long now, String group, Message m) {
+        writeLine(now, "raft", serverNames.apply(m.to), group, "<- " + serverNames.apply(m.from) + " " + m.toMessage());
     }
 
     @Override
-    public void leadership(long now, String group, int server, boolean leader, long term) {
-        line(now, "role", servers.apply(server), group, (leader ? "leads" : "does not lead") + ", term " + term);
+    public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
+        writeLine(
+                now, "role", serverNames.apply(server), group, (leader ? "leads" : "does not lead") + ", term " + term);
     }
 
     @Override
-    public void logged(long now, String server, LogLevel level, String text) {
-        line(now, "log", server, level.name(), text);
+    public void onLog(long now, String server, LogLevel level, String text) {
+        writeLine(now, "log", server, level.name(), text);
     }
 
     @Override
-    public void client(long now, String user, String subject) {
-        line(now, "client", "", "", user + " -> " + subject);
+    public void onClientSend(long now, String user, String subject) {
+        writeLine(now, "client", "", "", user + " -> " + subject);
     }
 
     @Override
-    public void serverChanged(long now, int server, ServerState state) {
-        line(now, "server", servers.apply(server), "", state.name());
+    public void onServerStateChange(long now, int server, ServerState state) {
+        writeLine(now, "server", serverNames.apply(server), "", state.name());
     }
 
-    private void line(long now, String kind, String server, String group, String what) {
+    private void writeLine(long now, String kind, String server, String group, String detail) {
         out.accept(String.format(
-                Locale.ROOT, "%14.6f %-6s %-8s %-16s %s\n", clock.applyAsLong(now) / 1e6, kind, server, group, what));
+                Locale.ROOT, "%14.6f %-6s %-8s %-16s %s\n", clock.applyAsLong(now) / 1e6, kind, server, group, detail));
     }
 }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import wavetank.architecture.Determinism;
-import wavetank.architecture.Packages;
+import wavetank.architecture.DeterminismRules;
+import wavetank.architecture.PackageRules;
 
 final class SimArchitectureTest {
     private static final String CLI = "wavetank.sim.cli";
@@ -29,8 +29,8 @@ final class SimArchitectureTest {
             .importPackages("wavetank.sim");
 
     /** All but the packages that face the machine. */
-    private static final JavaClasses INSIDE =
-            SIM.that(DescribedPredicate.not(Determinism.in(CLI).or(Determinism.in(SERVE))));
+    private static final JavaClasses DETERMINISTIC =
+            SIM.that(DescribedPredicate.not(DeterminismRules.in(CLI).or(DeterminismRules.in(SERVE))));
 
     private static final SortedMap<String, List<String>> LAYERS = layers();
 
@@ -46,7 +46,7 @@ final class SimArchitectureTest {
                 "core.meta",
                 "core.server");
         SortedMap<String, List<String>> layers = new TreeMap<>();
-        core.forEach(part -> allow(layers, part, List.of()));
+        core.forEach(layer -> allow(layers, layer, List.of()));
         allow(layers, "sim.loop", List.of("core.kernel"));
         allow(layers, "sim.net", List.of("core.kernel", "sim.loop"));
         allow(layers, "sim.json", List.of("core.api", "core.kernel"));
@@ -95,76 +95,79 @@ final class SimArchitectureTest {
         return layers;
     }
 
-    private static List<String> with(List<String> some, String... more) {
-        return Stream.concat(some.stream(), Stream.of(more)).toList();
+    private static List<String> with(List<String> base, String... more) {
+        return Stream.concat(base.stream(), Stream.of(more)).toList();
     }
 
-    private static void allow(SortedMap<String, List<String>> layers, String part, List<String> others) {
+    private static void allow(SortedMap<String, List<String>> layers, String layer, List<String> others) {
         layers.put(
-                "wavetank." + part,
+                "wavetank." + layer,
                 others.stream().map(other -> "wavetank." + other).toList());
     }
 
     static Stream<ArchRule> rulesForAll() {
         return Stream.of(
-                Determinism.noGeneratorOfItsOwn(),
-                Determinism.noHashOrder(),
-                Determinism.noLocaleOfTheMachine(),
-                Packages.layers(LAYERS));
+                DeterminismRules.noRandomGenerator(),
+                DeterminismRules.noHashOrder(),
+                DeterminismRules.noDefaultLocale(),
+                PackageRules.layers(LAYERS));
     }
 
-    static Stream<ArchRule> rulesForTheInside() {
+    static Stream<ArchRule> rulesForDeterministicCode() {
         return Stream.of(
-                Determinism.noWallClock(), Determinism.noThreads(), Determinism.noSockets(), Determinism.noConsole());
+                DeterminismRules.noWallClock(),
+                DeterminismRules.noThreads(),
+                DeterminismRules.noSockets(),
+                DeterminismRules.noConsole());
     }
 
     @ParameterizedTest
     @MethodSource("rulesForAll")
-    void simKeepsTheRule(ArchRule rule) {
+    void allPackagesFollowRule(ArchRule rule) {
         rule.check(SIM);
     }
 
     @ParameterizedTest
-    @MethodSource("rulesForTheInside")
-    void whatDoesNotFaceTheMachineKeepsTheRule(ArchRule rule) {
-        rule.check(INSIDE);
+    @MethodSource("rulesForDeterministicCode")
+    void deterministicPackagesFollowRule(ArchRule rule) {
+        rule.check(DETERMINISTIC);
     }
 
     static Stream<Arguments> offenders() {
         return Stream.of(
-                Arguments.of("wavetank.sim.nats", Offenders.Peeper.class),
-                Arguments.of("wavetank.sim.run", Offenders.Typist.class),
-                Arguments.of("wavetank.sim.scenario", Offenders.Peeper.class),
-                Arguments.of("wavetank.sim.loop", Offenders.Typist.class));
+                Arguments.of("wavetank.sim.nats", LayerViolations.EngineUser.class),
+                Arguments.of("wavetank.sim.run", LayerViolations.CliUser.class),
+                Arguments.of("wavetank.sim.scenario", LayerViolations.EngineUser.class),
+                Arguments.of("wavetank.sim.loop", LayerViolations.CliUser.class));
     }
 
     /** The offender stands in for a class of that package. */
     @ParameterizedTest
     @MethodSource("offenders")
-    void aStepBeyondTheLayersIsCaught(String part, Class<?> offender) {
+    void detectsLayerViolation(String layer, Class<?> offender) {
         SortedMap<String, List<String>> layers = new TreeMap<>(LAYERS);
-        layers.put("wavetank.sim.architecture", layers.getOrDefault(part, List.of()));
+        layers.put("wavetank.sim.architecture", layers.getOrDefault(layer, List.of()));
         JavaClasses offenders = new ClassFileImporter().importClasses(offender);
-        assertThatThrownBy(() -> Packages.layers(layers).check(offenders))
+        assertThatThrownBy(() -> PackageRules.layers(layers).check(offenders))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining(offender.getSimpleName());
     }
 
     @Test
-    void everyPackageIsPartOfTheTable() {
+    void everyPackageHasALayer() {
         assertThat(SIM.stream()
                         .map(JavaClass::getPackageName)
                         .filter(name -> !name.equals("wavetank.sim"))
                         .distinct())
-                .allSatisfy(name -> assertThat(LAYERS.keySet()).anyMatch(part -> isWithin(name, part)));
+                .allSatisfy(name -> assertThat(LAYERS.keySet()).anyMatch(layer -> isWithin(name, layer)));
     }
 
-    private static boolean isWithin(String name, String part) {
-        return name.equals(part) || name.startsWith(part + ".");
+    private static boolean isWithin(String name, String layer) {
+        return name.equals(layer) || name.startsWith(layer + ".");
     }
 
     @Test
     void everyPackageIsNullMarked() {
-        assertThat(Packages.unmarked(SIM)).isEmpty();
+        assertThat(PackageRules.unmarked(SIM)).isEmpty();
     }
 }

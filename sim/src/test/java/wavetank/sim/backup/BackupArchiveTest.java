@@ -31,9 +31,9 @@ import wavetank.core.stream.StoredMessage;
 final class BackupArchiveTest {
     private static final WallClock CLOCK = new WallClock(Instant.parse("2026-12-24T19:12:00Z"));
 
-    private static final byte[] SHOP = real();
+    private static final byte[] SHOP = readRealBackup();
 
-    private static byte[] real() {
+    private static byte[] readRealBackup() {
         try (InputStream in = BackupArchiveTest.class.getResourceAsStream("/backup/shop.tar.s2")) {
             return Objects.requireNonNull(in).readAllBytes();
         } catch (IOException e) {
@@ -43,17 +43,17 @@ final class BackupArchiveTest {
 
     private static BackupFormat.Content read(byte[] archive) {
         BackupFormat.Reader reader = new BackupArchive().reader(CLOCK);
-        String error = reader.take(archive);
-        return error.isEmpty() ? reader.end() : new BackupFormat.Content.Damaged("at once: " + error);
+        String error = reader.accept(archive);
+        return error.isEmpty() ? reader.finish() : new BackupFormat.Content.Corrupt("at once: " + error);
     }
 
-    private static StreamBackup whole(byte[] archive) {
-        return ((BackupFormat.Content.Whole) read(archive)).backup();
+    private static StreamBackup readIntact(byte[] archive) {
+        return ((BackupFormat.Content.Valid) read(archive)).backup();
     }
 
     @Test
     void findsTheMessagesOfARealBackup() {
-        StreamBackup shop = whole(SHOP);
+        StreamBackup shop = readIntact(SHOP);
         assertThat(shop.config().name()).isEqualTo("SHOP");
         assertThat(shop.created()).isEqualTo("2026-12-24T19:11:56.735955079Z");
         assertThat(shop.messages().stream().map(StoredMessage::seq))
@@ -67,8 +67,8 @@ final class BackupArchiveTest {
     }
 
     @Test
-    void findsTheConsumersWhereTheyWere() {
-        List<StreamBackup.Consumer> consumers = whole(SHOP).consumers();
+    void restoresConsumerState() {
+        List<StreamBackup.Consumer> consumers = readIntact(SHOP).consumers();
         assertThat(consumers.stream().map(StreamBackup.Consumer::name)).containsExactly("IDLE", "PICK");
         StreamBackup.Consumer pick = consumers.get(1);
         assertThat(pick.config().ackWaitNanos()).isEqualTo(1_000_000_000);
@@ -80,19 +80,19 @@ final class BackupArchiveTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAgain() {
-        StreamBackup shop = whole(SHOP);
+    void roundTripsBackup() {
+        StreamBackup shop = readIntact(SHOP);
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         new BackupArchive().write(shop, CLOCK, 0).forEachRemaining(archive::writeBytes);
-        assertThat(whole(archive.toByteArray())).isEqualTo(shop);
+        assertThat(readIntact(archive.toByteArray())).isEqualTo(shop);
     }
 
     /** Flips bits of the files in the archive, which is compressed again after that. */
     @Property(tries = 500)
-    void damageWithinIsNeverAnException(@ForAll @Size(min = 1, max = 5) List<@IntRange(max = 1 << 20) Integer> bits)
+    void corruptFilesNeverThrow(@ForAll @Size(min = 1, max = 5) List<@IntRange(max = 1 << 20) Integer> bits)
             throws IOException {
         S2Reader reader = new S2Reader();
-        reader.take(SHOP);
+        reader.feed(SHOP);
         byte[] files = reader.content().readAllBytes();
         for (int bit : bits) {
             files[bit / Byte.SIZE % files.length] ^= (byte) (1 << bit % Byte.SIZE);
@@ -107,23 +107,23 @@ final class BackupArchiveTest {
         return Stream.of(
                 damaged("nothing", archive -> new byte[0], "open meta.inf: no such file or directory"),
                 damaged("half of it", archive -> Arrays.copyOf(archive, 900), "s2: corrupt input"),
-                damaged("a bit", archive -> flipped(archive, 700), "s2: corrupt input"),
-                damaged("its beginning", archive -> flipped(archive, 0), "at once: s2: corrupt input"));
+                damaged("a bit", archive -> flipBit(archive, 700), "s2: corrupt input"),
+                damaged("its beginning", archive -> flipBit(archive, 0), "at once: s2: corrupt input"));
     }
 
-    private static Arguments damaged(String what, UnaryOperator<byte[]> harm, String error) {
-        return Arguments.of(what, harm, error);
+    private static Arguments damaged(String description, UnaryOperator<byte[]> corruption, String error) {
+        return Arguments.of(description, corruption, error);
     }
 
-    private static byte[] flipped(byte[] archive, int at) {
+    private static byte[] flipBit(byte[] archive, int offset) {
         byte[] copy = archive.clone();
-        copy[at] ^= 4;
+        copy[offset] ^= 4;
         return copy;
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("damaged")
-    void saysOfDamageWhatTheRealServerSays(String what, UnaryOperator<byte[]> harm, String error) {
-        assertThat(read(harm.apply(SHOP))).isEqualTo(new BackupFormat.Content.Damaged(error));
+    void reportsCorruptionAsTheRealServerDoes(String description, UnaryOperator<byte[]> corruption, String error) {
+        assertThat(read(corruption.apply(SHOP))).isEqualTo(new BackupFormat.Content.Corrupt(error));
     }
 }

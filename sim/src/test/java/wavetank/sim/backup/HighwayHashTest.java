@@ -24,14 +24,14 @@ final class HighwayHashTest {
         "63, 1de5af2af488785c",
         "100, ed7ab89920fa5b4b"
     })
-    void isThatOfTheRealServer(int length, String expected) {
+    void matchesReferenceVectors(int length, String expected) {
         byte[] data = new byte[length];
         for (int i = 0; i < length; i++) {
             data[i] = (byte) (7 * i + 1);
         }
         byte[] start = Arrays.copyOf(data, length / 2);
         byte[] rest = Arrays.copyOfRange(data, length / 2, length);
-        assertThat(new HighwayHash("ORDERS").of(start, rest))
+        assertThat(new HighwayHash("ORDERS").checksum(start, rest))
                 .isEqualTo(HexFormat.of().parseHex(expected));
     }
 }

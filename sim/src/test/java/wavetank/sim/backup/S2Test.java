@@ -16,38 +16,38 @@ final class S2Test {
 
     /** Compressed by the library that nats-server uses; both repeat a distance, one of them for 70,000 bytes. */
     @Test
-    void readsWhatTheRealLibraryHasCompressed() {
-        assertThat(decoded("9aIEAGERAR0AYxEAEGhlbGxv")).isEqualTo("a".repeat(70_000) + "hello");
-        assertThat(decoded("oAUgb3JkZXJzLjEgDQkAMhEABDMgRhsAAHgRARkAHwBqWQEkMDEyMzQ1Njc4OREKGQAWAA=="))
+    void decodesBlocksFromTheGoLibrary() {
+        assertThat(decode("9aIEAGERAR0AYxEAEGhlbGxv")).isEqualTo("a".repeat(70_000) + "hello");
+        assertThat(decode("oAUgb3JkZXJzLjEgDQkAMhEABDMgRhsAAHgRARkAHwBqWQEkMDEyMzQ1Njc4OREKGQAWAA=="))
                 .isEqualTo(ORDERS + "orders.1 orders.2 " + "x".repeat(300) + ORDERS + "0123456789".repeat(30));
     }
 
-    private static String decoded(String block) {
+    private static String decode(String block) {
         byte[] text = S2Block.decode(Base64.getDecoder().decode(block));
         return text == null ? "damaged" : new String(text, UTF_8);
     }
 
-    /** {@code letters}: the fewer, the more often something comes again. */
+    /** {@code alphabetSize}: the fewer, the more often something comes again. */
     @Property(tries = 200)
-    void whatIsWrittenIsReadAgain(
+    void roundTripsRandomData(
             @ForAll long seed,
             @ForAll @IntRange(max = 300_000) int size,
-            @ForAll @IntRange(min = 1, max = 256) int letters)
+            @ForAll @IntRange(min = 1, max = 256) int alphabetSize)
             throws IOException {
         byte[] data = new byte[size];
         Random random = new Random(seed);
         for (int i = 0; i < size; i++) {
-            data[i] = (byte) random.nextInt(letters);
+            data[i] = (byte) random.nextInt(alphabetSize);
         }
         S2Reader reader = new S2Reader();
-        assertThat(reader.take(S2Writer.begin())).isEmpty();
-        S2Writer.frames(data).forEach(frame -> assertThat(reader.take(frame)).isEmpty());
-        assertThat(reader.end()).isEmpty();
+        assertThat(reader.feed(S2Writer.begin())).isEmpty();
+        S2Writer.frames(data).forEach(frame -> assertThat(reader.feed(frame)).isEmpty());
+        assertThat(reader.finish()).isEmpty();
         assertThat(reader.content().readAllBytes()).isEqualTo(data);
     }
 
     @Property(tries = 2_000)
-    void damageIsAnErrorAndNeverAnException(@ForAll byte[] block) {
+    void corruptBlockNeverThrows(@ForAll byte[] block) {
         byte[] decoded = S2Block.decode(block);
         assertThat(decoded == null || decoded.length <= S2Block.MAX_SIZE).isTrue();
     }

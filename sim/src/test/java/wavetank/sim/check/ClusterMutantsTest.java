@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("slow")
 class ClusterMutantsTest {
-    private static final String MISTAKE = "wavetank.mistake";
+    private static final String MUTANT_PROPERTY = "wavetank.mistake";
 
     private static final String CLUSTER =
             """
@@ -34,7 +34,7 @@ class ClusterMutantsTest {
             """;
 
     /** n1 is replaced after 4 to 9 s and believes to lead for 10 s. */
-    private static final String DEPOSED =
+    private static final String STALE_LEADER =
             """
             scenario: A leader that has been replaced is asked for messages
             server: textbook
@@ -45,86 +45,88 @@ class ClusterMutantsTest {
             run for: 13s
             """;
 
-    private static final ClassLoader PRODUCT = new Mutant()
+    private static final ClassLoader MUTATED_CLASSES = new Mutant()
             .with(
                     "stream.StreamNode",
                     "        boolean isProposed = raft.propose(term, op);\n",
                     "        boolean isProposed = raft.propose(term, op);\n            if (isProposed && "
-                            + made("early ack")
+                            + isActive("early ack")
                             + ") { env.outbox().reply(op.reply(), new ApiResponse.PubAck(config.name(), \"\", op.message().seq(), false)); }\n")
             .with(
-                    "stream.Removals",
+                    "stream.RemovalHandler",
                     "boolean removed = store.remove(op.seq());",
-                    "boolean removed = (stream.answers() || !" + made("deleted on the leader")
+                    "boolean removed = (stream.isResponder() || !" + isActive("deleted on the leader")
                             + ") && store.remove(op.seq());")
             .with(
-                    "stream.Reads",
-                    "} else if (leads) {",
-                    "} else if (" + made("unconfirmed read")
+                    "stream.StreamReadBarrier",
+                    "} else if (isLeader) {",
+                    "} else if (" + isActive("unconfirmed read")
                             + ") {\n            answer.run();\n        } else if (leads) {")
             .with(
-                    "stream.DirectGet",
+                    "stream.DirectGetHandler",
                     "\"Nats-Sequence\", Long.toString(message.seq())",
-                    "\"Nats-Sequence\", Long.toString(message.seq() + (" + made("read beside it") + " ? 1 : 0))")
+                    "\"Nats-Sequence\", Long.toString(message.seq() + (" + isActive("read beside it") + " ? 1 : 0))")
             .with(
-                    "server.DirectAccess",
-                    "get.answer(call.request());",
-                    "get.answer(" + made("old messages of followers") + " && !hosted.node.isLeader()"
+                    "server.DirectGetService",
+                    "get.handle(call.request());",
+                    "get.handle(" + isActive("old messages of followers") + " && !hosted.node.isLeader()"
                             + " && server.env().now() % 2 == 0 ? new wavetank.core.api.ApiRequest.MessageGet(1, \"\", \"\") : call.request());")
             .with(
-                    "consumer.PullDesk",
+                    "consumer.PullRequestHandler",
                     ": env.outbox().isConnected(reply)",
-                    ": env.outbox().isConnected(reply) && !(" + made("next leader hears nobody")
+                    ": env.outbox().isConnected(reply) && !(" + isActive("next leader hears nobody")
                             + " && node.memberOrNull().view().term() > 1)")
             .with(
                     "server.StreamApi",
-                    "api.ofDetails(shown)",
-                    "(" + made("list without a last page")
+                    "api.detailsPage(shown)",
+                    "(" + isActive("list without a last page")
                             + " ? new Page(all.size() + page.offset() + LIST_PAGE, page.offset(), LIST_PAGE) : api.ofDetails(shown))")
             .with(
-                    "stream.PublishCheck",
+                    "stream.PublishValidator",
                     "if (parse(expected) != lastSeq) {",
-                    "if (!" + made("expectation ignored") + " && parse(expected) != lastSeq) {")
+                    "if (!" + isActive("expectation ignored") + " && parse(expected) != lastSeq) {")
             .with(
                     "consumer.ConsumerNode",
-                    "        state.acknowledged(ack,",
-                    "        if (isLeader() || !" + made("acked on the leader") + ") state.acknowledged(ack,")
+                    "        state.applyAck(ack,",
+                    "        if (isLeader() || !" + isActive("acked on the leader") + ") state.acknowledged(ack,")
             .with(
-                    "server.Decisions",
-                    "            state.put(op.assignment());\n            hostStream(op.assignment(), false);",
-                    "            state.put(" + made("assigned by each")
+                    "server.AssignmentApplier",
+                    "            state.put(op.assignment());\n            applyToStreamReplica(op.assignment(), false);",
+                    "            state.put(" + isActive("assigned by each")
                             + " ? op.assignment().withGroup(op.assignment().group()"
                             + ".withPreferred(self)) : op.assignment());\n            hostStream(op.assignment(), false);")
             .with(
-                    "server.LeaderKnowledge",
-                    "        return wish.servers().isEmpty() ? servers : wished(servers);",
+                    "server.LeaderClusterView",
+                    "        return override.servers().isEmpty() ? servers : filterByOverride(servers);",
                     "        java.util.Map<Object, ServerView> known = new java.util.HashMap<>();\n"
-                            + "        servers.forEach(server -> known.put(" + made("order of identities")
+                            + "        servers.forEach(server -> known.put(" + isActive("order of identities")
                             + " ? new Object() : server.peer(), server));\n        return new ArrayList<>(known.values());")
             .loader();
 
-    private static String made(String mistake) {
-        return "\"" + mistake + "\".equals(System.getProperty(\"" + MISTAKE + "\"))";
+    private static String isActive(String mutant) {
+        return "\"" + mutant + "\".equals(System.getProperty(\"" + MUTANT_PROPERTY + "\"))";
     }
 
-    private static Object hunt(String method, Class<?>[] types, Object... arguments)
+    private static Object invokeRunner(String method, Class<?>[] types, Object... arguments)
             throws ReflectiveOperationException {
-        return PRODUCT.loadClass(ClusterHunt.class.getName())
+        return MUTATED_CLASSES
+                .loadClass(MutantScenarioRunner.class.getName())
                 .getMethod(method, types)
                 .invoke(null, arguments);
     }
 
-    private static boolean keeps(String rule, String scenario) throws ReflectiveOperationException {
-        return (boolean) hunt("keeps", new Class<?>[] {String.class, String.class, long.class}, rule, scenario, 1);
+    private static boolean satisfies(String invariant, String scenario) throws ReflectiveOperationException {
+        return (boolean)
+                invokeRunner("keeps", new Class<?>[] {String.class, String.class, long.class}, invariant, scenario, 1);
     }
 
-    private static boolean repeats(long seed) throws ReflectiveOperationException {
-        return (boolean) hunt("repeats", new Class<?>[] {String.class, long.class}, CLUSTER, seed);
+    private static boolean isDeterministic(long seed) throws ReflectiveOperationException {
+        return (boolean) invokeRunner("repeats", new Class<?>[] {String.class, long.class}, CLUSTER, seed);
     }
 
     @AfterEach
-    void makeNoMistake() {
-        System.clearProperty(MISTAKE);
+    void deactivateMutant() {
+        System.clearProperty(MUTANT_PROPERTY);
     }
 
     @ParameterizedTest
@@ -139,24 +141,25 @@ class ClusterMutantsTest {
         "next leader hears nobody, L3",
         "list without a last page, L5",
     })
-    void mistakeIsCaughtByItsRule(String mistake, String rule) throws ReflectiveOperationException {
-        assertThat(keeps(rule, CLUSTER)).isTrue();
-        System.setProperty(MISTAKE, mistake);
-        assertThat(keeps(rule, CLUSTER)).isFalse();
+    void invariantDetectsMutant(String mutant, String invariant) throws ReflectiveOperationException {
+        assertThat(satisfies(invariant, CLUSTER)).isTrue();
+        System.setProperty(MUTANT_PROPERTY, mutant);
+        assertThat(satisfies(invariant, CLUSTER)).isFalse();
     }
 
     @Test
-    void leaderThatAnswersWithoutItsLogIsCaught() throws ReflectiveOperationException {
-        assertThat(keeps("H1", DEPOSED)).isTrue();
-        System.setProperty(MISTAKE, "unconfirmed read");
-        assertThat(keeps("H1", DEPOSED)).isFalse();
+    void detectsLeaderReadWithoutReadBarrier() throws ReflectiveOperationException {
+        assertThat(satisfies("H1", STALE_LEADER)).isTrue();
+        System.setProperty(MUTANT_PROPERTY, "unconfirmed read");
+        assertThat(satisfies("H1", STALE_LEADER)).isFalse();
     }
 
     /** A hash table of objects without a hash of their own has another order each time: the same seed is another run. */
     @Test
-    void orderOfIdentitiesIsCaughtByRunningTwice() throws ReflectiveOperationException {
-        assertThat(repeats(1)).isTrue();
-        System.setProperty(MISTAKE, "order of identities");
-        assertThat(repeats(1) && repeats(2) && repeats(3)).isFalse();
+    void detectsIdentityHashOrderByRunningTwice() throws ReflectiveOperationException {
+        assertThat(isDeterministic(1)).isTrue();
+        System.setProperty(MUTANT_PROPERTY, "order of identities");
+        assertThat(isDeterministic(1) && isDeterministic(2) && isDeterministic(3))
+                .isFalse();
     }
 }

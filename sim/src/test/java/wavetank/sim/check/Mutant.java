@@ -41,14 +41,14 @@ final class Mutant {
     private final Map<String, String> sources = new LinkedHashMap<>();
 
     /** In that class of {@code core.raft}, or {@code stream.StreamNode} and the like, those lines, which it must have exactly once, read otherwise. */
-    Mutant with(String className, String lines, String otherwise) {
+    Mutant with(String className, String original, String replacement) {
         String name = CORE + (className.contains(".") ? "" : "raft.") + className;
         String source = sources.computeIfAbsent(name, Mutant::source);
-        Matcher matcher = ignoringLayout(lines).matcher(source);
+        Matcher matcher = ignoringLayout(original).matcher(source);
         if (matcher.results().count() != 1) {
-            throw new AssertionError(className + " must contain this code exactly once:\n" + lines);
+            throw new AssertionError(className + " must contain this code exactly once:\n" + original);
         }
-        sources.put(name, matcher.replaceFirst(Matcher.quoteReplacement(otherwise)));
+        sources.put(name, matcher.replaceFirst(Matcher.quoteReplacement(replacement)));
         return this;
     }
 
@@ -76,17 +76,17 @@ final class Mutant {
 
     private Map<String, byte[]> compile() {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
+        DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         List<JavaFileObject> units = new ArrayList<>();
         sources.forEach((name, text) -> units.add(new Source(name, text)));
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(problems, null, UTF_8);
-                Classes classes = new Classes(files)) {
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(diagnostics, null, UTF_8);
+                InMemoryFileManager classes = new InMemoryFileManager(files)) {
             List<String> options =
                     List.of("-proc:none", "-nowarn", "-classpath", System.getProperty("java.class.path"));
-            boolean compiled = compiler.getTask(null, classes, problems, options, null, units)
+            boolean compiled = compiler.getTask(null, classes, diagnostics, options, null, units)
                     .call();
             if (!compiled) {
-                throw new AssertionError("the mutant does not compile: " + problems.getDiagnostics());
+                throw new AssertionError("the mutant does not compile: " + diagnostics.getDiagnostics());
             }
             return classes.bytes();
         } catch (IOException e) {
@@ -109,10 +109,10 @@ final class Mutant {
     }
 
     /** Keeps what the compiler makes in memory. */
-    private static final class Classes extends ForwardingJavaFileManager<StandardJavaFileManager> {
-        private final Map<String, ByteArrayOutputStream> made = new LinkedHashMap<>();
+    private static final class InMemoryFileManager extends ForwardingJavaFileManager<StandardJavaFileManager> {
+        private final Map<String, ByteArrayOutputStream> outputs = new LinkedHashMap<>();
 
-        Classes(StandardJavaFileManager files) {
+        InMemoryFileManager(StandardJavaFileManager files) {
             super(files);
         }
 
@@ -123,7 +123,7 @@ final class Mutant {
                 JavaFileObject.Kind kind,
                 @Nullable FileObject sibling) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            made.put(name, bytes);
+            outputs.put(name, bytes);
             return new SimpleJavaFileObject(URI.create("mem:///" + name.replace('.', '/') + kind.extension), kind) {
                 @Override
                 public OutputStream openOutputStream() {
@@ -134,7 +134,7 @@ final class Mutant {
 
         Map<String, byte[]> bytes() {
             Map<String, byte[]> bytes = new LinkedHashMap<>();
-            made.forEach((name, buffer) -> bytes.put(name, buffer.toByteArray()));
+            outputs.forEach((name, buffer) -> bytes.put(name, buffer.toByteArray()));
             return bytes;
         }
     }

@@ -19,8 +19,8 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 import wavetank.core.raft.RaftProfile;
-import wavetank.sim.check.Schedule.Kind;
-import wavetank.sim.check.Schedule.Step;
+import wavetank.sim.check.FaultSchedule.Kind;
+import wavetank.sim.check.FaultSchedule.Step;
 
 /**
  * Groups of 3, 5 and 7 under whatever may happen, at least five virtual minutes each: kill, restart, pause, cut, partition, delay, loss,
@@ -29,7 +29,7 @@ import wavetank.sim.check.Schedule.Step;
  */
 class RandomSchedulesTest {
     /** The rules that a changing peer set may break (MR), with what follows from them. */
-    private static final Set<Invariant> BROKEN_BY_CHANGES = EnumSet.of(
+    private static final Set<Invariant> VIOLATED_BY_MEMBERSHIP_CHANGES = EnumSet.of(
             Invariant.S1,
             Invariant.S2,
             Invariant.S4,
@@ -41,79 +41,81 @@ class RandomSchedulesTest {
             Invariant.L2);
 
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void textbookBreaksNoRule(@ForAll("textbook") Schedule schedule) {
-        assertThat(SchedulePlayer.play(schedule)).isEmpty();
+    void textbookViolatesNoInvariant(@ForAll("textbook") FaultSchedule schedule) {
+        assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void theServerBreaksNoRuleWhileDisksAndPeerSetStay(@ForAll("quiet") Schedule schedule) {
-        assertThat(SchedulePlayer.play(schedule)).isEmpty();
+    void serverViolatesNoInvariantWithoutDataLossOrMembershipChanges(@ForAll("quiet") FaultSchedule schedule) {
+        assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void textbookBreaksNoRuleInALongCampaign(@ForAll("textbook") Schedule schedule) {
-        assertThat(SchedulePlayer.play(schedule)).isEmpty();
+    void textbookViolatesNoInvariantInLongCampaign(@ForAll("textbook") FaultSchedule schedule) {
+        assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void theServerBreaksNoRuleWhileDisksAndPeerSetStayInALongCampaign(@ForAll("quiet") Schedule schedule) {
-        assertThat(SchedulePlayer.play(schedule)).isEmpty();
+    void serverViolatesNoInvariantWithoutDataLossOrMembershipChangesInLongCampaign(
+            @ForAll("quiet") FaultSchedule schedule) {
+        assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     /**
-     * nats-server 2.14.5 has gaps here ({@code SpeculativeChanges}, sim/conformance/membership): two changes at once (S9) in 5 of 1,000 schedules; a
+     * nats-server 2.14.5 has gaps here ({@code SpeculativeMembershipProtocol}, sim/conformance/membership): two changes at once (S9) in 5 of 1,000 schedules; a
      * member whose own removal is in flight does not stand, not even if only its log is long enough to win (L1), in 1 of 1,000; S4 or S6 in 2 of
      * 10,000; S1, S2 or L2 in less. Each time the checker has seen the gap that it comes from.
      */
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void theServerBreaksRulesOnlyByItsKnownGapsWhileDisksStay(@ForAll("server") Schedule schedule) {
-        assertThat(SchedulePlayer.play(schedule)).allMatch(violation -> violation.severity() == Severity.ANOMALY);
+    void serverShowsOnlyKnownDefectsWithoutDataLoss(@ForAll("server") FaultSchedule schedule) {
+        assertThat(FaultScheduleRunner.run(schedule)).allMatch(violation -> violation.severity() == Severity.ANOMALY);
     }
 
     @Property(tries = 2_000, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void theServerBreaksRulesOnlyByItsKnownGapsWhileDisksStayInALongCampaign(@ForAll("server") Schedule schedule) {
-        List<Violation> violations = SchedulePlayer.play(schedule);
-        Statistics.collect(kind(violations));
+    void serverShowsOnlyKnownDefectsWithoutDataLossInLongCampaign(@ForAll("server") FaultSchedule schedule) {
+        List<Violation> violations = FaultScheduleRunner.run(schedule);
+        Statistics.collect(firstViolatedInvariant(violations));
         assertThat(violations).allMatch(violation -> violation.severity() == Severity.ANOMALY);
-        Statistics.coverage(coverage -> coverage.check("none").percentage(part -> part > 93));
+        Statistics.coverage(coverage -> coverage.check("none").percentage(percent -> percent > 93));
     }
 
     @Property(tries = 500, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void theServerMayBreakWhatItBreaksWhenDisksLoseSomething(@ForAll("lossy") Schedule schedule) {
-        List<Violation> violations = SchedulePlayer.play(schedule);
-        Statistics.collect(kind(violations));
+    void serverShowsOnlyWaivedViolationsUnderDataLoss(@ForAll("lossy") FaultSchedule schedule) {
+        List<Violation> violations = FaultScheduleRunner.run(schedule);
+        Statistics.collect(firstViolatedInvariant(violations));
         assertThat(violations).allMatch(violation -> violation.severity() == Severity.ANOMALY);
     }
 
     @Property(tries = 500, shrinking = ShrinkingMode.BOUNDED)
     @Tag("campaign")
-    void theOlderServerMayBreakMoreWhenThePeerSetChanges(@ForAll("older") Schedule schedule) {
-        List<Violation> violations = SchedulePlayer.play(schedule);
-        Statistics.collect(kind(violations));
-        assertThat(violations).allMatch(violation -> BROKEN_BY_CHANGES.contains(violation.invariant()));
-        Statistics.coverage(coverage -> coverage.check("none").percentage(part -> part < 95));
+    void olderServerViolatesMoreInvariantsUnderMembershipChanges(@ForAll("older") FaultSchedule schedule) {
+        List<Violation> violations = FaultScheduleRunner.run(schedule);
+        Statistics.collect(firstViolatedInvariant(violations));
+        assertThat(violations).allMatch(violation -> VIOLATED_BY_MEMBERSHIP_CHANGES.contains(violation.invariant()));
+        Statistics.coverage(coverage -> coverage.check("none").percentage(percent -> percent < 95));
     }
 
     /** The leader is paused while an answer is under way; the follower stands for later terms, then loses the entry. */
     @Example
-    void whatAMemberAcknowledgedTermsBeforeItLostItHasCounted() {
+    void acknowledgmentCountsEvenIfEntryIsLostInLaterTerm() {
         List<Step> steps = List.of(
                 new Step(Kind.LOSE_MESSAGES, 0, 85, 44),
                 new Step(Kind.POWER_OFF, 1, 1, 4_818),
                 new Step(Kind.PAUSE, 0, 0, 12_586),
                 new Step(Kind.POWER_OFF, 2, 0, 6_373),
                 new Step(Kind.RESUME, 0, 0, 719));
-        assertThat(SchedulePlayer.play(new Schedule(RaftProfile.V2_14_5, 3, 294_171, Schedule.Weather.SLOW, steps)))
+        assertThat(FaultScheduleRunner.run(
+                        new FaultSchedule(RaftProfile.V2_14_5, 3, 294_171, FaultSchedule.NetworkProfile.SLOW, steps)))
                 .isEmpty();
     }
 
     /** An older heartbeat that came after an entry would cut it off again. */
     @Example
-    void whatAPausedServerHasReceivedDoesNotWaitForALinkThatWasCutSince() {
+    void messagesReceivedDuringPauseAreNotDelayedByLaterLinkCut() {
         List<Step> steps = List.of(
                 new Step(Kind.START_ALL, 52, 49, 3_116),
                 new Step(Kind.PARTITION, 6, 66, 46),
@@ -122,13 +124,14 @@ class RandomSchedulesTest {
                 new Step(Kind.PARTITION, 5, 77, 2_030),
                 new Step(Kind.RESUME, 0, 30, 235),
                 new Step(Kind.HEAL, 5, 91, 2_008));
-        Schedule schedule = new Schedule(RaftProfile.V2_14_5, 5, 40_032, Schedule.Weather.SLOW, steps);
-        assertThat(SchedulePlayer.play(schedule)).isEmpty();
+        FaultSchedule schedule =
+                new FaultSchedule(RaftProfile.V2_14_5, 5, 40_032, FaultSchedule.NetworkProfile.SLOW, steps);
+        assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     /** It was the only member once, and has stored, but not committed, that others came. */
     @Example
-    void inTheTextbookAMemberThatLosesItsLogKnowsThatItIsNotAlone() {
+    void textbookMemberRemembersPeersAfterLosingItsLog() {
         List<Step> steps = List.of(
                 new Step(Kind.POWER_OFF, 7, 114, 12_483),
                 new Step(Kind.REMOVE, 30, 69, 488),
@@ -140,16 +143,17 @@ class RandomSchedulesTest {
                 new Step(Kind.PAUSE_APPLY, 56, 17, 135),
                 new Step(Kind.HEAL, 11, 10, 4_290),
                 new Step(Kind.ADD, 3, 91, 21_441),
-                new Step(Kind.DAMAGE_SNAPSHOT, 36, 109, 4),
+                new Step(Kind.CORRUPT_SNAPSHOT, 36, 109, 4),
                 new Step(Kind.KILL_LEADER, 53, 34, 42),
                 new Step(Kind.PARTITION, 33, 12, 33));
-        Schedule schedule = new Schedule(RaftProfile.TEXTBOOK, 3, 721_004, Schedule.Weather.FAIR, steps);
-        assertThat(SchedulePlayer.play(schedule)).isEmpty();
+        FaultSchedule schedule =
+                new FaultSchedule(RaftProfile.TEXTBOOK, 3, 721_004, FaultSchedule.NetworkProfile.LAN, steps);
+        assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
     /** sim/conformance/membership, {@code NewcomerThatNobodyAddedIsElected}. */
     @Example
-    void aNewcomerThatNobodyHasAddedMayBeElectedByThoseWhoLag() {
+    void laggingPeersMayElectNonMember() {
         List<Step> steps = List.of(
                 new Step(Kind.CUT, 11, 43, 10_939),
                 new Step(Kind.LOSE_MESSAGES, 5, 21, 80),
@@ -159,13 +163,14 @@ class RandomSchedulesTest {
                 new Step(Kind.REMOVE, 47, 70, 411),
                 new Step(Kind.ADD, 44, 114, 3_518),
                 new Step(Kind.RESUME, 40, 73, 9_387));
-        Schedule schedule = new Schedule(RaftProfile.V2_14_5, 3, 958_914, Schedule.Weather.SLOW, steps);
+        FaultSchedule schedule =
+                new FaultSchedule(RaftProfile.V2_14_5, 3, 958_914, FaultSchedule.NetworkProfile.SLOW, steps);
         assertAnomaly(schedule, Invariant.S4);
     }
 
     /** Who has the snapshot must start over then: sim/conformance/membership, {@code ResetKeepsTheIndexOfTheSnapshot}. */
     @Example
-    void aLeaderIsSeenToLackWhatOnlyASnapshotStillHolds() {
+    void detectsLeaderMissingEntriesHeldOnlyInSnapshot() {
         List<Step> steps = List.of(
                 new Step(Kind.PARTITION, 2, 36, 10_739),
                 new Step(Kind.STEP_DOWN, 35, 59, 44),
@@ -175,13 +180,14 @@ class RandomSchedulesTest {
                 new Step(Kind.SNAPSHOT, 46, 50, 17),
                 new Step(Kind.PAUSE_APPLY, 62, 39, 3),
                 new Step(Kind.HEAL, 52, 30, 49));
-        Schedule schedule = new Schedule(RaftProfile.V2_14_5, 3, 894_787, Schedule.Weather.SLOW, steps);
+        FaultSchedule schedule =
+                new FaultSchedule(RaftProfile.V2_14_5, 3, 894_787, FaultSchedule.NetworkProfile.SLOW, steps);
         assertAnomaly(schedule, Invariant.S4);
         assertAnomaly(schedule, Invariant.S8);
     }
 
     @Example
-    void aTermFromTheEntryThatEndsACatchUpMayBeForgottenInACrash() {
+    void termLearnedAtEndOfCatchupMayBeLostInCrash() {
         List<Step> steps = List.of(
                 new Step(Kind.CUT, 43, 126, 665),
                 new Step(Kind.RESTART, 12, 53, 27),
@@ -200,54 +206,55 @@ class RandomSchedulesTest {
                 new Step(Kind.LOSE_MESSAGES, 44, 87, 3_774),
                 new Step(Kind.RESUME, 55, 54, 429),
                 new Step(Kind.RESTART, 15, 125, 412));
-        Schedule schedule = new Schedule(RaftProfile.V2_14_5, 3, 490_926, Schedule.Weather.FAIR, steps);
-        assertThat(SchedulePlayer.play(schedule)).isEmpty();
+        FaultSchedule schedule =
+                new FaultSchedule(RaftProfile.V2_14_5, 3, 490_926, FaultSchedule.NetworkProfile.LAN, steps);
+        assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
-    private static void assertAnomaly(Schedule schedule, Invariant rule) {
-        assertThat(SchedulePlayer.play(schedule, EnumSet.of(rule)))
+    private static void assertAnomaly(FaultSchedule schedule, Invariant invariant) {
+        assertThat(FaultScheduleRunner.run(schedule, EnumSet.of(invariant)))
                 .extracting(Violation::severity)
-                .as(rule.name())
+                .as(invariant.name())
                 .containsOnly(Severity.ANOMALY);
     }
 
-    private static String kind(List<Violation> violations) {
+    private static String firstViolatedInvariant(List<Violation> violations) {
         return violations.isEmpty() ? "none" : violations.get(0).invariant().name();
     }
 
     @Provide
-    Arbitrary<Schedule> textbook() {
+    Arbitrary<FaultSchedule> textbook() {
         return schedules(RaftProfile.TEXTBOOK, kind -> true);
     }
 
     @Provide
-    Arbitrary<Schedule> quiet() {
+    Arbitrary<FaultSchedule> quiet() {
         return schedules(RaftProfile.V2_14_5, kind -> !kind.changesMembers() && !kind.losesData());
     }
 
     @Provide
-    Arbitrary<Schedule> server() {
+    Arbitrary<FaultSchedule> server() {
         return schedules(RaftProfile.V2_14_5, kind -> !kind.losesData());
     }
 
     @Provide
-    Arbitrary<Schedule> lossy() {
+    Arbitrary<FaultSchedule> lossy() {
         return schedules(RaftProfile.V2_14_5, kind -> !kind.changesMembers());
     }
 
     @Provide
-    Arbitrary<Schedule> older() {
+    Arbitrary<FaultSchedule> older() {
         return schedules(RaftProfile.V2_12_1, kind -> !kind.losesData());
     }
 
-    private static Arbitrary<Schedule> schedules(RaftProfile profile, Predicate<Kind> kinds) {
-        List<Kind> some = Arrays.stream(Kind.values()).filter(kinds).toList();
+    private static Arbitrary<FaultSchedule> schedules(RaftProfile profile, Predicate<Kind> kinds) {
+        List<Kind> allowed = Arrays.stream(Kind.values()).filter(kinds).toList();
         Arbitrary<Integer> millis = Arbitraries.oneOf(List.of(
                 Arbitraries.integers().between(0, 50),
                 Arbitraries.integers().between(50, 2_000),
                 Arbitraries.integers().between(2_000, 15_000)));
         Arbitrary<Step> step = Combinators.combine(
-                        Arbitraries.of(some),
+                        Arbitraries.of(allowed),
                         Arbitraries.integers().between(0, 63),
                         Arbitraries.integers().between(0, 127),
                         millis)
@@ -256,9 +263,9 @@ class RandomSchedulesTest {
                         Arbitraries.of(3, 5, 7),
                         Arbitraries.longs().between(0, 1_000_000_000),
                         Arbitraries.frequencyOf(
-                                Tuple.of(4, Arbitraries.just(Schedule.Weather.FAIR)),
-                                Tuple.of(1, Arbitraries.just(Schedule.Weather.SLOW))),
+                                Tuple.of(4, Arbitraries.just(FaultSchedule.NetworkProfile.LAN)),
+                                Tuple.of(1, Arbitraries.just(FaultSchedule.NetworkProfile.SLOW))),
                         step.list().ofMinSize(20).ofMaxSize(80))
-                .as((peers, seed, weather, steps) -> new Schedule(profile, peers, seed, weather, steps));
+                .as((peers, seed, network, steps) -> new FaultSchedule(profile, peers, seed, network, steps));
     }
 }

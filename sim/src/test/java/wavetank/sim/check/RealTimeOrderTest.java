@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Histories of which it is known whether they are linearizable, and small ones at random beside a search through all orders. */
 class RealTimeOrderTest {
     /** An operation, its call and its answer. A write of sequence n has position 2n, a read that finds n the last has 2n + 1. */
-    record Op(long called, long answered, long position) {
-        static Op write(long called, long answered, long seq) {
-            return new Op(called, answered, 2 * seq);
+    record Op(long invokedAt, long completedAt, long position) {
+        static Op write(long invokedAt, long completedAt, long seq) {
+            return new Op(invokedAt, completedAt, 2 * seq);
         }
 
-        static Op read(long called, long answered, long seq) {
-            return new Op(called, answered, 2 * seq + 1);
+        static Op read(long invokedAt, long completedAt, long seq) {
+            return new Op(invokedAt, completedAt, 2 * seq + 1);
         }
     }
 
@@ -56,35 +56,37 @@ class RealTimeOrderTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("histories")
-    void knowsTheVerdict(String name, boolean linearizable, List<Op> history) {
-        assertThat(fits(history)).isEqualTo(linearizable);
+    void classifiesKnownHistories(String name, boolean linearizable, List<Op> history) {
+        assertThat(isLinearizable(history)).isEqualTo(linearizable);
         assertThat(hasOrder(history)).isEqualTo(linearizable);
     }
 
     @Property(tries = 2_000)
-    void agreesWithASearchThroughAllOrders(@ForAll("small") List<Op> history) {
-        assertThat(fits(history)).isEqualTo(hasOrder(history));
+    void agreesWithExhaustiveSearch(@ForAll("small") List<Op> history) {
+        assertThat(isLinearizable(history)).isEqualTo(hasOrder(history));
     }
 
-    private static boolean fits(List<Op> history) {
+    private static boolean isLinearizable(List<Op> history) {
         RealTimeOrder order = new RealTimeOrder();
-        boolean fits = true;
-        for (Op op :
-                history.stream().sorted(Comparator.comparingLong(Op::answered)).toList()) {
-            fits &= order.answered(op.called(), op.answered(), op.position());
+        boolean isLinearizable = true;
+        for (Op op : history.stream()
+                .sorted(Comparator.comparingLong(Op::completedAt))
+                .toList()) {
+            isLinearizable &= order.complete(op.invokedAt(), op.completedAt(), op.position());
         }
-        return fits;
+        return isLinearizable;
     }
 
     /** Whether some order has ascending positions and turns round no two operations of which one was over when the other began. */
-    private static boolean hasOrder(List<Op> left) {
-        if (left.isEmpty()) {
+    private static boolean hasOrder(List<Op> remaining) {
+        if (remaining.isEmpty()) {
             return true;
         }
-        for (Op first : left) {
-            boolean mayBeFirst = left.stream()
-                    .allMatch(other -> first.position() <= other.position() && first.called() <= other.answered());
-            List<Op> others = new ArrayList<>(left);
+        for (Op first : remaining) {
+            boolean mayBeFirst = remaining.stream()
+                    .allMatch(
+                            other -> first.position() <= other.position() && first.invokedAt() <= other.completedAt());
+            List<Op> others = new ArrayList<>(remaining);
             others.remove(first);
             if (mayBeFirst && hasOrder(others)) {
                 return true;
@@ -97,7 +99,7 @@ class RealTimeOrderTest {
     Arbitrary<List<Op>> small() {
         Arbitrary<long[]> spans = Combinators.combine(
                         Arbitraries.longs().between(0, 12), Arbitraries.longs().between(0, 6))
-                .as((called, takes) -> new long[] {called, called + takes});
+                .as((invokedAt, duration) -> new long[] {invokedAt, invokedAt + duration});
         Arbitrary<Long> positions = Arbitraries.longs().between(1, 6);
         return Combinators.combine(spans, positions)
                 .as((span, position) -> new Op(2 * span[0], 2 * span[1] + 1, position))

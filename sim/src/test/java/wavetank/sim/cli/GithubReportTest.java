@@ -14,12 +14,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.check.Invariant;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.run.Anomaly;
 import wavetank.sim.run.RunResult;
 import wavetank.sim.run.ViolationReport;
-import wavetank.sim.scenario.Place;
 import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /** What {@code run --report github} tells GitHub Actions. */
@@ -55,14 +55,14 @@ final class GithubReportTest {
         return directory.resolve("summary.md");
     }
 
-    private Typed run(String file, String... more) {
+    private CliResult run(String file, String... more) {
         String[] words = new String[more.length + 4];
         System.arraycopy(more, 0, words, 4, more.length);
         words[0] = "run";
         words[1] = directory.resolve(file).toString();
         words[2] = "--report";
         words[3] = "github";
-        return Typed.with(variables, words);
+        return CliResult.runWithEnvironment(variables, words);
     }
 
     private static String annotations(String text) {
@@ -70,11 +70,11 @@ final class GithubReportTest {
     }
 
     @Test
-    void annotatesTheLinesThatDoNotHoldAndWritesAPage() throws IOException {
-        Typed first = run("kill.yaml", "--seeds", "1..3");
+    void annotatesFailuresAndWritesSummary() throws IOException {
+        CliResult first = run("kill.yaml", "--seeds", "1..3");
         String page = Files.readString(summary());
         assertThat(first.status()).isEqualTo(ExitCodes.FAILED);
-        Golden.compare(
+        CliGoldenFiles.compare(
                 "github.txt", (annotations(first.out()) + "\n" + page).replace(directory.toString(), "DIRECTORY"));
         assertThat(run("kill.yaml", "--seeds", "1..3", "--jobs", "1")).isEqualTo(first);
         assertThat(summary()).content().isEqualTo(page + page);
@@ -91,16 +91,16 @@ final class GithubReportTest {
     }
 
     @Test
-    void linesOfJsonStayAmongThemselves() {
-        Typed run = run("kill.yaml", "--json");
+    void annotationsGoToStderrWithJsonOutput() {
+        CliResult run = run("kill.yaml", "--json");
         assertThat(run.out().lines()).allMatch(line -> line.startsWith("{"));
         assertThat(annotations(run.err())).hasLineCount(2);
     }
 
     @Test
-    void aMistakeOfAFileIsShownWhereItIs() throws IOException {
+    void annotatesScenarioErrorAtItsLocation() throws IOException {
         Files.writeString(directory.resolve("kill.yaml"), KILL.replace("run for", "run, for"));
-        Typed run = run("kill.yaml");
+        CliResult run = run("kill.yaml");
         assertThat(run.status()).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(run.out()).startsWith("::error file=kill.yaml,line=7,col=1,title=MISTAKE::unknown key 'run, for'");
     }
@@ -120,10 +120,10 @@ final class GithubReportTest {
     }
 
     @Test
-    void thePageIsNoLargerThanGitHubTakes() throws IOException {
-        Files.writeString(summary(), "x".repeat(GithubSummary.MOST_BYTES - 1_300));
+    void summaryStaysWithinTheSizeLimit() throws IOException {
+        Files.writeString(summary(), "x".repeat(GithubSummary.MAX_BYTES - 1_300));
         run("kill.yaml", "--seeds", "1..20");
-        assertThat(Files.size(summary())).isLessThanOrEqualTo(GithubSummary.MOST_BYTES);
+        assertThat(Files.size(summary())).isLessThanOrEqualTo(GithubSummary.MAX_BYTES);
         assertThat(summary())
                 .content()
                 .containsPattern("… and \\d more findings, for which there is no room\n")
@@ -131,24 +131,25 @@ final class GithubReportTest {
     }
 
     @Test
-    void marksOfTheRunnerAndOfMarkdownAreText() {
-        assertThat(GithubReport.data("100 %\r\na: b, c")).isEqualTo("100 %25%0D%0Aa: b, c");
-        assertThat(GithubReport.property("100 %\na: b, c")).isEqualTo("100 %25%0Aa%3A b%2C c");
-        assertThat(GithubSummary.plain("a|b <i> *c* `d`\n#1")).isEqualTo("a\\|b \\<i\\> \\*c\\* \\`d\\` \\#1");
+    void escapesWorkflowCommandsAndMarkdown() {
+        assertThat(GithubReport.escapeData("100 %\r\na: b, c")).isEqualTo("100 %25%0D%0Aa: b, c");
+        assertThat(GithubReport.escapeProperty("100 %\na: b, c")).isEqualTo("100 %25%0Aa%3A b%2C c");
+        assertThat(GithubSummary.escapeMarkdown("a|b <i> *c* `d`\n#1")).isEqualTo("a\\|b \\<i\\> \\*c\\* \\`d\\` \\#1");
     }
 
     @Test
-    void aBrokenRuleComesFirst() {
+    void violationsComeFirst() {
         StringBuilder out = new StringBuilder();
-        GithubReport report =
-                new GithubReport("github", Console.piped(out::append, out::append, new TreeMap<>()), "", out::append);
+        GithubReport report = new GithubReport(
+                "github", CliConsole.piped(out::append, out::append, new TreeMap<>()), "", out::append);
         Scenario scenario = ScenarioReader.read("kill.yaml", KILL);
-        RunRecord run = new RunRecord("kill.yaml", KILL, 7, Style.MODERN, true, OptionalLong.of(9_000_000));
-        RunFindings findings = report.follow(scenario, run);
-        findings.unmet(
-                5_000_000, new RunResult.Outcome(new Place(10, 5), "lost: 0", false, "3", "3", OptionalDouble.empty()));
-        findings.anomaly(new Anomaly(Invariant.D2, 3, 4_000_000, false));
-        findings.violation(new ViolationReport(
+        RunRecord run = new RunRecord("kill.yaml", KILL, 7, CliStyle.MODERN, true, OptionalLong.of(9_000_000));
+        RunFindings findings = report.track(scenario, run);
+        findings.onExpectationFailed(
+                5_000_000,
+                new RunResult.Outcome(new SourceLocation(10, 5), "lost: 0", false, "3", "3", OptionalDouble.empty()));
+        findings.onAnomaly(new Anomaly(Invariant.D2, 3, 4_000_000, false));
+        findings.onViolation(new ViolationReport(
                 Invariant.S1,
                 6_000_000,
                 1_234,
@@ -175,7 +176,8 @@ final class GithubReportTest {
 
     @Test
     void anUnknownReportIsBadInput() {
-        assertThat(Typed.words("run", directory.resolve("kill.yaml").toString(), "--report", "gitlab"))
-                .isEqualTo(new Typed(ExitCodes.BAD_INPUT, "", "wavetank: unknown report 'gitlab', there is github\n"));
+        assertThat(CliResult.run("run", directory.resolve("kill.yaml").toString(), "--report", "gitlab"))
+                .isEqualTo(
+                        new CliResult(ExitCodes.BAD_INPUT, "", "wavetank: unknown report 'gitlab', there is github\n"));
     }
 }

@@ -28,11 +28,11 @@ final class ImportCommandTest {
     private String scenario = "";
 
     @BeforeEach
-    void name() {
+    void setUp() {
         scenario = directory.resolve("cluster.yaml").toString();
     }
 
-    private Typed imported(String... captures) {
+    private CliResult runImport(String... captures) {
         String[] words = new String[captures.length + 3];
         words[0] = "import";
         for (int i = 0; i < captures.length; i++) {
@@ -40,70 +40,71 @@ final class ImportCommandTest {
         }
         words[captures.length + 1] = "-o";
         words[captures.length + 2] = scenario;
-        return Typed.words(words);
+        return CliResult.run(words);
     }
 
     @Test
-    void theSimulatedClusterIsReportedAsTheRealOneWas() {
-        Typed made = imported("five-servers.zip");
-        assertThat(made.status()).isEqualTo(ExitCodes.OK);
-        assertThat(made.out()).isEmpty();
-        assertThat(made.err().lines()).allMatch(line -> line.startsWith("wavetank: "));
-        assertThat(Typed.words("check", scenario).out()).isEqualTo(scenario + ": ok\n");
-        Typed run = Typed.words("run", scenario);
+    void importedClusterReportsMatchTheRealOnes() {
+        CliResult result = runImport("five-servers.zip");
+        assertThat(result.status()).isEqualTo(ExitCodes.OK);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err().lines()).allMatch(line -> line.startsWith("wavetank: "));
+        assertThat(CliResult.run("check", scenario).out()).isEqualTo(scenario + ": ok\n");
+        CliResult run = CliResult.run("run", scenario);
         assertThat(run.err()).isEmpty();
         assertThat(run.out()).contains(REAL_STREAMS, "│ e1              │ FUAb2o1o │ yes    │");
     }
 
     /** Buckets, object stores, counters, copies, transforms, work queues with filters, sealed streams, two of one name. */
     @Test
-    void streamsOfEveryKindCanBePlayed() {
-        assertThat(imported("kinds.ndjson").status()).isEqualTo(ExitCodes.OK);
-        Typed run = Typed.words("run", scenario);
+    void importedStreamsOfEveryKindRun() {
+        assertThat(runImport("kinds.ndjson").status()).isEqualTo(ExitCodes.OK);
+        CliResult run = CliResult.run("run", scenario);
         assertThat(run.err()).isEmpty();
         assertThat(run.out())
                 .contains("│ AGG       │ File    │           │ 0         │ 100      │ 12 KiB  │", "\nPASS ");
     }
 
     @Test
-    void questionsAboutTheClusterAreAnswered() {
-        imported("one-down.zip");
-        assertThat(Typed.words("explain", "-f", scenario, "quorum", "INVOICES").out())
+    void explainWorksOnAnImportedCluster() {
+        runImport("one-down.zip");
+        assertThat(CliResult.run("explain", "-f", scenario, "quorum", "INVOICES")
+                        .out())
                 .contains("quorum 2 of 3, one failure from losing it; e1 leads");
-        assertThat(Typed.words("explain", "-f", scenario, "leader", "ORDERS").out())
+        assertThat(CliResult.run("explain", "-f", scenario, "leader", "ORDERS").out())
                 .contains("ORDERS: e3 leads");
-        assertThat(Typed.words("explain", "-f", scenario, "peer-remove", "w1").out())
+        assertThat(CliResult.run("explain", "-f", scenario, "peer-remove", "w1").out())
                 .contains("Removing w1 from west");
     }
 
     @Test
-    void withoutAFileItIsPrinted() {
-        Typed printed = Typed.words("import", CAPTURES + "later.ndjson");
+    void printsToStdoutWithoutOutputOption() {
+        CliResult printed = CliResult.run("import", CAPTURES + "later.ndjson");
         assertThat(printed.out()).startsWith("# Made by wavetank import of later.ndjson.");
-        imported("later.ndjson");
+        runImport("later.ndjson");
         assertThat(Path.of(scenario)).hasContent(printed.out());
     }
 
     @Test
-    void pseudonymsAreKeptBesideTheScenario() throws IOException {
+    void storesAndReusesPseudonyms() throws IOException {
         String[] words = {"import", CAPTURES + "later.ndjson", "--anonymize", "-o", scenario};
-        assertThat(Typed.words(words).status()).isEqualTo(ExitCodes.OK);
+        assertThat(CliResult.run(words).status()).isEqualTo(ExitCodes.OK);
         Path names = Path.of(scenario + ".names");
         assertThat(names).content().contains("server n1 = e1\n");
         Files.writeString(names, Files.readString(names).replace("server n1 = e1\n", "server n77 = e1\n"));
-        Typed.words(words);
+        CliResult.run(words);
         assertThat(Path.of(scenario)).content().contains("{name: n77,");
     }
 
     @Test
-    void whatIsNoCaptureIsOneLineAndStatusThree() {
-        Typed typed = Typed.words("import", "pom.xml");
-        assertThat(typed.status()).isEqualTo(ExitCodes.BAD_INPUT);
-        assertThat(typed.err())
+    void invalidCaptureExitsWithStatusThree() {
+        CliResult result = CliResult.run("import", "pom.xml");
+        assertThat(result.status()).isEqualTo(ExitCodes.BAD_INPUT);
+        assertThat(result.err())
                 .isEqualTo("wavetank: pom.xml: no capture: an archive of 'nats audit gather' or the output of"
                         + " 'nats server request jetstream --all' is wanted\n");
-        assertThat(Typed.words("import", "nosuch.zip").err()).isEqualTo("wavetank: nosuch.zip: no such file\n");
-        assertThat(Typed.words("import", CAPTURES + "later.ndjson", "-o", "no/such/x")
+        assertThat(CliResult.run("import", "nosuch.zip").err()).isEqualTo("wavetank: nosuch.zip: no such file\n");
+        assertThat(CliResult.run("import", CAPTURES + "later.ndjson", "-o", "no/such/x")
                         .err())
                 .isEqualTo("wavetank: no/such/x: cannot be written: No such file or directory\n");
     }

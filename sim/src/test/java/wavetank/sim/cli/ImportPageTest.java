@@ -19,21 +19,21 @@ final class ImportPageTest {
     Path directory;
 
     @Test
-    void itsCommandsWorkOneAfterTheOther() throws IOException {
+    void documentedCommandsSucceedInOrder() throws IOException {
         String page = Files.readString(Path.of("docs/import.md"));
         List<String> commands =
                 page.lines().filter(line -> line.startsWith("./wavetank ")).toList();
         assertThat(commands).hasSizeGreaterThan(4);
         for (String command : commands) {
-            Typed typed = Typed.words(words(command));
-            assertThat(typed.status()).as(command + "\n" + typed.err()).isEqualTo(ExitCodes.OK);
+            CliResult result = CliResult.run(toArguments(command));
+            assertThat(result.status()).as(command + "\n" + result.err()).isEqualTo(ExitCodes.OK);
             if (command.contains("peer-remove")) {
-                assertThat(typed.out().lines()).containsSubsequence(shownOutput(page));
+                assertThat(result.out().lines()).containsSubsequence(documentedOutput(page));
             }
         }
     }
 
-    private String[] words(String command) {
+    private String[] toArguments(String command) {
         return Splitter.on(' ')
                 .omitEmptyStrings()
                 .splitToStream(command.replaceFirst("#.*", ""))
@@ -44,7 +44,7 @@ final class ImportPageTest {
                 .toArray(String[]::new);
     }
 
-    private static List<String> shownOutput(String page) {
+    private static List<String> documentedOutput(String page) {
         String block = page.replaceFirst("(?s).*<!-- output: [^\n]*-->\n```text\n", "")
                 .replaceFirst("(?s)\n```\n<!-- end of output.*", "");
         return block.lines().filter(line -> !line.equals("…")).toList();

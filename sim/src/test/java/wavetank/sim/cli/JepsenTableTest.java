@@ -20,7 +20,7 @@ final class JepsenTableTest {
     private static final String RUNS = "2";
 
     /** A line of the table: runs that lose, and runs that differ. */
-    private record Row(String losing, String differing, String failed) {}
+    private record Row(String lossyRuns, String divergentRuns, String failed) {}
 
     private static Map<String, Row> rows(Iterable<String> lines) {
         Map<String, Row> rows = new LinkedHashMap<>();
@@ -42,8 +42,8 @@ final class JepsenTableTest {
     }
 
     @Test
-    void powerAndDamageLoseMessagesAndNothingElseDoes() {
-        Typed sweep = Typed.words("sweep", "scenarios/jepsen", "--seeds", "1.." + RUNS);
+    void onlyPowerFailuresAndCorruptionLoseData() {
+        CliResult sweep = CliResult.run("sweep", "scenarios/jepsen", "--seeds", "1.." + RUNS);
         assertThat(sweep.status()).as(sweep.out()).isEqualTo(ExitCodes.OK);
         Map<String, Row> rows = rows(sweep.out().lines().toList());
         List<String> harmless = new ArrayList<>();
@@ -53,30 +53,30 @@ final class JepsenTableTest {
             }
         });
         assertThat(row(rows, "Coordinated power failure with the default sync interval")
-                        .losing())
+                        .lossyRuns())
                 .isEqualTo(RUNS);
         assertThat(row(rows, "A single power failure loses acknowledged messages")
-                        .losing())
+                        .lossyRuns())
                 .isEqualTo(RUNS);
         assertThat(row(rows, "A few bits flip in the message files of a minority")
-                        .differing())
+                        .divergentRuns())
                 .isEqualTo(RUNS);
-        assertThat(row(rows, "A few bits flip in the snapshots of a minority").differing())
+        assertThat(row(rows, "A few bits flip in the snapshots of a minority").divergentRuns())
                 .isEqualTo(RUNS);
         assertThat(harmless).hasSize(rows.size() - 4);
     }
 
     @Test
-    void pageHasALineForEachScenarioAndNoneThatFailed() throws IOException {
-        Map<String, Row> shown = rows(Files.readAllLines(Path.of("docs", "jepsen.md")));
+    void pageListsEveryScenarioWithoutFailures() throws IOException {
+        Map<String, Row> documented = rows(Files.readAllLines(Path.of("docs", "jepsen.md")));
         List<String> titles = ScenarioFiles.load(
                         List.of("scenarios/jepsen"),
                         Optional.empty(),
-                        Console.piped(text -> {}, text -> {}, new TreeMap<>()))
+                        CliConsole.piped(text -> {}, text -> {}, new TreeMap<>()))
                 .stream()
                 .map(Scenario::title)
                 .toList();
-        assertThat(shown.keySet()).containsExactlyElementsOf(titles);
-        assertThat(shown.values()).extracting(Row::failed).containsOnly("0");
+        assertThat(documented.keySet()).containsExactlyElementsOf(titles);
+        assertThat(documented.values()).extracting(Row::failed).containsOnly("0");
     }
 }

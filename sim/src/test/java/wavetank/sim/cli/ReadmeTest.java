@@ -33,15 +33,15 @@ final class ReadmeTest {
     }
 
     @Test
-    void showsTheTwoCommandsOfTheFirstMinute() throws IOException {
+    void showsTheQuickStartCommands() throws IOException {
         assertThat(readme()).contains("./wavetank run scenarios/administration.yaml", "mvn verify");
     }
 
     @Test
     void everyCommandItShowsExists() throws IOException {
-        Console nowhere = Console.piped(text -> {}, text -> {}, new TreeMap<>());
+        CliConsole silentConsole = CliConsole.piped(text -> {}, text -> {}, new TreeMap<>());
         assertThat(commandLines()).isNotEmpty().allSatisfy(line -> assertThat(
-                        Program.commands(nowhere).getSubcommands())
+                        WavetankCli.createCommandLine(silentConsole).getSubcommands())
                 .containsKey(line.get(1)));
     }
 
@@ -60,7 +60,7 @@ final class ReadmeTest {
     @Test
     void theOutputItShowsIsReal() throws IOException {
         String path = "scenarios/administration.yaml";
-        String real = Typed.words("run", path).out();
+        String real = CliResult.run("run", path).out();
         List<String> shown = shownOutput();
         assertThat(shown).hasSizeGreaterThan(20);
         assertThat(real.lines()).as("run .ci/readme").containsSubsequence(shown);
@@ -76,13 +76,13 @@ final class ReadmeTest {
     void theScenarioItShowsRuns(@TempDir Path directory) throws IOException {
         String yaml = readme().replaceFirst("(?s).*```yaml\n", "").replaceFirst("(?s)```.*", "");
         Path file = Files.writeString(directory.resolve("shown.yaml"), yaml);
-        Typed run = Typed.words("run", file.toString());
+        CliResult run = CliResult.run("run", file.toString());
         assertThat(run.err()).isEmpty();
         assertThat(run.out()).contains("PASS");
     }
 
     @Test
-    void everyLinkWithinTheProjectLeadsSomewhere() throws IOException {
+    void relativeLinksResolve() throws IOException {
         for (String part : Splitter.on("](").split(readme())) {
             int end = part.indexOf(')');
             String link = end > 0 ? part.substring(0, end) : "";

@@ -14,65 +14,66 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class ShellAndExplainTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    private static Typed piped(String stdin, String... args) {
+    private static CliResult piped(String stdin, String... args) {
         StringBuilder out = new StringBuilder();
         StringBuilder err = new StringBuilder();
-        Console console = Console.piped(out::append, err::append, new TreeMap<>())
-                .reading(new ByteArrayInputStream(stdin.getBytes(StandardCharsets.UTF_8)));
-        int status = Program.run(List.of(args), console);
-        return new Typed(status, out.toString(), err.toString());
+        CliConsole console = CliConsole.piped(out::append, err::append, new TreeMap<>())
+                .withStdin(new ByteArrayInputStream(stdin.getBytes(StandardCharsets.UTF_8)));
+        int status = WavetankCli.run(List.of(args), console);
+        return new CliResult(status, out.toString(), err.toString());
     }
 
     @Test
-    void linesComeFromStdinAndAreRepeatedWherePlayed() {
-        Typed fine = piped("# by hand\nkill n1-c1\nadvance 5s\n\nquit\nkill n2-c1\n", "shell", "--topology", "c1:3");
-        assertThat(fine.status()).isEqualTo(0);
-        assertThat(fine.out())
+    void readsCommandsFromStdinAndEchoesThem() {
+        CliResult result =
+                piped("# by hand\nkill n1-c1\nadvance 5s\n\nquit\nkill n2-c1\n", "shell", "--topology", "c1:3");
+        assertThat(result.status()).isEqualTo(0);
+        assertThat(result.out())
                 .contains("── 0s kill n1-c1 (F1)\n── 0s wait 5s\n")
                 .doesNotContain("n2-c1");
     }
 
     @Test
-    void itEndsAsRunDoes() {
+    void usesTheExitStatusesOfRun() {
         assertThat(piped("nats stream info NOPE --force\n", "shell").status()).isEqualTo(1);
-        Typed wrong = piped("kil n1-c1\nadvance 1s\n", "shell");
-        assertThat(wrong.status()).isEqualTo(3);
-        assertThat(wrong.err()).isEqualTo("wavetank: typed:1:1: unknown action 'kil' (did you mean 'kill'?)\n");
-        assertThat(wrong.out()).contains("── 0s wait 1s");
+        CliResult invalid = piped("kil n1-c1\nadvance 1s\n", "shell");
+        assertThat(invalid.status()).isEqualTo(3);
+        assertThat(invalid.err()).isEqualTo("wavetank: typed:1:1: unknown action 'kil' (did you mean 'kill'?)\n");
+        assertThat(invalid.out()).contains("── 0s wait 1s");
         assertThat(piped("", "shell", "nowhere.yaml").err()).startsWith("wavetank: nowhere.yaml: no such file");
         assertThat(piped("", "shell", "--topology", "c1").status()).isEqualTo(3);
     }
 
     @Test
     void aSavedSessionRuns() throws IOException {
-        Path saved = folder.resolve("saved.yaml");
-        Typed typed = piped(
+        Path saved = directory.resolve("saved.yaml");
+        CliResult result = piped(
                 "kill meta leader\nuntil meta has a leader\nsave " + saved + "\n", "shell", "--topology", "c1:2,c2:3");
-        assertThat(typed.status()).as(typed.err()).isEqualTo(0);
+        assertThat(result.status()).as(result.err()).isEqualTo(0);
         assertThat(Files.readString(saved)).contains("- {kill: meta leader}");
-        Typed again = piped("", "run", saved.toString());
-        assertThat(again.status()).as(again.out() + again.err()).isEqualTo(0);
-        assertThat(again.out()).contains("when meta has a leader");
+        CliResult rerun = piped("", "run", saved.toString());
+        assertThat(rerun.status()).as(rerun.out() + rerun.err()).isEqualTo(0);
+        assertThat(rerun.out()).contains("when meta has a leader");
     }
 
     @Test
-    void whatCannotBeSavedIsToldWithItsPlace() {
-        Typed typed = piped("advance 1s\nsave " + folder + "/nosuch/saved.yaml\n", "shell");
-        assertThat(typed.err())
-                .isEqualTo("wavetank: typed:2:6: '" + folder
+    void reportsSaveFailureWithItsLocation() {
+        CliResult result = piped("advance 1s\nsave " + directory + "/nosuch/saved.yaml\n", "shell");
+        assertThat(result.err())
+                .isEqualTo("wavetank: typed:2:6: '" + directory
                         + "/nosuch/saved.yaml' cannot be written: No such file or directory\n");
-        assertThat(typed.status()).isEqualTo(3);
+        assertThat(result.status()).isEqualTo(3);
     }
 
     @Test
-    void questionsAreAnsweredAboutATopologyOrAScenario() throws IOException {
+    void explainsATopologyOrAScenario() throws IOException {
         assertThat(piped("", "explain", "quorum").out()).startsWith("Quorum of 1 group: 1 safe");
         assertThat(piped("", "explain", "--topology", "c1:3", "placement", "--replicas", "3")
                         .out())
                 .startsWith("A new stream with 3 replicas would be placed on 3 servers, in cluster c1");
-        Path file = folder.resolve("s.yaml");
+        Path file = directory.resolve("s.yaml");
         Files.writeString(
                 file,
                 """
@@ -85,11 +86,11 @@ final class ShellAndExplainTest {
                   - {explain: leader ORDERS}
                   - {explain: 'peer-remove ${leader of ORDERS}'}
                 """);
-        Typed atEnd = piped("", "explain", "-f", file.toString(), "leader", "ORDERS");
+        CliResult atEnd = piped("", "explain", "-f", file.toString(), "leader", "ORDERS");
         assertThat(atEnd.out()).contains("leaderless for", "is killed; it led");
         assertThat(piped("", "run", file.toString()).out())
                 .contains("explain leader ORDERS\nORDERS: n", "Nothing has been changed.", "PASS");
-        Typed json = piped("", "explain", "--json", "-f", file.toString(), "--at", "500ms", "placement", "ORDERS");
+        CliResult json = piped("", "explain", "--json", "-f", file.toString(), "--at", "500ms", "placement", "ORDERS");
         assertThat(json.out())
                 .startsWith("{\"question\":\"placement\",\"stream\":\"ORDERS\",\"at_us\":500000,")
                 .endsWith("}\n");
@@ -98,8 +99,8 @@ final class ShellAndExplainTest {
     }
 
     @Test
-    void aQuestionAboutWhatIsNotThereEndsWith3() {
-        Typed unknown = piped("", "explain", "leader", "ORDERS");
+    void invalidExplainQueryExitsWithStatusThree() {
+        CliResult unknown = piped("", "explain", "leader", "ORDERS");
         assertThat(unknown.status()).isEqualTo(3);
         assertThat(unknown.err()).startsWith("wavetank: explain: unknown stream 'ORDERS' (known: meta)");
         assertThat(piped("", "explain", "why").err()).startsWith("wavetank: explain: unknown question 'why'");

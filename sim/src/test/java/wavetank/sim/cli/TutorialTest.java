@@ -6,7 +6,6 @@ import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ final class TutorialTest {
     private static final Pattern PIPE = Pattern.compile("(.*?) \\| (head|tail) -(\\d+)");
 
     @Test
-    void everyCommandPrintsWhatIsShown() throws IOException {
+    void everyCommandPrintsTheDocumentedOutput() throws IOException {
         String page = Files.readString(PAGE);
         String real = BLOCK.matcher(page)
                 .replaceAll(block -> Matcher.quoteReplacement(
@@ -41,19 +40,19 @@ final class TutorialTest {
     }
 
     private static String run(List<String> words) {
-        Typed typed = Typed.words(words.toArray(new String[0]));
-        assertThat(typed.err()).as("%s", words).isEmpty();
-        return typed.out();
+        CliResult result = CliResult.run(words.toArray(new String[0]));
+        assertThat(result.err()).as("%s", words).isEmpty();
+        return result.out();
     }
 
     /** By their words: some commands are shown twice, beginning and end. */
-    private final Map<List<String>, String> printed = new HashMap<>();
+    private final Map<List<String>, String> outputCache = new HashMap<>();
 
     private String output(MatchResult block) {
         Matcher pipe = PIPE.matcher(block.group(1));
         boolean piped = pipe.matches();
         List<String> words = ShellWords.split(piped ? pipe.group(1) : block.group(1));
-        String out = printed.computeIfAbsent(words, TutorialTest::run);
+        String out = outputCache.computeIfAbsent(words, TutorialTest::run);
         if (!piped) {
             return out;
         }

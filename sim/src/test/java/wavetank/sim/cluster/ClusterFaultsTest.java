@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import wavetank.core.api.Headers;
 import wavetank.core.api.Payload;
-import wavetank.core.server.ServerInsight;
+import wavetank.core.server.ServerInspector;
 import wavetank.core.stream.StreamNode;
 
 /** Each fault, step by step, on a stream ORDERS of three replicas in a cluster of five. */
@@ -27,39 +27,39 @@ final class ClusterFaultsTest {
                     .toList()));
 
     /** The answers to what was published, in order of their coming. */
-    private final List<String> answers = new ArrayList<>();
+    private final List<String> responses = new ArrayList<>();
 
-    private final ClientListener listener = new ClientListener() {
+    private final ResponseListener listener = new ResponseListener() {
         @Override
-        public void answered(Headers headers, Payload payload) {
-            answers.add(payload.text());
+        public void onResponse(Headers headers, Payload payload) {
+            responses.add(payload.text());
         }
 
         @Override
-        public void noResponders() {
-            answers.add("no responders");
+        public void onNoResponders() {
+            responses.add("no responders");
         }
     };
 
     ClusterFaultsTest() {
         cluster.startAll();
-        pass(12 * SECOND);
+        runFor(12 * SECOND);
         client(cluster.servers().get(0))
                 .request("$JS.API.STREAM.CREATE.ORDERS", Headers.NONE, Payload.of(ORDERS), listener);
-        pass(12 * SECOND);
-        assertThat(answers).singleElement().asString().contains("\"did_create\":true");
-        answers.clear();
+        runFor(12 * SECOND);
+        assertThat(responses).singleElement().asString().contains("\"did_create\":true");
+        responses.clear();
     }
 
     // ---- what the tests say
 
-    private void pass(long micros) {
+    private void runFor(long micros) {
         cluster.loop().runUntil(cluster.now() + micros);
     }
 
-    private void await(String what, long limit, BooleanSupplier holds) {
-        assertThat(cluster.loop().runUntil(cluster.now() + limit, holds))
-                .as(what)
+    private void await(String description, long limit, BooleanSupplier condition) {
+        assertThat(cluster.loop().runUntil(cluster.now() + limit, condition))
+                .as(description)
                 .isTrue();
     }
 
@@ -78,20 +78,20 @@ final class ClusterFaultsTest {
         return "{\"stream\":\"ORDERS\",\"seq\":" + seq + "}";
     }
 
-    private static ServerInsight insight(SimServer server) {
-        return Objects.requireNonNull(server.serverOrNull(), server.name()).insight();
+    private static ServerInspector insight(SimServer server) {
+        return Objects.requireNonNull(server.serverOrNull(), server.name()).inspector();
     }
 
     private static StreamNode orders(SimServer server) {
         return Objects.requireNonNull(insight(server).stream("APP", "ORDERS"), server.name());
     }
 
-    private boolean holdsOrders(SimServer server) {
+    private boolean hasReplica(SimServer server) {
         return server.isRunning() && insight(server).stream("APP", "ORDERS") != null;
     }
 
     private List<SimServer> replicas() {
-        return cluster.servers().stream().filter(this::holdsOrders).toList();
+        return cluster.servers().stream().filter(this::hasReplica).toList();
     }
 
     private List<SimServer> leaders() {
@@ -111,26 +111,26 @@ final class ClusterFaultsTest {
     }
 
     /** A server that holds nothing of ORDERS. */
-    private SimServer bystander() {
+    private SimServer serverWithoutReplica() {
         return cluster.servers().stream()
-                .filter(s -> !holdsOrders(s))
+                .filter(s -> !hasReplica(s))
                 .findFirst()
                 .orElseThrow();
     }
 
     private SimServer metaLeader() {
         return cluster.servers().stream()
-                .filter(s -> s.isRunning() && insight(s).leadsMeta())
+                .filter(s -> s.isRunning() && insight(s).isMetaLeader())
                 .findFirst()
                 .orElseThrow();
     }
 
     private boolean isOffline(SimServer server) {
-        return insight(metaLeader()).callsOffline(server.index());
+        return insight(metaLeader()).considersOffline(server.index());
     }
 
     /** A follower of ORDERS that does not lead the meta group. */
-    private SimServer plainFollower() {
+    private SimServer followerThatIsNotMetaLeader() {
         SimServer meta = metaLeader();
         return replicas().stream()
                 .filter(s -> !orders(s).isLeader() && s != meta)
@@ -141,8 +141,8 @@ final class ClusterFaultsTest {
     // ---- kill, stop
 
     @Test
-    void killedServerIsGoneAtOnceButCalledOfflineOnlyMuchLater() {
-        SimServer victim = plainFollower();
+    void killedServerIsReportedOfflineOnlyAfterMinutes() {
+        SimServer victim = followerThatIsNotMetaLeader();
         SimClient lost = client(victim);
         cluster.kill(victim);
         assertThat(victim.state()).isEqualTo(ServerState.KILLED);
@@ -154,25 +154,25 @@ final class ClusterFaultsTest {
     }
 
     @Test
-    void killedFollowerKeepsNobodyFromPublishing() {
+    void killedFollowerDoesNotBlockPublishing() {
         cluster.kill(follower());
         publish(client(leader()), 3);
-        pass(100 * MILLISECOND);
-        assertThat(answers).containsExactly(ack(1), ack(2), ack(3));
+        runFor(100 * MILLISECOND);
+        assertThat(responses).containsExactly(ack(1), ack(2), ack(3));
     }
 
     @Test
     void stoppedServerIsOfflineAtOnce() {
-        SimServer victim = plainFollower();
+        SimServer victim = followerThatIsNotMetaLeader();
         cluster.stop(victim);
-        assertThat(victim.takesClients()).isFalse();
-        pass(50 * MILLISECOND);
+        assertThat(victim.acceptsClients()).isFalse();
+        runFor(50 * MILLISECOND);
         assertThat(victim.state()).isEqualTo(ServerState.DOWN);
         assertThat(isOffline(victim)).isTrue();
     }
 
     @Test
-    void stoppedLeaderHandsOverInsteadOfLeavingThemToWait() {
+    void stoppedLeaderTransfersLeadership() {
         SimServer victim = leader();
         cluster.stop(victim);
         await("another leader", SECOND, () -> leaders().stream().anyMatch(s -> s != victim));
@@ -181,29 +181,29 @@ final class ClusterFaultsTest {
     // ---- pause
 
     @Test
-    void pausedLeaderAnswersNothingAndResumedOneAllInOrder() {
+    void pausedLeaderAcknowledgesInOrderAfterResume() {
         SimServer paused = leader();
-        SimClient client = client(bystander());
+        SimClient client = client(serverWithoutReplica());
         cluster.pause(paused);
         publish(client, 5);
-        pass(2 * SECOND);
-        assertThat(answers).isEmpty();
+        runFor(2 * SECOND);
+        assertThat(responses).isEmpty();
         cluster.resume(paused);
-        pass(100 * MILLISECOND);
-        assertThat(answers).containsExactly(ack(1), ack(2), ack(3), ack(4), ack(5));
+        runFor(100 * MILLISECOND);
+        assertThat(responses).containsExactly(ack(1), ack(2), ack(3), ack(4), ack(5));
         assertThat(leader()).isEqualTo(paused);
     }
 
     @Test
-    void leaderPausedForLongFollowsWhenItComesBack() {
+    void leaderBecomesFollowerAfterLongPause() {
         SimServer paused = leader();
         cluster.pause(paused);
-        pass(15 * SECOND);
+        runFor(15 * SECOND);
         List<SimServer> others = leaders().stream().filter(s -> s != paused).toList();
         assertThat(others).hasSize(1);
         publish(client(others.get(0)), 2);
-        pass(100 * MILLISECOND);
-        assertThat(answers).containsExactly(ack(1), ack(2));
+        runFor(100 * MILLISECOND);
+        assertThat(responses).containsExactly(ack(1), ack(2));
         cluster.resume(paused);
         await(
                 "one leader, and all that was published",
@@ -213,51 +213,51 @@ final class ClusterFaultsTest {
 
     // ---- partition
 
-    private void cut(SimServer one, List<SimServer> others) {
+    private void cut(SimServer server, List<SimServer> others) {
         for (SimServer other : others) {
-            cluster.linkFaults().cut(one, other);
-            cluster.linkFaults().cut(other, one);
+            cluster.linkFaults().cut(server, other);
+            cluster.linkFaults().cut(other, server);
         }
     }
 
-    private void heal(SimServer one, List<SimServer> others) {
+    private void heal(SimServer server, List<SimServer> others) {
         for (SimServer other : others) {
-            cluster.linkFaults().heal(one, other);
-            cluster.linkFaults().heal(other, one);
+            cluster.linkFaults().heal(server, other);
+            cluster.linkFaults().heal(other, server);
         }
     }
 
-    private List<SimServer> allBut(SimServer one) {
-        return cluster.servers().stream().filter(s -> s != one).toList();
+    private List<SimServer> allBut(SimServer server) {
+        return cluster.servers().stream().filter(s -> s != server).toList();
     }
 
     @Test
     void messagesWaitOnCutLinksAndAreDeliveredInOrderWhenHealed() {
-        SimServer apart = leader();
-        SimClient client = client(bystander());
-        cut(apart, allBut(apart));
+        SimServer isolated = leader();
+        SimClient client = client(serverWithoutReplica());
+        cut(isolated, allBut(isolated));
         publish(client, 4);
-        pass(SECOND);
-        assertThat(answers).isEmpty();
-        heal(apart, allBut(apart));
-        await("all answers", 5 * SECOND, () -> answers.size() == 4);
-        assertThat(answers).containsExactly(ack(1), ack(2), ack(3), ack(4));
-        assertThat(leader()).isEqualTo(apart);
+        runFor(SECOND);
+        assertThat(responses).isEmpty();
+        heal(isolated, allBut(isolated));
+        await("all answers", 5 * SECOND, () -> responses.size() == 4);
+        assertThat(responses).containsExactly(ack(1), ack(2), ack(3), ack(4));
+        assertThat(leader()).isEqualTo(isolated);
     }
 
     @Test
-    void leaderCutOffForLongIsReplacedAndFollowsWhenHealed() {
-        SimServer apart = leader();
-        cut(apart, allBut(apart));
-        publish(client(apart), 1);
-        pass(20 * SECOND);
-        assertThat(answers).isEmpty();
-        List<SimServer> others = leaders().stream().filter(s -> s != apart).toList();
+    void isolatedLeaderIsReplacedAndBecomesFollowerAfterHeal() {
+        SimServer isolated = leader();
+        cut(isolated, allBut(isolated));
+        publish(client(isolated), 1);
+        runFor(20 * SECOND);
+        assertThat(responses).isEmpty();
+        List<SimServer> others = leaders().stream().filter(s -> s != isolated).toList();
         assertThat(others).hasSize(1);
         publish(client(others.get(0)), 2);
-        pass(100 * MILLISECOND);
-        assertThat(answers).containsExactly(ack(1), ack(2));
-        heal(apart, allBut(apart));
+        runFor(100 * MILLISECOND);
+        assertThat(responses).containsExactly(ack(1), ack(2));
+        heal(isolated, allBut(isolated));
         await(
                 "one leader, and what it has stored everywhere",
                 60 * SECOND,
@@ -265,42 +265,42 @@ final class ClusterFaultsTest {
                         && replicas().stream()
                                 .allMatch(s -> orders(s).store().messages()
                                         == orders(leaders().get(0)).store().messages()));
-        assertThat(Objects.requireNonNull(orders(apart).store().get(1))
+        assertThat(Objects.requireNonNull(orders(isolated).store().get(1))
                         .payload()
                         .text())
                 .isEqualTo("message 0");
     }
 
     @Test
-    void cutInOneDirectionLetsTheOtherThrough() {
-        SimServer apart = follower();
+    void oneWayCutDoesNotBlockOtherDirection() {
+        SimServer isolated = follower();
         SimServer leader = leader();
-        cluster.linkFaults().cut(apart, leader);
+        cluster.linkFaults().cut(isolated, leader);
         publish(client(leader), 2);
-        pass(100 * MILLISECOND);
-        assertThat(answers).containsExactly(ack(1), ack(2));
-        assertThat(orders(apart).store().messages()).isGreaterThan(0);
+        runFor(100 * MILLISECOND);
+        assertThat(responses).containsExactly(ack(1), ack(2));
+        assertThat(orders(isolated).store().messages()).isGreaterThan(0);
     }
 
     // ---- coming back
 
-    private SimServer killedWhileOthersStore(int before, int after) {
-        SimServer victim = plainFollower();
+    private SimServer killFollowerBetweenPublishes(int before, int after) {
+        SimServer victim = followerThatIsNotMetaLeader();
         SimClient client = client(leader());
         publish(client, before);
-        pass(2 * SECOND);
+        runFor(2 * SECOND);
         cluster.kill(victim);
         publish(client, after);
-        pass(SECOND);
-        assertThat(answers).hasSize(before + after).doesNotContain("no responders");
+        runFor(SECOND);
+        assertThat(responses).hasSize(before + after).doesNotContain("no responders");
         return victim;
     }
 
     @Test
-    void restartedServerHasItsOldDiskAndFetchesTheRest() {
-        SimServer victim = killedWhileOthersStore(10, 5);
+    void restartedServerRecoversFromDiskAndCatchesUp() {
+        SimServer victim = killFollowerBetweenPublishes(10, 5);
         cluster.start(victim);
-        await("the stream is there again", 5 * SECOND, () -> holdsOrders(victim));
+        await("the stream is there again", 5 * SECOND, () -> hasReplica(victim));
         assertThat(orders(victim).store().messages()).isBetween(1L, 10L);
         await("all messages", 30 * SECOND, () -> orders(victim).store().messages() == 15);
         assertThat(orders(victim).store().snapshot(0))
@@ -308,13 +308,13 @@ final class ClusterFaultsTest {
     }
 
     @Test
-    void wipedServerComesBackEmptyAndFetchesEverything() {
-        SimServer victim = killedWhileOthersStore(10, 5);
+    void wipedServerStartsEmptyAndCatchesUp() {
+        SimServer victim = killFollowerBetweenPublishes(10, 5);
         cluster.wipe(victim);
         cluster.start(victim);
-        pass(MILLISECOND);
-        assertThat(holdsOrders(victim)).isFalse();
-        await("the stream is there again", 60 * SECOND, () -> holdsOrders(victim));
+        runFor(MILLISECOND);
+        assertThat(hasReplica(victim)).isFalse();
+        await("the stream is there again", 60 * SECOND, () -> hasReplica(victim));
         assertThat(orders(victim).store().messages()).isZero();
         await("all messages", 60 * SECOND, () -> orders(victim).store().messages() == 15);
         assertThat(orders(victim).store().snapshot(0))
@@ -323,12 +323,12 @@ final class ClusterFaultsTest {
     }
 
     @Test
-    void wholeClusterComesBackWithWhatItHadAcknowledged() {
+    void acknowledgedMessagesSurviveFullClusterRestart() {
         publish(client(leader()), 20);
-        pass(SECOND);
-        assertThat(answers).hasSize(20);
+        runFor(SECOND);
+        assertThat(responses).hasSize(20);
         cluster.servers().forEach(cluster::kill);
-        pass(5 * SECOND);
+        runFor(5 * SECOND);
         cluster.servers().forEach(cluster::start);
         await("a leader of ORDERS", 30 * SECOND, () -> leaders().size() == 1);
         for (SimServer server : replicas()) {

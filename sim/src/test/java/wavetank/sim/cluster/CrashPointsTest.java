@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.api.Headers;
 import wavetank.core.api.Payload;
 import wavetank.core.raft.RaftStorage;
-import wavetank.core.raft.Unsynced;
+import wavetank.core.raft.UnsyncedWritePolicy;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.CrashPoints.Point;
 
@@ -22,7 +22,7 @@ final class CrashPointsTest {
             IntStream.rangeClosed(1, 3)
                     .mapToObj(i -> ClusterSpec.server("n" + i, "C1"))
                     .toList()));
-    private final List<String> answers = new ArrayList<>();
+    private final List<String> responses = new ArrayList<>();
 
     /** The RAFT group of the stream. */
     private final String group;
@@ -32,48 +32,50 @@ final class CrashPointsTest {
 
     CrashPointsTest() {
         cluster.startAll();
-        pass(12 * SECOND);
-        ask("$JS.API.STREAM.CREATE.ORDERS", "{\"name\":\"ORDERS\",\"subjects\":[\"orders\"],\"num_replicas\":3}");
-        pass(12 * SECOND);
-        ask("orders", "first");
-        pass(SECOND);
+        runFor(12 * SECOND);
+        request("$JS.API.STREAM.CREATE.ORDERS", "{\"name\":\"ORDERS\",\"subjects\":[\"orders\"],\"num_replicas\":3}");
+        runFor(12 * SECOND);
+        request("orders", "first");
+        runFor(SECOND);
         leader = cluster.servers().stream()
                 .filter(s -> orders(s).isLeader())
                 .findFirst()
                 .orElseThrow();
         follower =
                 cluster.servers().stream().filter(s -> s != leader).findFirst().orElseThrow();
-        group = leader.storedGroups(false).stream()
-                .filter(name -> !name.equals(GroupFaults.META))
+        group = leader.storedGroupNames(false).stream()
+                .filter(name -> !name.equals(MetaGroupFaults.META))
                 .findFirst()
                 .orElseThrow();
-        answers.clear();
+        responses.clear();
     }
 
-    private void pass(long micros) {
+    private void runFor(long micros) {
         cluster.loop().runUntil(cluster.now() + micros);
     }
 
-    private void ask(String subject, String body) {
-        SimServer door = cluster.servers().stream()
+    private void request(String subject, String body) {
+        SimServer entryServer = cluster.servers().stream()
                 .filter(SimServer::isRunning)
                 .findFirst()
                 .orElseThrow();
-        cluster.connect(door, "APP", "app").request(subject, Headers.NONE, Payload.of(body), new ClientListener() {
-            @Override
-            public void answered(Headers headers, Payload payload) {
-                answers.add(payload.text());
-            }
+        cluster.connect(entryServer, "APP", "app")
+                .request(subject, Headers.NONE, Payload.of(body), new ResponseListener() {
+                    @Override
+                    public void onResponse(Headers headers, Payload payload) {
+                        responses.add(payload.text());
+                    }
 
-            @Override
-            public void noResponders() {
-                answers.add("no responders");
-            }
-        });
+                    @Override
+                    public void onNoResponders() {
+                        responses.add("no responders");
+                    }
+                });
     }
 
     private static StreamNode orders(SimServer server) {
-        return Objects.requireNonNull(Objects.requireNonNull(server.serverOrNull()).insight().stream("APP", "ORDERS"));
+        return Objects.requireNonNull(
+                Objects.requireNonNull(server.serverOrNull()).inspector().stream("APP", "ORDERS"));
     }
 
     private RaftStorage disk(SimServer server) {
@@ -81,68 +83,69 @@ final class CrashPointsTest {
     }
 
     private GroupMember member(SimServer server) {
-        return Objects.requireNonNull(cluster.groups().group(group).member(server.index()));
+        return Objects.requireNonNull(cluster.runtime().getOrCreateGroup(group).member(server.index()));
     }
 
     /** The server dies the next time that it comes there. */
-    private void trap(SimServer server, Point point) {
-        cluster.crashPoints().set(server, point, 1, () -> cluster.kill(server));
+    private void crashAt(SimServer server, Point point) {
+        cluster.crashPoints().arm(server, point, 1, () -> cluster.kill(server));
     }
 
-    private void assertDead(SimServer server) {
+    private void assertKilled(SimServer server) {
         assertThat(server.state()).isEqualTo(ServerState.KILLED);
     }
 
     // ---- the log
 
     @Test
-    void entryIsInTheLogOnlyIfTheServerDiesAfterItsAppend() {
+    void entryIsPersistedOnlyIfCrashFollowsAppend() {
         long before = disk(leader).lastIndex();
         SimServer other = cluster.servers().stream()
                 .filter(s -> s != leader && s != follower)
                 .findFirst()
                 .orElseThrow();
-        trap(follower, Point.BEFORE_WAL_APPEND);
-        trap(other, Point.AFTER_WAL_APPEND);
-        ask("orders", "second");
-        pass(SECOND);
-        assertDead(follower);
-        assertDead(other);
+        crashAt(follower, Point.BEFORE_WAL_APPEND);
+        crashAt(other, Point.AFTER_WAL_APPEND);
+        request("orders", "second");
+        runFor(SECOND);
+        assertKilled(follower);
+        assertKilled(other);
         assertThat(disk(follower).lastIndex()).isEqualTo(before);
         assertThat(disk(other).lastIndex()).isEqualTo(before + 1);
-        assertThat(answers).as("nobody has said that it is stored").isEmpty();
+        assertThat(responses).as("nobody has said that it is stored").isEmpty();
     }
 
     @Test
-    void pointIsPassedAliveUntilItsTurnComes() {
+    void crashesOnlyAtTheGivenOccurrence() {
         long before = disk(follower).lastIndex();
-        cluster.crashPoints().set(follower, Point.AFTER_WAL_APPEND, 3, () -> cluster.powerOff(follower, Unsynced.KEEP));
+        cluster.crashPoints()
+                .arm(follower, Point.AFTER_WAL_APPEND, 3, () -> cluster.powerOff(follower, UnsyncedWritePolicy.KEEP));
         for (int i = 0; i < 4; i++) {
-            ask("orders", "another");
-            pass(SECOND);
+            request("orders", "another");
+            runFor(SECOND);
         }
         assertThat(follower.state()).isEqualTo(ServerState.POWER_OFF);
         assertThat(disk(follower).lastIndex()).isEqualTo(before + 3);
-        assertThat(answers).hasSize(4);
+        assertThat(responses).hasSize(4);
     }
 
     // ---- votes
 
     @Test
-    void voteIsForgottenOnlyIfTheServerDiesBeforeItIsWritten() {
+    void voteIsLostOnlyIfCrashPrecedesWrite() {
         long term = disk(follower).term();
         SimServer other = cluster.servers().stream()
                 .filter(s -> s != leader && s != follower)
                 .findFirst()
                 .orElseThrow();
         cluster.kill(leader);
-        trap(follower, Point.BEFORE_VOTE_WRITTEN);
-        trap(other, Point.AFTER_VOTE_WRITTEN);
-        pass(20 * SECOND);
-        assertDead(follower);
-        assertDead(other);
+        crashAt(follower, Point.BEFORE_VOTE_WRITTEN);
+        crashAt(other, Point.AFTER_VOTE_WRITTEN);
+        runFor(20 * SECOND);
+        assertKilled(follower);
+        assertKilled(other);
         assertThat(disk(follower).term()).isEqualTo(term);
-        List<Long> terms = other.storedGroups(false).stream()
+        List<Long> terms = other.storedGroupNames(false).stream()
                 .map(name -> Objects.requireNonNull(other.storage(name)).term())
                 .toList();
         assertThat(terms).anyMatch(t -> t > term);
@@ -151,24 +154,25 @@ final class CrashPointsTest {
     // ---- snapshots
 
     private void snapshot(SimServer server) {
-        CrashPoints.act(() -> member(server).snapshot(orders(server).store().snapshot(0), true));
+        CrashPoints.runCrashable(
+                () -> member(server).snapshot(orders(server).store().snapshot(0), true));
     }
 
     @Test
-    void newSnapshotCountsFromItsRenameOnAndTheLogIsCutLater() {
+    void snapshotTakesEffectAtRenameAndLogIsCompactedAfterwards() {
         long last = disk(follower).lastIndex();
-        trap(follower, Point.BEFORE_SNAPSHOT_RENAME);
+        crashAt(follower, Point.BEFORE_SNAPSHOT_RENAME);
         snapshot(follower);
-        assertDead(follower);
+        assertKilled(follower);
         assertThat(disk(follower).snapshotIndex()).isZero();
-        trap(leader, Point.AFTER_SNAPSHOT_WRITTEN);
+        crashAt(leader, Point.AFTER_SNAPSHOT_WRITTEN);
         snapshot(leader);
-        assertDead(leader);
+        assertKilled(leader);
         assertThat(disk(leader).snapshotIndex()).isEqualTo(last);
         assertThat(disk(leader).firstIndex()).isEqualTo(1);
         cluster.start(leader);
         cluster.start(follower);
-        pass(20 * SECOND);
+        runFor(20 * SECOND);
         assertThat(disk(leader).firstIndex()).isEqualTo(last + 1);
         assertThat(orders(leader).store().messages()).isEqualTo(1);
         assertThat(orders(follower).store().messages()).isEqualTo(1);
@@ -177,25 +181,25 @@ final class CrashPointsTest {
     // ---- what is committed
 
     @Test
-    void leaderThatDiesWhenItHasStoredAMessageAcknowledgesNothing() {
-        trap(leader, Point.AFTER_COMMIT_APPLIED);
-        ask("orders", "second");
-        pass(SECOND);
-        assertDead(leader);
-        assertThat(answers).isEmpty();
-        pass(20 * SECOND);
+    void leaderThatCrashesAfterApplySendsNoAck() {
+        crashAt(leader, Point.AFTER_COMMIT_APPLIED);
+        request("orders", "second");
+        runFor(SECOND);
+        assertKilled(leader);
+        assertThat(responses).isEmpty();
+        runFor(20 * SECOND);
         assertThat(orders(follower).store().messages()).isEqualTo(2);
     }
 
     @Test
-    void messageThatWasCommittedAndNotStoredIsStoredAfterTheRestart() {
-        trap(leader, Point.BEFORE_COMMIT_APPLIED);
-        ask("orders", "second");
-        pass(SECOND);
-        assertDead(leader);
-        assertThat(answers).isEmpty();
+    void committedMessageIsAppliedAfterRestart() {
+        crashAt(leader, Point.BEFORE_COMMIT_APPLIED);
+        request("orders", "second");
+        runFor(SECOND);
+        assertKilled(leader);
+        assertThat(responses).isEmpty();
         cluster.start(leader);
-        pass(20 * SECOND);
+        runFor(20 * SECOND);
         assertThat(orders(leader).store().messages()).isEqualTo(2);
     }
 }

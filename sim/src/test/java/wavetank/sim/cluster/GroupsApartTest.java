@@ -17,21 +17,22 @@ class GroupsApartTest {
     private static final int STEPS = 20;
 
     @Property(tries = 16)
-    void groupsPlayedApartAreAsTheyAreTogether(@ForAll long seed, @ForAll Idleness.Scale scale, @ForAll boolean skips) {
+    void groupsPlayedApartAreAsTheyAreTogether(
+            @ForAll long seed, @ForAll MostlyIdleRun.Scale scale, @ForAll boolean skips) {
         compare(scale, seed, skips);
     }
 
     @Property(tries = 100)
     @Tag("campaign")
     void groupsPlayedApartAreAsTheyAreTogetherInManySchedules(
-            @ForAll long seed, @ForAll Idleness.Scale scale, @ForAll boolean skips) {
+            @ForAll long seed, @ForAll MostlyIdleRun.Scale scale, @ForAll boolean skips) {
         compare(scale, seed, skips);
     }
 
-    private static void compare(Idleness.Scale scale, long seed, boolean skips) {
-        Idleness apart = Idleness.play(scale, seed, STEPS, skips, true);
-        Idleness together = Idleness.play(scale, seed, STEPS, false, false);
-        assertThat(apart.looks()).isEqualTo(together.looks());
+    private static void compare(MostlyIdleRun.Scale scale, long seed, boolean skips) {
+        MostlyIdleRun apart = MostlyIdleRun.execute(scale, seed, STEPS, skips, true);
+        MostlyIdleRun together = MostlyIdleRun.execute(scale, seed, STEPS, false, false);
+        assertThat(apart.states()).isEqualTo(together.states());
         assertThat(apart.events()).isEqualTo(together.events());
     }
 
@@ -46,32 +47,33 @@ class GroupsApartTest {
 
     private static List<String> loaded(long stretch, boolean apart) {
         int servers = 5;
-        RaftTank tank = new RaftTank(RaftTank.Spec.of(11, servers).withSnapshotEvery(50));
-        tank.playApart(apart);
-        tank.skipHeartbeats(false);
-        List<TankGroup> groups = new ArrayList<>();
+        RaftSimulation simulation =
+                new RaftSimulation(RaftSimulation.Spec.of(11, servers).withSnapshotEvery(50));
+        simulation.playApart(apart);
+        simulation.skipHeartbeats(false);
+        List<RaftSimulationGroup> groups = new ArrayList<>();
         for (int i = 0; i < 24; i++) {
-            groups.add(tank.addGroup(
+            groups.add(simulation.addGroup(
                     i % 3 == 0 ? 0b11111 : 1L << i % servers | 1L << (i + 1) % servers | 1L << (i + 2) % servers));
         }
         for (int server = 0; server < servers; server++) {
             int victim = server;
-            tank.loop().at((20 + 12 * server) * SECOND, () -> tank.kill(victim));
-            tank.loop().at((27 + 12 * server) * SECOND, () -> tank.restart(victim));
+            simulation.loop().at((20 + 12 * server) * SECOND, () -> simulation.kill(victim));
+            simulation.loop().at((27 + 12 * server) * SECOND, () -> simulation.restart(victim));
         }
-        for (TankGroup group : groups) {
+        for (RaftSimulationGroup group : groups) {
             group.every(5 * SECOND, 1_500 * MILLISECOND, () -> group.propose(() -> 100));
         }
-        while (tank.now() < 90 * SECOND) {
-            tank.runUntil(Math.min(tank.now() + stretch, 90 * SECOND));
+        while (simulation.now() < 90 * SECOND) {
+            simulation.runUntil(Math.min(simulation.now() + stretch, 90 * SECOND));
         }
         List<String> all = new ArrayList<>();
-        all.add(tank.digest() + " " + tank.events() + " " + tank.messages());
+        all.add(simulation.digest() + " " + simulation.eventCount() + " " + simulation.messageCount());
         groups.forEach(group -> all.add(seen(group, servers)));
         return all;
     }
 
-    private static String seen(TankGroup group, int servers) {
+    private static String seen(RaftSimulationGroup group, int servers) {
         StringBuilder text = new StringBuilder();
         text.append(group.digest())
                 .append(' ')
@@ -88,7 +90,7 @@ class GroupsApartTest {
                         .append(node.lastIndex());
                 text.append('/').append(node.commit());
                 for (int peer = 0; peer < servers; peer++) {
-                    text.append('/').append(node.lastHeard(peer));
+                    text.append('/').append(node.lastContact(peer));
                 }
             }
         }
@@ -102,18 +104,18 @@ class GroupsApartTest {
     }
 
     private static List<String> unsent(boolean apart) {
-        RaftTank tank = new RaftTank(RaftTank.Spec.of(5, 3));
-        tank.playApart(apart);
-        tank.skipHeartbeats(false);
-        List<TankGroup> groups = new ArrayList<>();
+        RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(5, 3));
+        simulation.playApart(apart);
+        simulation.skipHeartbeats(false);
+        List<RaftSimulationGroup> groups = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            groups.add(tank.addGroup(0b111));
+            groups.add(simulation.addGroup(0b111));
         }
-        assertThat(tank.settle()).isTrue();
+        assertThat(simulation.awaitLeaders()).isTrue();
         for (int i = 0; i < 20; i++) {
             assertThat(groups.get(i % 5).propose(() -> 10)).isTrue();
             assertThat(groups.get(i * 3 % 5).propose(() -> 10)).isTrue();
-            tank.runUntil(tank.now() + 10 * MILLISECOND);
+            simulation.runUntil(simulation.now() + 10 * MILLISECOND);
         }
         return groups.stream().map(group -> seen(group, 3)).toList();
     }
@@ -125,15 +127,15 @@ class GroupsApartTest {
     }
 
     private static List<String> losing(boolean apart) {
-        RaftTank tank = new RaftTank(RaftTank.Spec.of(5, 3));
-        tank.playApart(apart);
-        List<TankGroup> groups = new ArrayList<>();
+        RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(5, 3));
+        simulation.playApart(apart);
+        List<RaftSimulationGroup> groups = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            groups.add(tank.addGroup(0b111));
+            groups.add(simulation.addGroup(0b111));
         }
         long[] sent = new long[1];
-        tank.loop().at(10 * SECOND + 1, () -> tank.lose((now, m) -> ++sent[0] % 7 == 0));
-        tank.runUntil(30 * SECOND);
+        simulation.loop().at(10 * SECOND + 1, () -> simulation.setMessageFilter((now, m) -> ++sent[0] % 7 == 0));
+        simulation.runUntil(30 * SECOND);
         assertThat(sent[0]).isPositive();
         return groups.stream().map(group -> seen(group, 3)).toList();
     }
@@ -145,20 +147,21 @@ class GroupsApartTest {
     }
 
     private static List<String> burst(boolean apart) {
-        RaftTank tank = new RaftTank(RaftTank.Spec.of(5, 3).withSnapshotEvery(100));
-        tank.playApart(apart);
-        TankGroup one = tank.addGroup(0b111);
-        TankGroup other = tank.addGroup(0b111);
-        assertThat(tank.settle()).isTrue();
+        RaftSimulation simulation =
+                new RaftSimulation(RaftSimulation.Spec.of(5, 3).withSnapshotEvery(100));
+        simulation.playApart(apart);
+        RaftSimulationGroup one = simulation.addGroup(0b111);
+        RaftSimulationGroup other = simulation.addGroup(0b111);
+        assertThat(simulation.awaitLeaders()).isTrue();
         for (int i = 0; i < 300; i++) {
-            TankGroup group = i % 7 == 0 ? other : one;
+            RaftSimulationGroup group = i % 7 == 0 ? other : one;
             assertThat(group.propose(() -> 10)).isTrue();
             group.flush();
             if (i % 50 == 0) {
-                tank.runUntil(tank.now() + 1);
+                simulation.runUntil(simulation.now() + 1);
             }
         }
-        tank.runUntil(tank.now() + 10 * SECOND);
-        return List.of(tank.events() + "", seen(one, 3), seen(other, 3));
+        simulation.runUntil(simulation.now() + 10 * SECOND);
+        return List.of(simulation.eventCount() + "", seen(one, 3), seen(other, 3));
     }
 }

@@ -19,22 +19,22 @@ class SimClusterTest {
         return new SimCluster(ClusterSpec.of(seed, servers));
     }
 
-    private static String ask(SimCluster cluster, SimClient client, String subject, String body) {
-        List<String> answers = new ArrayList<>();
-        long request = client.request(subject, Headers.NONE, Payload.of(body), new ClientListener() {
+    private static String request(SimCluster cluster, SimClient client, String subject, String body) {
+        List<String> responses = new ArrayList<>();
+        long request = client.request(subject, Headers.NONE, Payload.of(body), new ResponseListener() {
             @Override
-            public void answered(Headers headers, Payload payload) {
-                answers.add(payload.text());
+            public void onResponse(Headers headers, Payload payload) {
+                responses.add(payload.text());
             }
 
             @Override
-            public void noResponders() {
-                answers.add("no responders");
+            public void onNoResponders() {
+                responses.add("no responders");
             }
         });
-        cluster.loop().runUntil(cluster.now() + 5 * SECOND, () -> !answers.isEmpty());
-        client.forget(request);
-        return answers.isEmpty() ? "timeout" : answers.get(0);
+        cluster.loop().runUntil(cluster.now() + 5 * SECOND, () -> !responses.isEmpty());
+        client.cancelRequest(request);
+        return responses.isEmpty() ? "timeout" : responses.get(0);
     }
 
     @Test
@@ -43,26 +43,26 @@ class SimClusterTest {
         cluster.startAll();
         cluster.loop().runUntil(15 * SECOND);
         SimClient client = cluster.connect(cluster.servers().get(0), "APP", "app");
-        String created = ask(
+        String created = request(
                 cluster,
                 client,
                 "$JS.API.STREAM.CREATE.ORDERS",
                 "{\"name\":\"ORDERS\",\"subjects\":[\"orders.>\"],\"num_replicas\":3,\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}");
         assertThat(created).contains("\"did_create\":true").contains("\"leader\":");
-        assertThat(ask(cluster, client, "orders.new", "hello")).isEqualTo("{\"stream\":\"ORDERS\",\"seq\":1}");
+        assertThat(request(cluster, client, "orders.new", "hello")).isEqualTo("{\"stream\":\"ORDERS\",\"seq\":1}");
         cluster.loop().runUntil(cluster.now() + 2 * SECOND);
-        assertThat(ask(cluster, client, "$JS.API.STREAM.INFO.ORDERS", "")).contains("\"messages\":1,\"bytes\":45");
+        assertThat(request(cluster, client, "$JS.API.STREAM.INFO.ORDERS", "")).contains("\"messages\":1,\"bytes\":45");
         assertThat(
-                        ask(
+                        request(
                                 cluster,
                                 client,
                                 "$JS.API.CONSUMER.CREATE.ORDERS.NEW",
                                 "{\"stream_name\":\"ORDERS\",\"config\":{\"durable_name\":\"NEW\",\"name\":\"NEW\",\"ack_policy\":\"explicit\",\"deliver_policy\":\"all\",\"replay_policy\":\"instant\"},\"action\":\"create\"}"))
                 .contains("\"num_pending\":1");
-        assertThat(ask(cluster, client, "$JS.API.STREAM.LEADER.STEPDOWN.ORDERS", ""))
+        assertThat(request(cluster, client, "$JS.API.STREAM.LEADER.STEPDOWN.ORDERS", ""))
                 .doesNotContain("error");
         cluster.loop().runUntil(cluster.now() + SECOND);
-        assertThat(ask(cluster, client, "$JS.API.STREAM.LIST", "{\"offset\":0}"))
+        assertThat(request(cluster, client, "$JS.API.STREAM.LIST", "{\"offset\":0}"))
                 .doesNotContain("error");
     }
 }

@@ -15,31 +15,31 @@ final class ConformanceTest {
     private static final int SEEDS = 75;
 
     /** Few of the longest ones would do, were not the times of one cluster alike: a series of failed snapshots goes through several. */
-    private static final int RUNS_AT_LEAST = 6;
+    private static final int MIN_RUNS = 6;
 
-    static Stream<Measure> measures() {
-        return Measure.ALL.stream();
+    static Stream<TimingMeasurement> measurements() {
+        return TimingMeasurement.ALL.stream();
     }
 
-    private static Comparison compare(Measure measure, int seeds) {
-        return measure.compare(LongStream.rangeClosed(1, Math.max(RUNS_AT_LEAST, measure.runs(seeds)))
-                .mapToObj(measure::times)
+    private static TimingComparison compare(TimingMeasurement measurement, int seeds) {
+        return measurement.compare(LongStream.rangeClosed(1, Math.max(MIN_RUNS, measurement.runCount(seeds)))
+                .mapToObj(measurement::times)
                 .flatMapToDouble(DoubleStream::of)
                 .toArray());
     }
 
-    private static Measure named(String name) {
-        return Measure.ALL.stream()
-                .filter(measure -> measure.name().equals(name))
+    private static TimingMeasurement named(String name) {
+        return TimingMeasurement.ALL.stream()
+                .filter(measurement -> measurement.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     @Tag("campaign")
     @ParameterizedTest
-    @MethodSource("measures")
-    void timesAreThoseOfTheRealCluster(Measure measure) {
-        Comparison comparison = compare(measure, SEEDS);
+    @MethodSource("measurements")
+    void timingsMatchTheRealCluster(TimingMeasurement measurement) {
+        TimingComparison comparison = compare(measurement, SEEDS);
         String row = ComparisonTable.row(comparison);
         System.out.print(row);
         assertThat(comparison.medianRatio()).as(row).isBetween(0.85, 1.15);
@@ -50,17 +50,17 @@ final class ConformanceTest {
     @Tag("campaign")
     @Test
     void someReplacementsMissTheFirstEntryOfTheirLeader() {
-        Measure measure = named("f-0");
-        long soon = LongStream.rangeClosed(1, SEEDS)
-                .filter(seed -> measure.times(seed)[0] < 1_600)
+        TimingMeasurement measurement = named("f-0");
+        long fast = LongStream.rangeClosed(1, SEEDS)
+                .filter(seed -> measurement.times(seed)[0] < 1_600)
                 .count();
-        assertThat(soon).isBetween(SEEDS * 3L / 10, SEEDS * 7L / 10);
+        assertThat(fast).isBetween(SEEDS * 3L / 10, SEEDS * 7L / 10);
     }
 
     @Test
-    void theSameSeedTakesTheSameTime() {
-        Measure measure = Measure.ALL.get(4);
-        assertThat(measure.times(7)).hasSize(1).isEqualTo(measure.times(7));
-        assertThat(measure.times(7)[0]).isBetween(10.0, 200.0);
+    void sameSeedGivesSameTiming() {
+        TimingMeasurement measurement = TimingMeasurement.ALL.get(4);
+        assertThat(measurement.times(7)).hasSize(1).isEqualTo(measurement.times(7));
+        assertThat(measurement.times(7)[0]).isBetween(10.0, 200.0);
     }
 }

@@ -18,18 +18,18 @@ final class QuantilesTest {
         "g2, 25, 214, 4331, 11075, 11162",
         "k, 14, 9151, 14757, 19766, 19766"
     })
-    void realSamplesHaveTheQuantilesOfTheirRecord(
+    void realSamplesHaveTheRecordedQuantiles(
             String name, int count, double min, double median, double p95, double max) {
-        Measure measure = Measure.ALL.stream()
+        TimingMeasurement measurement = TimingMeasurement.ALL.stream()
                 .filter(m -> m.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        Measure.Real all = measure.real();
-        Quantiles real = RealSamples.read(all.files().subList(0, 1), all.column(), all.rows());
+        TimingMeasurement.SampleSource source = measurement.real();
+        Quantiles real = RealSamples.read(source.files().subList(0, 1), source.column(), source.rowKey());
         assertThat(real.count()).isEqualTo(count);
         assertClose(real.min(), min);
         assertClose(real.median(), median);
-        assertClose(real.at(0.95), p95);
+        assertClose(real.quantile(0.95), p95);
         assertClose(real.max(), max);
     }
 

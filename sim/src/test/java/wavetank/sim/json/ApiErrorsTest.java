@@ -16,13 +16,13 @@ import wavetank.core.api.ApiErrors;
 
 /** The catalogue of errors against the errors that real servers sent. */
 class ApiErrorsTest {
-    private static final String VALUE = "\u0000";
+    private static final String PLACEHOLDER = "\u0000";
 
     @Test
     void everyCapturedErrorIsInTheCatalogue() throws ReflectiveOperationException {
         Map<Integer, ApiError> catalogue = catalogue();
         int captured = 0;
-        for (Oracle.Exchange exchange : Oracle.exchanges()) {
+        for (RecordedExchanges.Exchange exchange : RecordedExchanges.exchanges()) {
             for (JsonNode response : exchange.responses()) {
                 JsonNode error = response.path("error");
                 if (error.has("err_code")) {
@@ -37,20 +37,20 @@ class ApiErrorsTest {
 
     private static void assertSame(ApiError expected, JsonNode captured) {
         assertThat(captured.get("code").asInt()).isEqualTo(expected.code());
-        String fixed = expected.description();
-        int value = fixed.indexOf(VALUE);
+        String template = expected.description();
+        int value = template.indexOf(PLACEHOLDER);
         String description = captured.get("description").asString();
         if (value < 0) {
-            assertThat(description).isEqualTo(fixed);
+            assertThat(description).isEqualTo(template);
         } else {
             assertThat(description)
-                    .startsWith(fixed.substring(0, value))
-                    .endsWith(fixed.substring(fixed.lastIndexOf(VALUE) + 1));
+                    .startsWith(template.substring(0, value))
+                    .endsWith(template.substring(template.lastIndexOf(PLACEHOLDER) + 1));
         }
     }
 
     @Test
-    void numbersAreNotGivenTwice() throws ReflectiveOperationException {
+    void errorCodesAreUnique() throws ReflectiveOperationException {
         assertThat(catalogue()).hasSize(entries());
     }
 
@@ -78,8 +78,8 @@ class ApiErrorsTest {
         }
         for (Method method : ApiErrors.class.getDeclaredMethods()) {
             if (isFactory(method) && method.getParameterTypes()[0] == String.class) {
-                Object[] values =
-                        Collections.nCopies(method.getParameterCount(), VALUE).toArray();
+                Object[] values = Collections.nCopies(method.getParameterCount(), PLACEHOLDER)
+                        .toArray();
                 ApiError error = (ApiError) method.invoke(null, values);
                 catalogue.put(error.errCode(), error);
             } else if (isFactory(method)) {

@@ -22,44 +22,45 @@ import wavetank.core.api.Payload;
  * the last byte, escapes and blanks included.
  */
 class ExactBytesTest {
-    static List<String> answers() {
+    static List<String> responses() {
         return names(".json");
     }
 
-    static List<String> toolStreams() {
+    static List<String> cliStreams() {
         return names(".txt").stream()
                 .filter(name -> name.startsWith("tool-stream"))
                 .toList();
     }
 
-    static List<String> toolConsumers() {
+    static List<String> cliConsumers() {
         return names(".txt").stream()
                 .filter(name -> name.startsWith("tool-consumer"))
                 .toList();
     }
 
     @ParameterizedTest
-    @MethodSource("answers")
-    void writesAnswersToTheByte(String name) {
-        String answer = text(name).strip();
-        assertThat(ResponseWriter.write(ResponseReader.read(Payload.of(answer))).text())
-                .isEqualTo(answer);
+    @MethodSource("responses")
+    void writesResponsesByteForByte(String name) {
+        String response = readFile(name).strip();
+        assertThat(ResponseWriter.write(ResponseReader.read(Payload.of(response)))
+                        .text())
+                .isEqualTo(response);
     }
 
     @ParameterizedTest
-    @MethodSource("toolStreams")
-    void printsStreamsToTheByte(String name) {
-        String printed = text(name);
+    @MethodSource("cliStreams")
+    void printsStreamsByteForByte(String name) {
+        String printed = readFile(name);
         JsonObject in = JsonObject.parse(Payload.of(printed).toBytes());
-        assertThat(ToolJson.streamInfo(StreamJson.readInfo(in)) + "\n\n").isEqualTo(printed);
+        assertThat(NatsCliJson.streamInfo(StreamJson.readInfo(in)) + "\n\n").isEqualTo(printed);
     }
 
     @ParameterizedTest
-    @MethodSource("toolConsumers")
-    void printsConsumersToTheByte(String name) {
-        String printed = text(name);
+    @MethodSource("cliConsumers")
+    void printsConsumersByteForByte(String name) {
+        String printed = readFile(name);
         JsonObject in = JsonObject.parse(Payload.of(printed).toBytes());
-        assertThat(ToolJson.consumerInfo(ConsumerJson.readInfo(in)) + "\n").isEqualTo(printed);
+        assertThat(NatsCliJson.consumerInfo(ConsumerJson.readInfo(in)) + "\n").isEqualTo(printed);
     }
 
     @Test
@@ -71,18 +72,19 @@ class ExactBytesTest {
 
     @Test
     void escapesWhatGoEscapes() {
-        String odd = "<>&\u2028\u2029\u0001\u001f\b\f\n\r\t\"\\/é\u007f😀";
-        assertThat(new String(JsonOut.object(out -> out.text("k", odd)), StandardCharsets.UTF_8))
+        String special = "<>&\u2028\u2029\u0001\u001f\b\f\n\r\t\"\\/é\u007f😀";
+        assertThat(new String(GoJsonWriter.object(out -> out.string("k", special)), StandardCharsets.UTF_8))
                 .isEqualTo(
                         "{\"k\":\"\\u003c\\u003e\\u0026\\u2028\\u2029\\u0001\\u001f\\b\\f\\n\\r\\t\\\"\\\\/é\u007f😀\"}");
-        assertThat(JsonObject.parse(JsonOut.object(out -> out.text("k", odd))).text("k"))
-                .isEqualTo(odd);
+        assertThat(JsonObject.parse(GoJsonWriter.object(out -> out.string("k", special)))
+                        .string("k"))
+                .isEqualTo(special);
     }
 
     @Test
-    void writesNumbersWithAFractionAsGoDoes() {
+    void writesFloatsAsGoDoes() {
         assertThat(new String(
-                        JsonOut.object(out -> {
+                        GoJsonWriter.object(out -> {
                             out.decimal("none", 0);
                             out.decimal("whole", 100);
                             out.decimal("some", 12.5);
@@ -101,10 +103,10 @@ class ExactBytesTest {
         }
     }
 
-    private static List<String> names(String ending) {
+    private static List<String> names(String suffix) {
         try (Stream<Path> files = Files.list(folder())) {
             return files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> name.endsWith(ending))
+                    .filter(name -> name.endsWith(suffix))
                     .sorted()
                     .toList();
         } catch (IOException e) {
@@ -112,7 +114,7 @@ class ExactBytesTest {
         }
     }
 
-    private static String text(String name) {
+    private static String readFile(String name) {
         try {
             return Files.readString(folder().resolve(name));
         } catch (IOException e) {

@@ -17,7 +17,7 @@ import wavetank.core.api.ApiTime;
 class GoTimeTest {
     /** From the year 1 to the year 9999. */
     @Property
-    void readsBackWhatItWrote(
+    void roundTripsAnyTime(
             @ForAll @LongRange(min = -62_135_596_800L, max = 253_402_300_799L) long seconds,
             @ForAll @IntRange(max = 999_999_999) int nanos) {
         Instant time = Instant.ofEpochSecond(seconds, nanos);
@@ -38,11 +38,11 @@ class GoTimeTest {
 
     /** What has the usual shape is read by places; what differs from it anywhere is refused or read as before. */
     @Property
-    void readsWhatTheLibraryReads(
-            @ForAll @IntRange(max = 29) int place,
+    void fastPathAgreesWithJdkParser(
+            @ForAll @IntRange(max = 29) int index,
             @ForAll @Chars({'0', '3', '9', '.', '-', 'T', 'Z', 'z', ':', '+'}) char c) {
         StringBuilder text = new StringBuilder("2026-01-28T03:04:05.123456789Z");
-        text.setCharAt(place, c);
+        text.setCharAt(index, c);
         Instant expected;
         try {
             expected = OffsetDateTime.parse(text).toInstant();
@@ -53,7 +53,7 @@ class GoTimeTest {
     }
 
     @Test
-    void refusesWhatIsNoTimeInGoWords() {
+    void rejectsInvalidTimeWithGoErrorMessage() {
         assertThatThrownBy(() -> GoTime.parse("noon"))
                 .isInstanceOf(JsonException.class)
                 .hasMessage(

@@ -22,23 +22,23 @@ import wavetank.core.api.Placement;
 
 /** What the server makes of bodies, right and wrong ones; the texts for the wrong ones are a real server's. */
 class RequestReaderTest {
-    /** One observation of a real server: {@code answer} is an error's number and text, or {@code fine}. */
-    record Observed(String subject, String body, String answer) {
+    /** One observation of a real server: {@code response} is an error's number and text, or {@code fine}. */
+    record Observation(String subject, String body, String response) {
         @Override
         public String toString() {
             return subject + " " + body;
         }
     }
 
-    static Stream<Observed> observations() throws IOException {
+    static Stream<Observation> observations() throws IOException {
         try (InputStream in = RequestReaderTest.class.getResourceAsStream("/json/mistakes.txt")) {
             String text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            List<Observed> all = new ArrayList<>();
+            List<Observation> all = new ArrayList<>();
             for (String block : Splitter.on("\n\n").split(text)) {
                 List<String> lines = Splitter.on('\n').splitToList(block.strip());
                 if (!block.startsWith("#")) {
                     String body = lines.get(1);
-                    all.add(new Observed(lines.get(0), body.substring(1, body.length() - 1), lines.get(2)));
+                    all.add(new Observation(lines.get(0), body.substring(1, body.length() - 1), lines.get(2)));
                 }
             }
             return all.stream();
@@ -47,13 +47,13 @@ class RequestReaderTest {
 
     @ParameterizedTest
     @MethodSource("observations")
-    void saysOfWrongBodiesWhatTheServerSays(Observed observed) {
+    void reportsSameErrorsAsRealServer(Observation observation) {
         ApiRequest request = RequestReader.read(
-                observed.subject(), Payload.of(observed.body().getBytes(StandardCharsets.ISO_8859_1)));
-        String text = observed.answer().replaceFirst("^(10025 invalid JSON: |400 Bad Request - |400 )", "");
-        if (observed.answer().startsWith("10038")) {
+                observation.subject(), Payload.of(observation.body().getBytes(StandardCharsets.ISO_8859_1)));
+        String text = observation.response().replaceFirst("^(10025 invalid JSON: |400 Bad Request - |400 )", "");
+        if (observation.response().startsWith("10038")) {
             assertThat(request).isInstanceOf(ApiRequest.Unexpected.class);
-        } else if (text.equals(observed.answer())) {
+        } else if (text.equals(observation.response())) {
             assertThat(request).isNotInstanceOfAny(Malformed.class, ApiRequest.Unexpected.class);
         } else {
             assertThat(request).isEqualTo(new Malformed(text));
@@ -61,7 +61,7 @@ class RequestReaderTest {
     }
 
     @Test
-    void namesControlBytesAsGoDoes() {
+    void quotesControlBytesAsGoDoes() {
         assertThat(read("$JS.API.STREAM.CREATE.X", "{\"a\":\"\u0001\"}"))
                 .isEqualTo(new Malformed("invalid character '\\x01' in string literal at offset 7"));
         assertThat(read("$JS.API.STREAM.CREATE.X", "{\"a\":\0}"))
@@ -71,7 +71,7 @@ class RequestReaderTest {
     }
 
     @Test
-    void tellsNoBodyFromAnEmptyOne() {
+    void treatsEmptyObjectAsNoBody() {
         for (String body : List.of("", "{}", "{ }")) {
             assertThat(read("$JS.API.STREAM.PEER.REMOVE.X", body)).isEqualTo(new ApiRequest.Empty());
             assertThat(read("$JS.API.STREAM.LEADER.STEPDOWN.X", body)).isEqualTo(new ApiRequest.Empty());
@@ -89,13 +89,13 @@ class RequestReaderTest {
     }
 
     @Test
-    void understandsSubjectsOfADomain() {
+    void acceptsDomainPrefixedSubjects() {
         assertThat(read("$JS.hub.API.STREAM.PEER.REMOVE.S", "{\"peer\":\"n1\"}"))
                 .isEqualTo(new ApiRequest.PeerRemove("n1"));
     }
 
     @Test
-    void readsPullsInAllTheirForms() {
+    void readsAllPullRequestForms() {
         String subject = "$JS.API.CONSUMER.MSG.NEXT.S.C";
         assertThat(read(subject, "")).isEqualTo(new ApiRequest.Next(1, 0, false, 0, 0));
         assertThat(read(subject, "25")).isEqualTo(new ApiRequest.Next(25, 0, false, 0, 0));
@@ -109,7 +109,7 @@ class RequestReaderTest {
     }
 
     @Test
-    void passesOverUnknownMembersOfSystemRequests() {
+    void ignoresUnknownFieldsOfSystemRequests() {
         assertThat(read("$SYS.REQ.SERVER.PING.JSZ", "{\"raft\":true,\"exact_match\":true,\"future\":[1]}"))
                 .isEqualTo(new ApiRequest.Jsz(
                         new JszOptions("", false, false, false, false, false, false, 0, 0, true, false),

@@ -12,21 +12,21 @@ import wavetank.core.api.Payload;
 /** Every request that the tool was seen to send, read by the server's side and written by the tool's, is the same. */
 class RequestRoundTripTest {
     @Test
-    void everyCapturedRequestComesBackAsItWas() {
-        TreeComparison comparison = new TreeComparison();
+    void roundTripsEveryCapturedRequest() {
+        JsonTreeComparison comparison = new JsonTreeComparison();
         Map<String, Integer> kinds = new TreeMap<>();
         int requests = 0;
         int same = 0;
-        for (Oracle.Exchange exchange : Oracle.exchanges()) {
+        for (RecordedExchanges.Exchange exchange : RecordedExchanges.exchanges()) {
             JsonNode captured = exchange.request();
-            if (captured == null || !isSupported(exchange) || isFromAnOldTool(exchange.file())) {
+            if (captured == null || !isSupported(exchange) || isFromOlderCli(exchange.file())) {
                 continue;
             }
             int before = comparison.differences().size();
             ApiRequest request = RequestReader.read(exchange.subject(), Payload.of(captured.toString()));
-            String place = exchange.file() + " " + exchange.subject();
-            assertThat(request).as(place).isNotInstanceOf(ApiRequest.Malformed.class);
-            comparison.compare(place, captured, written(request));
+            String location = exchange.file() + " " + exchange.subject();
+            assertThat(request).as(location).isNotInstanceOf(ApiRequest.Malformed.class);
+            comparison.compare(location, captured, serialize(request));
             kinds.merge(request.getClass().getSimpleName(), 1, Integer::sum);
             requests++;
             same += comparison.differences().size() == before ? 1 : 0;
@@ -39,20 +39,20 @@ class RequestRoundTripTest {
     }
 
     /** An empty object reads as no body; the tool sends one where it has nothing to say. */
-    private static JsonNode written(ApiRequest request) {
+    private static JsonNode serialize(ApiRequest request) {
         return request instanceof ApiRequest.Empty
-                ? Oracle.JSON.createObjectNode()
-                : Oracle.JSON.readTree(RequestWriter.write(request).toBytes());
+                ? RecordedExchanges.JSON.createObjectNode()
+                : RecordedExchanges.JSON.readTree(RequestWriter.write(request).toBytes());
     }
 
-    private static boolean isSupported(Oracle.Exchange exchange) {
+    private static boolean isSupported(RecordedExchanges.Exchange exchange) {
         String subject = exchange.subject();
         boolean isStatsz = subject.equals("$SYS.REQ.SERVER.PING");
         return subject.startsWith("$JS.API.") || isStatsz || subject.endsWith(".JSZ");
     }
 
     /** Create requests of the older tools lack members that today's tool always sends. */
-    private static boolean isFromAnOldTool(String file) {
+    private static boolean isFromOlderCli(String file) {
         return file.endsWith(".classic.json") || file.endsWith(".ascii.json");
     }
 }

@@ -15,14 +15,14 @@ class ResponseReaderTest {
     private static final String TYPE = "{\"type\":\"io.nats.jetstream.api.v1.";
 
     @Test
-    void passesOverWhatItDoesNotKnow() {
-        ApiResponse answer =
+    void ignoresUnknownFields() {
+        ApiResponse response =
                 read(TYPE + "stream_names_response\",\"future\":{\"a\":[1,{}]},\"total\":1,\"streams\":[\"S\"]}");
-        assertThat(((ApiResponse.StreamNames) answer).streams()).containsExactly("S");
+        assertThat(((ApiResponse.StreamNames) response).streams()).containsExactly("S");
     }
 
     @Test
-    void readsMissingMembersAsZero() {
+    void readsMissingFieldsAsZero() {
         var info = ((ApiResponse.Stream) read(TYPE + "stream_info_response\"}")).info();
         assertThat(info.config().name()).isEmpty();
         assertThat(info.cluster()).isNull();
@@ -30,7 +30,7 @@ class ResponseReaderTest {
     }
 
     @Test
-    void saysWhatIsNoAnswer() {
+    void rejectsInvalidResponses() {
         assertThatThrownBy(() -> read("")).isInstanceOf(JsonException.class);
         assertThatThrownBy(() -> read("[]")).isInstanceOf(JsonException.class).hasMessage("not a JSON object");
         assertThatThrownBy(() -> read("{} {}")).isInstanceOf(JsonException.class);
@@ -44,7 +44,7 @@ class ResponseReaderTest {
 
     /** Whatever comes in, there is a record or a {@link JsonException}, on both sides of the border. */
     @Property
-    void noBytesBreakAReader(@ForAll byte[] bytes, @ForAll boolean object) {
+    void readersHandleArbitraryBytes(@ForAll byte[] bytes, @ForAll boolean object) {
         byte[] body = object
                 ? ("{" + new String(bytes, StandardCharsets.ISO_8859_1)).getBytes(StandardCharsets.ISO_8859_1)
                 : bytes;

@@ -15,7 +15,7 @@ import wavetank.core.api.Payload;
 /** Every captured answer, read and written again, is the same tree with its members in the same order. */
 class ResponseRoundTripTest {
     /** Members by which a page of the monitoring port shows which it is; JSZ has a test of its own. */
-    private static final List<String> PAGES = List.of(
+    private static final List<String> ENDPOINT_MARKER_FIELDS = List.of(
             "status",
             "num_routes",
             "outbound_gateways",
@@ -25,61 +25,61 @@ class ResponseRoundTripTest {
             "version");
 
     @Test
-    void everyCapturedAnswerComesBackAsItWas() {
-        TreeComparison comparison = new TreeComparison();
+    void roundTripsEveryCapturedResponse() {
+        JsonTreeComparison comparison = new JsonTreeComparison();
         Map<String, Integer> kinds = new TreeMap<>();
-        int answers = 0;
+        int responses = 0;
         int same = 0;
-        for (Oracle.Exchange exchange : Oracle.exchanges()) {
+        for (RecordedExchanges.Exchange exchange : RecordedExchanges.exchanges()) {
             for (JsonNode captured : exchange.responses()) {
                 if (!isSupported(captured)) {
                     continue;
                 }
                 int before = comparison.differences().size();
                 ApiResponse response = ResponseReader.read(Payload.of(captured.toString()));
-                JsonNode written =
-                        Oracle.JSON.readTree(ResponseWriter.write(response).toBytes());
+                JsonNode written = RecordedExchanges.JSON.readTree(
+                        ResponseWriter.write(response).toBytes());
                 comparison.compare(exchange.file() + " " + exchange.subject(), captured, written);
                 kinds.merge(response.getClass().getSimpleName(), 1, Integer::sum);
-                answers++;
+                responses++;
                 same += comparison.differences().size() == before ? 1 : 0;
             }
         }
         System.out.printf(
                 "answers: %d of %d equal, fields: %d of %d equal, %s%n",
-                same, answers, comparison.equal(), comparison.compared(), kinds);
+                same, responses, comparison.equal(), comparison.compared(), kinds);
         assertThat(comparison.differences()).isEmpty();
-        assertThat(answers).isGreaterThan(100);
+        assertThat(responses).isGreaterThan(100);
     }
 
     @Test
-    void dataOfTheMonitoringPortComesBackAsItWas() {
-        TreeComparison comparison = new TreeComparison();
-        int pages = 0;
-        for (Oracle.Exchange exchange : Oracle.exchanges()) {
+    void roundTripsJszBodies() {
+        JsonTreeComparison comparison = new JsonTreeComparison();
+        int bodies = 0;
+        for (RecordedExchanges.Exchange exchange : RecordedExchanges.exchanges()) {
             for (JsonNode captured : exchange.responses()) {
                 if (captured.has("ha_assets")) {
                     JetStreamInfo info = ResponseReader.readJetStreamInfo(Payload.of(captured.toString()));
-                    byte[] written = JsonOut.object(out -> MonitorJson.writeJetStream(out, info));
-                    comparison.compare(exchange.file(), captured, Oracle.JSON.readTree(written));
-                    pages++;
+                    byte[] written = GoJsonWriter.object(out -> MonitorJson.writeJetStream(out, info));
+                    comparison.compare(exchange.file(), captured, RecordedExchanges.JSON.readTree(written));
+                    bodies++;
                 }
             }
         }
         assertThat(comparison.differences()).isEmpty();
-        assertThat(pages).isGreaterThan(2);
+        assertThat(bodies).isGreaterThan(2);
     }
 
     @Test
-    void pagesOfTheOtherServicesComeBackAsTheyWere() {
-        TreeComparison comparison = new TreeComparison();
+    void roundTripsOtherMonitoringBodies() {
+        JsonTreeComparison comparison = new JsonTreeComparison();
         Map<String, Integer> kinds = new TreeMap<>();
-        for (Oracle.Exchange exchange : Oracle.exchanges()) {
+        for (RecordedExchanges.Exchange exchange : RecordedExchanges.exchanges()) {
             for (JsonNode captured : exchange.responses()) {
-                if (isPage(exchange, captured)) {
+                if (isMonitoringBody(exchange, captured)) {
                     MonitorData data = ResponseReader.readMonitorData(Payload.of(captured.toString()));
-                    JsonNode written =
-                            Oracle.JSON.readTree(ResponseWriter.write(data).toBytes());
+                    JsonNode written = RecordedExchanges.JSON.readTree(
+                            ResponseWriter.write(data).toBytes());
                     comparison.compare(exchange.file(), captured, written);
                     kinds.merge(data.getClass().getSimpleName(), 1, Integer::sum);
                 }
@@ -91,11 +91,12 @@ class ResponseRoundTripTest {
                 .contains("HealthStatus", "RaftGroups", "ServerVariables", "RouteList", "GatewayList", "AccountReport");
     }
 
-    private static boolean isPage(Oracle.Exchange exchange, JsonNode captured) {
+    private static boolean isMonitoringBody(RecordedExchanges.Exchange exchange, JsonNode captured) {
         if (!captured.isObject() || !exchange.subject().isEmpty() || captured.has("type")) {
             return false;
         }
-        return PAGES.stream().anyMatch(captured::has) || exchange.file().contains("raftz");
+        return ENDPOINT_MARKER_FIELDS.stream().anyMatch(captured::has)
+                || exchange.file().contains("raftz");
     }
 
     private static boolean isSupported(JsonNode captured) {
@@ -103,7 +104,7 @@ class ResponseRoundTripTest {
             return false;
         }
         boolean isAdvisory = captured.path("type").asString("").contains("advisory");
-        boolean isAnswer = captured.has("type") || captured.has("server") || captured.has("seq");
-        return isAnswer && !isAdvisory;
+        boolean isResponse = captured.has("type") || captured.has("server") || captured.has("seq");
+        return isResponse && !isAdvisory;
     }
 }

@@ -14,7 +14,7 @@ import wavetank.sim.serve.ServedCluster;
 @SuppressWarnings("try") // closing a connection may be interrupted
 final class WavetankClusterTest {
     @Test
-    void aTestGetsAClusterToConnectTo(ServedCluster cluster) throws Exception {
+    void injectsRunningCluster(ServedCluster cluster) throws Exception {
         Options options = new Options.Builder()
                 .server(cluster.url("n2-c1"))
                 .userInfo("app", "app")
@@ -23,7 +23,7 @@ final class WavetankClusterTest {
                 .build();
         try (Connection connection = Nats.connect(options)) {
             assertThat(connection.getServerInfo().getServerName()).isEqualTo("n2-c1");
-            assertThat(cluster.order("status").text()).contains("n1-c1=up");
+            assertThat(cluster.execute("status").text()).contains("n1-c1=up");
         }
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.kernel.Event;
 
 class EventLoopTest {
-    private final List<String> happened = new ArrayList<>();
+    private final List<String> executed = new ArrayList<>();
     private final EventLoop loop = new EventLoop(new EventLoop.Handler() {
         @Override
         public void handle(Event event) {
@@ -17,65 +17,65 @@ class EventLoopTest {
         }
 
         @Override
-        public void settled() {}
+        public void afterTask() {}
     });
 
-    private void note(long time, String what) {
-        loop.at(time, () -> happened.add(what + " at " + loop.now()));
+    private void scheduleRecord(long time, String label) {
+        loop.at(time, () -> executed.add(label + " at " + loop.now()));
     }
 
     @Test
-    void goesNoFurtherThanItIsTold() {
-        note(10, "first");
-        note(11, "second");
+    void runUntilStopsAtTheGivenTime() {
+        scheduleRecord(10, "first");
+        scheduleRecord(11, "second");
         loop.runUntil(10);
-        assertThat(happened).containsExactly("first at 10");
+        assertThat(executed).containsExactly("first at 10");
         assertThat(loop.now()).isEqualTo(10);
     }
 
     @Test
-    void aTimeThatHasPassedMovesNoClockBack() {
+    void pastTimeDoesNotMoveClockBackwards() {
         loop.runUntil(100);
-        note(100, "now");
+        scheduleRecord(100, "now");
         loop.runUntil(40);
         loop.step(40);
         assertThat(loop.runUntil(40, () -> false)).isFalse();
         assertThat(loop.now()).isEqualTo(100);
-        assertThat(happened).isEmpty();
-        note(101, "soon");
+        assertThat(executed).isEmpty();
+        scheduleRecord(101, "soon");
         loop.runUntil(200);
-        assertThat(happened).containsExactly("now at 100", "soon at 101");
+        assertThat(executed).containsExactly("now at 100", "soon at 101");
     }
 
     @Test
-    void whatHasComeFarthestGoesOnFirst() {
+    void eventsReleasedFromLaterStagesRunFirst() {
         List<Object> seen = new ArrayList<>();
         loop.at(10, () -> seen.add("under way"));
         loop.runUntil(5);
-        for (Waited where : Waited.values()) {
-            Event event = EventLoop.task(() -> seen.add(where));
-            loop.release(event, 10, where);
+        for (WaitStage stage : WaitStage.values()) {
+            Event event = EventLoop.task(() -> seen.add(stage));
+            loop.release(event, 10, stage);
             assertThat(event.scheduledAt()).isEqualTo(5);
         }
         loop.runUntil(10);
-        assertThat(seen).containsExactly(Waited.AT_NODE, Waited.IN_SERVER, Waited.ON_LINK, "under way");
+        assertThat(seen).containsExactly(WaitStage.AT_NODE, WaitStage.IN_SERVER, WaitStage.ON_LINK, "under way");
     }
 
     @Test
-    void aSkippedEventOfTheSameMicrosecondIsPastIfItWasAtTheRelease() {
+    void releasedEventDoesNotChangeWhichSkippedEventsArePast() {
         List<Boolean> seen = new ArrayList<>();
         loop.runUntil(10);
         for (long time : new long[] {10, 11}) {
-            loop.release(EventLoop.task(() -> seen.add(loop.isPast(time, 3, 0))), time, Waited.ON_LINK);
+            loop.release(EventLoop.task(() -> seen.add(loop.isPast(time, 3, 0))), time, WaitStage.ON_LINK);
         }
         loop.runUntil(11);
         assertThat(seen).containsExactly(true, false);
     }
 
     @Test
-    void whatHasPassedCannotBeScheduled() {
+    void rejectsEventInThePast() {
         loop.runUntil(10);
-        assertThatThrownBy(() -> note(9, "late"))
+        assertThatThrownBy(() -> scheduleRecord(9, "late"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("9 < 10");
     }

@@ -24,10 +24,10 @@ import wavetank.core.kernel.Micros;
 
 /** The queue keeps the order (time, made, group, scheduling), whatever is scheduled when. */
 class EventQueueTest {
-    private static final class Numbered extends Event {
+    private static final class NumberedEvent extends Event {
         final int number;
 
-        Numbered(long time, int number) {
+        NumberedEvent(long time, int number) {
             this.time = time;
             this.number = number;
         }
@@ -41,10 +41,10 @@ class EventQueueTest {
     /**
      * Schedules something in {@code delay} (≥ 0), or takes what happens within −{@code delay} − 1.
      *
-     * @param late how long ago it would have been scheduled
+     * @param age how long ago it would have been scheduled
      */
-    private record Move(long delay, int late, int group) {
-        boolean schedules() {
+    private record QueueOperation(long delay, int age, int group) {
+        boolean isSchedule() {
             return delay >= 0;
         }
 
@@ -55,36 +55,37 @@ class EventQueueTest {
 
     /** A queue that is right by construction. */
     private static final class Model {
-        private final PriorityQueue<Numbered> heap = new PriorityQueue<>(Comparator.<Numbered>comparingLong(e -> e.time)
-                .thenComparingLong(e -> e.made)
-                .thenComparingInt(e -> e.group)
-                .thenComparingInt(e -> e.number));
+        private final PriorityQueue<NumberedEvent> heap =
+                new PriorityQueue<>(Comparator.<NumberedEvent>comparingLong(e -> e.time)
+                        .thenComparingLong(e -> e.schedulingOrder)
+                        .thenComparingInt(e -> e.group)
+                        .thenComparingInt(e -> e.number));
 
         @Nullable
-        Numbered poll(long limit) {
-            Numbered first = heap.peek();
+        NumberedEvent poll(long limit) {
+            NumberedEvent first = heap.peek();
             return first == null || first.time > limit ? null : heap.remove();
         }
     }
 
     @Property(tries = 2_000)
-    void popsAsAPriorityQueueDoes(@ForAll("moves") List<Move> moves) {
+    void pollsInSameOrderAsPriorityQueue(@ForAll("operations") List<QueueOperation> operations) {
         EventQueue queue = new EventQueue();
         Model model = new Model();
         long now = 0;
         int number = 0;
-        for (Move move : moves) {
-            if (move.schedules()) {
-                Numbered event = new Numbered(now + move.delay(), number++);
-                event.made = now - move.late();
-                event.group = move.group();
+        for (QueueOperation operation : operations) {
+            if (operation.isSchedule()) {
+                NumberedEvent event = new NumberedEvent(now + operation.delay(), number++);
+                event.schedulingOrder = now - operation.age();
+                event.group = operation.group();
                 queue.schedule(event);
                 model.heap.add(event);
             } else {
-                long limit = now + move.within();
-                Event taken = queue.poll(limit);
-                assertThat(taken).isSameAs(model.poll(limit));
-                now = taken == null ? limit : taken.time;
+                long limit = now + operation.within();
+                Event polled = queue.poll(limit);
+                assertThat(polled).isSameAs(model.poll(limit));
+                now = polled == null ? limit : polled.time;
             }
             assertThat(queue.size()).isEqualTo(model.heap.size());
         }
@@ -93,7 +94,7 @@ class EventQueueTest {
 
     /** For many rounds, which end as time, serial numbers or seats run out, or as an event is out of rank; ties are frequent. */
     @Property(tries = 300)
-    void keepsTheOrderOfAFewThatGoOnForLong(
+    void keepsOrderOfFewPendingEventsOverLongRun(
             @ForAll long seed,
             @ForAll @IntRange(min = 1, max = 20) int pending,
             @ForAll @IntRange(max = 15) int scale,
@@ -104,38 +105,38 @@ class EventQueueTest {
         long now = 0;
         for (int number = 0; number < 6_000; ) {
             if (model.heap.size() < pending && (model.heap.isEmpty() || random.nextInt(3) > 0)) {
-                Numbered event = new Numbered(now + (random.nextLong(4) << scale), number++);
-                event.made = random.nextInt(1_000) == 0 ? event.time : now;
+                NumberedEvent event = new NumberedEvent(now + (random.nextLong(4) << scale), number++);
+                event.schedulingOrder = random.nextInt(1_000) == 0 ? event.time : now;
                 event.group = random.nextInt(groups);
                 queue.schedule(event);
                 model.heap.add(event);
             } else {
-                Event taken = queue.poll(Micros.NEVER);
-                assertThat(taken).isSameAs(model.poll(Micros.NEVER));
-                now = taken.time;
+                Event polled = queue.poll(Micros.NEVER);
+                assertThat(polled).isSameAs(model.poll(Micros.NEVER));
+                now = polled.time;
             }
         }
     }
 
     /** Thousands of answers to what was asked at one moment, say: of all groups, in turns; and whoever is answered schedules more for the same moment. */
     @Property(tries = 200)
-    void keepsTheOrderOfCrowds(
+    void keepsOrderOfBursts(
             @ForAll @LongRange(max = 5_000) long moment,
             @ForAll @Size(min = 40, max = 400) List<@IntRange(max = 9) Integer> groups) {
         EventQueue queue = new EventQueue();
         Model model = new Model();
         int number = 0;
         for (int group : groups) {
-            Numbered event = new Numbered(moment + group % 2, number++);
+            NumberedEvent event = new NumberedEvent(moment + group % 2, number++);
             event.group = group;
             queue.schedule(event);
             model.heap.add(event);
         }
         for (int group : groups) {
-            Event taken = queue.poll(Micros.NEVER);
-            assertThat(taken).isSameAs(model.poll(Micros.NEVER));
-            Numbered event = new Numbered(taken.time + group % 3 / 2, number++);
-            event.made = taken.time;
+            Event polled = queue.poll(Micros.NEVER);
+            assertThat(polled).isSameAs(model.poll(Micros.NEVER));
+            NumberedEvent event = new NumberedEvent(polled.time + group % 3 / 2, number++);
+            event.schedulingOrder = polled.time;
             event.group = group;
             queue.schedule(event);
             model.heap.add(event);
@@ -161,19 +162,20 @@ class EventQueueTest {
 
     /** Delays of every size, so that all levels come into play, and many that are equal. */
     @Provide
-    Arbitrary<List<Move>> moves() {
+    Arbitrary<List<QueueOperation>> operations() {
         Arbitrary<Long> ties = Arbitraries.of(
                 0L, 1L, 63L, 64L, 4_095L, 4_096L, 65_534L, 65_535L, 65_536L, 262_143L, 262_144L, 1_000_000L);
-        Arbitrary<Long> near = Arbitraries.longs().between(0, 5_000);
+        Arbitrary<Long> shortDelays = Arbitraries.longs().between(0, 5_000);
         Arbitrary<Long> timers = Arbitraries.longs().between(0, 10 * Micros.SECOND);
-        Arbitrary<Long> far = Arbitraries.integers().between(0, 55).map(bits -> (1L << bits) - 1 + (bits % 3));
-        Arbitrary<Long> delays =
-                Arbitraries.frequencyOf(Tuple.of(3, ties), Tuple.of(4, near), Tuple.of(2, timers), Tuple.of(1, far));
-        Arbitrary<Integer> late = Arbitraries.of(0, 0, 0, 1, 2, 5_000);
+        Arbitrary<Long> longDelays = Arbitraries.integers().between(0, 55).map(bits -> (1L << bits) - 1 + (bits % 3));
+        Arbitrary<Long> delays = Arbitraries.frequencyOf(
+                Tuple.of(3, ties), Tuple.of(4, shortDelays), Tuple.of(2, timers), Tuple.of(1, longDelays));
+        Arbitrary<Integer> age = Arbitraries.of(0, 0, 0, 1, 2, 5_000);
         Arbitrary<Integer> groups = Arbitraries.of(1, 2, Event.NO_GROUP);
-        Arbitrary<Move> schedules = Combinators.combine(delays, late, groups).as(Move::new);
-        Arbitrary<Move> takes = delays.map(within -> new Move(-within - 1, 0, 0));
-        return Arbitraries.oneOf(schedules, takes).list().ofMaxSize(300);
+        Arbitrary<QueueOperation> schedules =
+                Combinators.combine(delays, age, groups).as(QueueOperation::new);
+        Arbitrary<QueueOperation> polls = delays.map(within -> new QueueOperation(-within - 1, 0, 0));
+        return Arbitraries.oneOf(schedules, polls).list().ofMaxSize(300);
     }
 
     @Test
@@ -182,20 +184,20 @@ class EventQueueTest {
             EventQueue queue = new EventQueue();
             List<Event> scheduled = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
-                scheduled.add(new Numbered(time, i));
+                scheduled.add(new NumberedEvent(time, i));
                 queue.schedule(scheduled.get(i));
             }
             assertThat(queue.poll(time - 1)).isNull();
-            scheduled.add(new Numbered(time, 5));
+            scheduled.add(new NumberedEvent(time, 5));
             queue.schedule(scheduled.get(5));
             assertThat(drain(queue)).as("at %d", time).isEqualTo(scheduled);
         }
     }
 
     @Test
-    void theEndOfTimeCanBeScheduled() {
+    void acceptsEventAtMaximumTime() {
         EventQueue queue = new EventQueue();
-        Event last = new Numbered(Micros.NEVER, 0);
+        Event last = new NumberedEvent(Micros.NEVER, 0);
         queue.schedule(last);
         assertThat(queue.poll(Micros.NEVER - 1)).isNull();
         assertThat(queue.poll(Micros.NEVER)).isSameAs(last);

@@ -22,9 +22,9 @@ class GroupQueuesTest {
     private static final class Numbered extends Event {
         final int number;
 
-        Numbered(long time, long made, int group, int number) {
+        Numbered(long time, long scheduledAt, int group, int number) {
             this.time = time;
-            this.made = made;
+            this.schedulingOrder = scheduledAt;
             this.group = group;
             this.number = number;
         }
@@ -46,7 +46,7 @@ class GroupQueuesTest {
         models.clear();
         for (int group = 0; group < GROUPS; group++) {
             models.add(new PriorityQueue<>(Comparator.<Numbered>comparingLong(e -> e.time)
-                    .thenComparingLong(e -> e.made)
+                    .thenComparingLong(e -> e.schedulingOrder)
                     .thenComparingInt(e -> e.number)));
         }
     }
@@ -66,8 +66,8 @@ class GroupQueuesTest {
                 }
             }
             long until = now + random.nextInt(3) * delay(scale);
-            long made = random.nextBoolean() ? NEVER : until - random.nextInt(3);
-            play(until, made, scale);
+            long scheduledAt = random.nextBoolean() ? NEVER : until - random.nextInt(3);
+            play(until, scheduledAt, scale);
             now = until;
         }
         EventQueue wheel = new EventQueue();
@@ -77,12 +77,12 @@ class GroupQueuesTest {
         assertThat(queues.nextGroup(0, NEVER - 1)).isNegative();
     }
 
-    private void play(long until, long made, int scale) {
+    private void play(long until, long scheduledAt, int scale) {
         int group = queues.nextGroup(0, until);
         assertThat(group).isEqualTo(firstDue(0, until));
         while (group >= 0) {
-            Numbered expected = due(group, until, made);
-            Event taken = queues.poll(group, until, made);
+            Numbered expected = due(group, until, scheduledAt);
+            Event taken = queues.poll(group, until, scheduledAt);
             assertThat(taken).isSameAs(expected);
             if (taken != null) {
                 if (random.nextInt(3) == 0) {
@@ -97,8 +97,8 @@ class GroupQueuesTest {
     }
 
     private void schedule(long now, int group, int scale) {
-        long made = now - (random.nextInt(4) == 0 ? random.nextInt(3) : 0);
-        Numbered event = new Numbered(now + delay(scale), made, group, number++);
+        long scheduledAt = now - (random.nextInt(4) == 0 ? random.nextInt(3) : 0);
+        Numbered event = new Numbered(now + delay(scale), scheduledAt, group, number++);
         queues.schedule(event);
         models.get(group).add(event);
     }
@@ -117,9 +117,10 @@ class GroupQueuesTest {
         return -1;
     }
 
-    private @Nullable Numbered due(int group, long until, long made) {
+    private @Nullable Numbered due(int group, long until, long scheduledAt) {
         Numbered first = models.get(group).peek();
-        boolean isDue = first != null && (first.time < until || (first.time == until && first.made <= made));
+        boolean isDue =
+                first != null && (first.time < until || (first.time == until && first.schedulingOrder <= scheduledAt));
         return isDue ? models.get(group).remove() : null;
     }
 }

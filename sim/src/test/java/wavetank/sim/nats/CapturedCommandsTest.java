@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import wavetank.sim.cli.MachinePrograms;
-import wavetank.sim.report.Style;
+import wavetank.sim.cli.SubprocessRunner;
+import wavetank.sim.report.CliStyle;
 
 /** Every captured command of the tools played again: requests in order with their bodies, text byte for byte, exit status. */
 class CapturedCommandsTest {
@@ -27,29 +27,29 @@ class CapturedCommandsTest {
 
     private static final Pattern HEADERS = Pattern.compile("(?m)(^[A-Z][\\w-]*: .*\n)+");
 
-    private static final List<String> REFUSALS =
+    private static final List<String> CONNECT_ERRORS =
             List.of("nats: Authorization Violation", "nats: no servers available for connection");
 
     /** What the replica did, as lines; empty when it did what the capture shows. */
-    private static List<String> differences(Capture capture) {
+    private static List<String> replayAndCompare(CommandCapture capture) {
         StringBuilder out = new StringBuilder();
-        boolean strict = capture.style() == Style.MODERN;
-        ReplayConnection connection = new ReplayConnection(capture, strict, rtts(capture));
+        boolean strict = capture.style() == CliStyle.MODERN;
+        ReplayConnection connection = new ReplayConnection(capture, strict, parseRtts(capture));
         List<String> keys = capture.keys();
-        Prompter prompter = keys == null ? piped(capture.input()) : new FinalScreen(keys, out::append);
-        ToolIo io = new ToolIo(out::append, out::append, prompter, capture.columns(), false);
-        ToolEnvironment environment = ToolEnvironment.of(
+        Prompter prompter = keys == null ? piped(capture.input()) : new FinalScreenPrompter(keys, out::append);
+        CommandIo io = new CommandIo(out::append, out::append, prompter, capture.columns(), false);
+        CliEnvironment environment = CliEnvironment.of(
                         capture.style(), ZoneOffset.UTC, new TreeMap<>(), target -> dial(capture, connection))
-                .inOrder(names -> asChosen(names, capture.printed()))
-                .running(new MachinePrograms())
-                .over(new CapturedFiles());
-        int exit = NatsTool.run(capture.args(), io, environment);
+                .withTieBreakOrder(names -> inCapturedOrder(names, capture.output()))
+                .withPrograms(new SubprocessRunner())
+                .withFiles(new CapturedFiles());
+        int exit = NatsCli.run(capture.args(), io, environment);
         List<String> differences = new ArrayList<>(connection.deviations());
         if (exit != capture.exit()) {
             differences.add("exit status " + exit + " instead of " + capture.exit());
         }
-        if (!isSame(capture, out.toString())) {
-            differences.add("printed\n" + out + "instead of\n" + capture.printed());
+        if (!matchesOutput(capture, out.toString())) {
+            differences.add("printed\n" + out + "instead of\n" + capture.output());
         }
         return differences;
     }
@@ -60,68 +60,68 @@ class CapturedCommandsTest {
     }
 
     /** What the real tool did in an order of its own: as its lines tell it. */
-    private static List<String> asChosen(List<String> names, String printed) {
+    private static List<String> inCapturedOrder(List<String> names, String output) {
         return names.stream()
-                .sorted(Comparator.comparingInt(name -> firstMention(name, printed)))
+                .sorted(Comparator.comparingInt(name -> firstMention(name, output)))
                 .toList();
     }
 
-    private static int firstMention(String name, String printed) {
+    private static int firstMention(String name, String output) {
         Matcher mention = Pattern.compile("(?m)(server '|Moving )" + Pattern.quote(name) + "['\\s]")
-                .matcher(printed);
+                .matcher(output);
         return mention.find() ? mention.start() : Integer.MAX_VALUE;
     }
 
-    private static Connection dial(Capture capture, Connection connection) throws Dialer.RefusedException {
-        for (String refusal : REFUSALS) {
-            if (capture.printed().contains(refusal)) {
-                throw new Dialer.RefusedException(refusal);
+    private static CliConnection dial(CommandCapture capture, CliConnection connection) throws Dialer.RefusedException {
+        for (String error : CONNECT_ERRORS) {
+            if (capture.output().contains(error)) {
+                throw new Dialer.RefusedException(error);
             }
         }
         return connection;
     }
 
-    private static boolean isSame(Capture capture, String printed) {
-        String expected = capture.printed();
-        if (expected.startsWith("{") && printed.startsWith("{") && expected.endsWith("\n")) {
-            return trees(expected).equals(trees(printed));
+    private static boolean matchesOutput(CommandCapture capture, String output) {
+        String expected = capture.output();
+        if (expected.startsWith("{") && output.startsWith("{") && expected.endsWith("\n")) {
+            return parseJsonLines(expected).equals(parseJsonLines(output));
         }
         if (capture.keys() != null) {
-            return onScreen(masked(expected)).equals(onScreen(masked(printed)));
+            return normalizeScreen(mask(expected)).equals(normalizeScreen(mask(output)));
         }
         if (capture.args().get(0).equals("sub")) {
-            return inOrder(masked(expected)).equals(inOrder(masked(printed)));
+            return sortHeaders(mask(expected)).equals(sortHeaders(mask(output)));
         }
-        return masked(expected).equals(masked(printed));
+        return mask(expected).equals(mask(output));
     }
 
     /** The real tool counts from its own clock when a bucket was updated, the replica from the answer. */
-    private static String ofBuckets(String text) {
+    private static String maskBucketAges(String text) {
         boolean isList = text.contains("Key-Value Buckets") || text.contains("Object Store Buckets");
         return isList ? text.replaceAll("(?m)[\\d.]+m?s +│$", "<age>") : text;
     }
 
     /** The real tool shows the headers of a message in an order of chance. */
-    private static String inOrder(String text) {
+    private static String sortHeaders(String text) {
         return HEADERS.matcher(text)
                 .replaceAll(block -> Matcher.quoteReplacement(
                         block.group().lines().sorted().collect(Collectors.joining("\n", "", "\n"))));
     }
 
     /** A captured screen has no blanks at the ends of lines, and empty lines where the cursor went. */
-    private static String onScreen(String text) {
+    private static String normalizeScreen(String text) {
         return text.replaceAll("(?m) +$", "").replaceAll("\n+", "\n");
     }
 
     /** Answers that are passed on as they are; the replay has them as trees, not as bytes. */
-    private static List<JsonNode> trees(String lines) {
+    private static List<JsonNode> parseJsonLines(String lines) {
         List<JsonNode> trees = new ArrayList<>();
         JSON.readerFor(JsonNode.class).<JsonNode>readValues(lines).forEachRemaining(trees::add);
         return trees;
     }
 
-    private static String masked(String text) {
-        return ofBuckets(text)
+    private static String mask(String text) {
+        return maskBucketAges(text)
                 .replaceAll("(?m)^\\d\\d:\\d\\d:\\d\\d ", "HH:MM:SS ")
                 .replaceAll("(?m)^\\[\\d\\d:\\d\\d:\\d\\d\\]", "[HH:MM:SS]")
                 .replaceAll("(?m)^(\\[#\\d+]) @ (\\w{3} [ \\d]\\d [\\d:.]+|[\\d.]+s)", "$1 @ <time>")
@@ -145,15 +145,15 @@ class CapturedCommandsTest {
     }
 
     /** The list shows round-trip times that only the printed text tells; where they are equal, the first was a little faster. */
-    private static Map<String, Long> rtts(Capture capture) {
+    private static Map<String, Long> parseRtts(CommandCapture capture) {
         Map<String, Long> rtts = new TreeMap<>();
         if (capture.args().subList(0, Math.min(2, capture.args().size())).equals(List.of("server", "list"))) {
-            Matcher row = RTT_CELL.matcher(capture.printed());
+            Matcher row = RTT_CELL.matcher(capture.output());
             while (row.find()) {
                 rtts.put(row.group(1), Long.parseLong(row.group(2)) * 1_000 + rtts.size());
             }
         } else {
-            Matcher line = PING_LINE.matcher(capture.printed());
+            Matcher line = PING_LINE.matcher(capture.output());
             while (line.find()) {
                 rtts.put(line.group(1), Math.round(Double.parseDouble(line.group(2)) * 1_000));
             }
@@ -162,30 +162,30 @@ class CapturedCommandsTest {
     }
 
     @Test
-    void doesWhatTheRealToolsDid() {
-        Map<String, String> exceptions = CaptureExceptions.all();
+    void reproducesEveryCapturedCommand() {
+        Map<String, String> knownDifferences = KnownCaptureDifferences.reasonsByCapture();
         List<String> failures = new ArrayList<>();
-        List<String> better = new ArrayList<>();
+        List<String> nowMatching = new ArrayList<>();
         int compared = 0;
-        for (Capture capture : Capture.all()) {
+        for (CommandCapture capture : CommandCapture.all()) {
             List<String> differences;
             try {
-                differences = differences(capture);
+                differences = replayAndCompare(capture);
             } catch (RuntimeException e) {
                 throw new AssertionError(capture.toString(), e);
             }
-            boolean excepted = exceptions.containsKey(capture.name());
-            compared += excepted ? 0 : 1;
-            if (excepted && differences.isEmpty()) {
-                better.add(capture.toString());
-            } else if (!excepted && !differences.isEmpty()) {
+            boolean knownDifference = knownDifferences.containsKey(capture.name());
+            compared += knownDifference ? 0 : 1;
+            if (knownDifference && differences.isEmpty()) {
+                nowMatching.add(capture.toString());
+            } else if (!knownDifference && !differences.isEmpty()) {
                 failures.add(capture + ": " + String.join("\n", differences));
             }
         }
-        System.out.println("captured commands compared: " + compared + ", exceptions: " + exceptions.size()
+        System.out.println("captured commands compared: " + compared + ", exceptions: " + knownDifferences.size()
                 + ", different: " + failures.size());
         assertThat(compared).isGreaterThan(800);
         assertThat(failures).isEmpty();
-        assertThat(better).as("no exceptions any more").isEmpty();
+        assertThat(nowMatching).as("no exceptions any more").isEmpty();
     }
 }

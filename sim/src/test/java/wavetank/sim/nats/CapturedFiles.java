@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Objects;
 
 /** The files beside which the tool was captured: one of two lines, and the backups that it made; whatever else was written. */
-final class CapturedFiles implements Files {
-    private static final Files MACHINE = Files.onDisk();
-    private static final String FOLDER = "/data/";
-    private static final String NOTE = FOLDER + "note.txt";
+final class CapturedFiles implements CliFileSystem {
+    private static final CliFileSystem LOCAL = CliFileSystem.local();
+    private static final String DATA_DIRECTORY = "/data/";
+    private static final String NOTE = DATA_DIRECTORY + "note.txt";
     private static final Path BACKUPS = backups();
 
     private static Path backups() {
@@ -25,60 +25,61 @@ final class CapturedFiles implements Files {
         }
     }
 
-    private String kept(String path) {
-        return BACKUPS.resolve(absolute(path).substring(FOLDER.length())).toString();
+    private String fixturePath(String path) {
+        return BACKUPS.resolve(absolutePath(path).substring(DATA_DIRECTORY.length()))
+                .toString();
     }
 
     @Override
     public boolean exists(String path) {
-        return absolute(path).equals(NOTE)
-                || MACHINE.exists(path)
-                || absolute(path).startsWith(FOLDER) && MACHINE.exists(kept(path));
+        return absolutePath(path).equals(NOTE)
+                || LOCAL.exists(path)
+                || absolutePath(path).startsWith(DATA_DIRECTORY) && LOCAL.exists(fixturePath(path));
     }
 
     @Override
     public boolean isDirectory(String path) {
-        return MACHINE.isDirectory(kept(path));
+        return LOCAL.isDirectory(fixturePath(path));
     }
 
     @Override
     public List<String> list(String path) throws IOException {
-        return MACHINE.list(kept(path));
+        return LOCAL.list(fixturePath(path));
     }
 
     @Override
     public String read(String path) throws IOException {
-        return MACHINE.read(MACHINE.exists(path) ? path : kept(path));
+        return LOCAL.read(LOCAL.exists(path) ? path : fixturePath(path));
     }
 
     @Override
     public void write(String path, String text) throws IOException {
-        MACHINE.write(path, text);
+        LOCAL.write(path, text);
     }
 
     @Override
     public byte[] readBytes(String path) throws IOException {
-        return absolute(path).equals(NOTE)
+        return absolutePath(path).equals(NOTE)
                 ? "one\ntwo\n".getBytes(StandardCharsets.UTF_8)
-                : MACHINE.readBytes(kept(path));
+                : LOCAL.readBytes(fixturePath(path));
     }
 
     /** What the real tool wrote must be written here, too. */
     @Override
     public void writeBytes(String path, byte[] bytes) throws IOException {
-        assert absolute(path).startsWith(FOLDER) : path;
-        if (bytes.length > 0 && MACHINE.exists(kept(path))) {
-            assertThat(bytes).as(path).isEqualTo(MACHINE.readBytes(kept(path)));
+        assert absolutePath(path).startsWith(DATA_DIRECTORY) : path;
+        if (bytes.length > 0 && LOCAL.exists(fixturePath(path))) {
+            assertThat(bytes).as(path).isEqualTo(LOCAL.readBytes(fixturePath(path)));
         }
     }
 
     @Override
-    public String absolute(String path) {
-        return path.startsWith("/") ? path : FOLDER + path;
+    public String absolutePath(String path) {
+        return path.startsWith("/") ? path : DATA_DIRECTORY + path;
     }
 
     @Override
-    public void makeDirectory(String path) {
-        assert absolute(path).startsWith(FOLDER) : path;
+    public void createDirectories(String path) {
+        assert absolutePath(path).startsWith(DATA_DIRECTORY) : path;
     }
 }

@@ -21,69 +21,69 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Captured sessions at a terminal, played again key by key: every screen at which somebody was asked, and its colours. */
 class CapturedPromptsTest {
-    private static final Pattern PAINTED = Pattern.compile("\u001b\\[[0-9;]+m[^\u001b]*\u001b\\[0m");
+    private static final Pattern COLORED_TEXT = Pattern.compile("\u001b\\[[0-9;]+m[^\u001b]*\u001b\\[0m");
 
-    private static final int MANY = 27;
+    private static final int SESSION_COUNT = 27;
 
-    static Stream<PromptSession> sessions() {
-        return PromptSession.all().stream();
+    static Stream<PromptCapture> sessions() {
+        return PromptCapture.all().stream();
     }
 
     /** Hands out the keys; before the first of each answer the screen is looked at. */
-    private static final class Typist extends InputStream {
-        private final List<String> answers;
+    private static final class KeyFeeder extends InputStream {
+        private final List<String> keystrokes;
         private final ByteArrayOutputStream output;
-        private final List<String> seen = new ArrayList<>();
-        private int answer;
+        private final List<String> screens = new ArrayList<>();
+        private int index;
         private int position;
 
-        Typist(List<String> answers, ByteArrayOutputStream output) {
-            this.answers = answers;
+        KeyFeeder(List<String> keystrokes, ByteArrayOutputStream output) {
+            this.keystrokes = keystrokes;
             this.output = output;
         }
 
         @Override
         public int read() {
-            if (answer == answers.size()) {
+            if (index == keystrokes.size()) {
                 return -1;
             }
             if (position == 0) {
-                seen.add(Screen.after(output.toString(StandardCharsets.UTF_8)));
+                screens.add(ScreenEmulator.render(output.toString(StandardCharsets.UTF_8)));
             }
-            char key = answers.get(answer).charAt(position++);
-            if (position == answers.get(answer).length()) {
-                answer++;
+            char key = keystrokes.get(index).charAt(position++);
+            if (position == keystrokes.get(index).length()) {
+                index++;
                 position = 0;
             }
             return key;
         }
 
         @Override
-        public int read(byte[] into, int offset, int length) {
+        public int read(byte[] buffer, int offset, int length) {
             int key = read();
             if (key < 0) {
                 return -1;
             }
-            into[offset] = (byte) key;
+            buffer[offset] = (byte) key;
             return 1;
         }
     }
 
     /** What was shown at each question and in the end, and all that was written. */
-    private record Played(List<String> screens, String written) {}
+    private record Replay(List<String> screens, String rawOutput) {}
 
-    private static Played play(PromptSession session) {
+    private static Replay replay(PromptCapture session) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
-        Typist typist = new Typist(session.keys(), output);
-        try (DumbTerminal terminal = new DumbTerminal(typist, output)) {
-            session.play(new TerminalPrompter(terminal, true), text -> write(output, text));
+        KeyFeeder keyFeeder = new KeyFeeder(session.keys(), output);
+        try (DumbTerminal terminal = new DumbTerminal(keyFeeder, output)) {
+            session.replay(new TerminalPrompter(terminal, true), text -> write(output, text));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        String written = output.toString(StandardCharsets.UTF_8);
-        List<String> screens = new ArrayList<>(typist.seen);
-        screens.add(Screen.after(written));
-        return new Played(screens, written);
+        String rawOutput = output.toString(StandardCharsets.UTF_8);
+        List<String> screens = new ArrayList<>(keyFeeder.screens);
+        screens.add(ScreenEmulator.render(rawOutput));
+        return new Replay(screens, rawOutput);
     }
 
     private static void write(ByteArrayOutputStream output, String text) {
@@ -92,20 +92,21 @@ class CapturedPromptsTest {
 
     @ParameterizedTest
     @MethodSource("sessions")
-    void showsTheSameScreensBetweenTheKeys(PromptSession session) {
-        assertThat(session.compared(play(session).screens())).isEqualTo(session.compared(session.screens()));
+    void showsTheCapturedScreenBeforeEachInput(PromptCapture session) {
+        assertThat(session.normalize(replay(session).screens())).isEqualTo(session.normalize(session.screens()));
     }
 
     @ParameterizedTest
     @MethodSource("sessions")
-    void paintsQuestionsInTheSameColours(PromptSession session) {
-        assertThat(painted(play(session).written())).containsExactlyElementsOf(painted(session.written()));
+    void usesTheSameColorsInPrompts(PromptCapture session) {
+        assertThat(coloredFragments(replay(session).rawOutput()))
+                .containsExactlyElementsOf(coloredFragments(session.rawOutput()));
     }
 
     /** The pieces of text that have a colour, each once. */
-    private static Set<String> painted(String output) {
+    private static Set<String> coloredFragments(String output) {
         Set<String> pieces = new LinkedHashSet<>();
-        Matcher piece = PAINTED.matcher(output);
+        Matcher piece = COLORED_TEXT.matcher(output);
         while (piece.find()) {
             pieces.add(piece.group());
         }
@@ -113,8 +114,9 @@ class CapturedPromptsTest {
     }
 
     @Test
-    void theScreenUnderstandsWhatTheRealToolsWrote() {
-        assertThat(sessions()).hasSize(MANY).allSatisfy(session -> assertThat(Screen.after(session.written()))
+    void screenEmulatorReproducesCapturedFinalScreens() {
+        assertThat(sessions()).hasSize(SESSION_COUNT).allSatisfy(session -> assertThat(
+                        ScreenEmulator.render(session.rawOutput()))
                 .isEqualTo(session.screens().get(session.screens().size() - 1)));
     }
 }

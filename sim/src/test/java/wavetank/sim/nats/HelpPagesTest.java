@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import wavetank.sim.nats.cli.Command;
-import wavetank.sim.report.Style;
+import wavetank.sim.nats.cli.CliCommand;
+import wavetank.sim.report.CliStyle;
 
 /** Help pages of natscli v0.4.0, byte for byte, and the older page that the documentation shows. */
 class HelpPagesTest {
-    private static final int UNPLAYED = 33;
+    private static final int UNSIMULATED_COMMANDS = 33;
 
     @ParameterizedTest
     @ValueSource(
@@ -142,23 +142,23 @@ class HelpPagesTest {
                 "account backup",
                 "account restore"
             })
-    void helpOfACommandIsTheRealOne(String command) {
+    void helpMatchesTheRealCli(String command) {
         List<String> args = new ArrayList<>(command.isEmpty() ? List.of() : List.of(command.split(" ", -1)));
         args.add("--help");
         String file = command.isEmpty() ? "nats" : command.replace(' ', '-');
-        assertThat(withoutToday(printed(args, Style.MODERN)))
-                .isEqualTo(withoutToday(Capture.text("/natscli/help/" + file + ".txt")));
+        assertThat(maskTimestamps(runCli(args, CliStyle.MODERN)))
+                .isEqualTo(maskTimestamps(CommandCapture.readResource("/natscli/help/" + file + ".txt")));
     }
 
     @Test
-    void everyCommandHasThePageOfTheRealToolWithinEightyColumns() {
+    void everyHelpPageFitsEightyColumns() {
         List<String> pages = new ArrayList<>();
-        addPages(CommandTree.program(), List.of(), pages);
+        addPages(NatsCommandTree.root(), List.of(), pages);
         assertThat(pages)
                 .allSatisfy(page -> assertThat(page.lines()).allMatch(HelpPagesTest::fits))
                 .noneMatch(page -> page.contains(" [<args>...]\n"))
                 .filteredOn(page -> page.endsWith("\n\nThe simulator does not play this command.\n"))
-                .hasSize(UNPLAYED);
+                .hasSize(UNSIMULATED_COMMANDS);
     }
 
     /** Only a word that is too long by itself goes further, as in the real tool. */
@@ -166,51 +166,51 @@ class HelpPagesTest {
         return line.length() <= 80 || !line.strip().contains(" ");
     }
 
-    private static void addPages(Command<Action> command, List<String> path, List<String> pages) {
+    private static void addPages(CliCommand<CliAction> command, List<String> path, List<String> pages) {
         List<String> args = new ArrayList<>(path);
         args.add("--help");
-        pages.add(printed(args, Style.MODERN));
-        for (Command<Action> each : command.commands()) {
-            List<String> below = new ArrayList<>(path);
-            below.add(each.name());
-            addPages(each, below, pages);
+        pages.add(runCli(args, CliStyle.MODERN));
+        for (CliCommand<CliAction> child : command.subcommands()) {
+            List<String> childPath = new ArrayList<>(path);
+            childPath.add(child.name());
+            addPages(child, childPath, pages);
         }
     }
 
     /** Seen with the real tool. */
     @Test
-    void helpOnHelpIsTheWholePageOfWhatWasAskedFor() {
-        assertThat(printed(List.of("help", "--help"), Style.MODERN))
-                .isEqualTo(printed(List.of("--help"), Style.MODERN))
+    void helpCommandWithHelpFlagPrintsTheFullPage() {
+        assertThat(runCli(List.of("help", "--help"), CliStyle.MODERN))
+                .isEqualTo(runCli(List.of("--help"), CliStyle.MODERN))
                 .contains("Global Flags:");
-        assertThat(printed(List.of("help", "rtt", "--help"), Style.MODERN))
-                .isEqualTo(printed(List.of("rtt", "--help"), Style.MODERN));
+        assertThat(runCli(List.of("help", "rtt", "--help"), CliStyle.MODERN))
+                .isEqualTo(runCli(List.of("rtt", "--help"), CliStyle.MODERN));
     }
 
     @Test
-    void theDocumentationsPageShowsTheOldHelp() {
-        assertThat(printed(List.of("server", "req", "jetstream", "--help"), Style.DOCS))
+    void docsStylePrintsTheOldHelp() {
+        assertThat(runCli(List.of("server", "req", "jetstream", "--help"), CliStyle.DOCS))
                 .startsWith(
                         "usage: nats server request jetstream [<flags>] [<wait>]\n\nShow JetStream details\n\nFlags:\n")
                 .contains("      --js-domain=DOMAIN        JetStream domain to access\n")
                 .endsWith("Args:\n  [<wait>]  Wait for a certain number of responses\n");
     }
 
-    private static String printed(List<String> args, Style style) {
+    private static String runCli(List<String> args, CliStyle style) {
         StringBuilder out = new StringBuilder();
-        Dialer nobody = target -> {
+        Dialer failingDialer = target -> {
             throw new AssertionError("help needs no connection");
         };
-        int exit = NatsTool.run(
+        int exit = NatsCli.run(
                 args,
-                ToolIo.piped(out::append, out::append),
-                ToolEnvironment.of(style, ZoneOffset.UTC, new TreeMap<>(), nobody));
+                CommandIo.piped(out::append, out::append),
+                CliEnvironment.of(style, ZoneOffset.UTC, new TreeMap<>(), failingDialer));
         assertThat(exit).isZero();
         return out.toString();
     }
 
     /** One help text gives the present time as an example. */
-    private static String withoutToday(String page) {
+    private static String maskTimestamps(String page) {
         return page.replaceAll("\\d{4}-\\d\\d-\\d\\d\\s+\\d\\d:\\d\\d:\\d\\d", "<today>");
     }
 }

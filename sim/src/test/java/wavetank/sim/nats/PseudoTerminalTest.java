@@ -22,53 +22,53 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 class PseudoTerminalTest {
     private static final Path SCRIPT = Path.of("/usr/bin/script");
-    private static final int CAPTURED = 27;
-    private static final int PATIENCE_SECONDS = 100;
+    private static final int SESSION_COUNT = 27;
+    private static final int TIMEOUT_SECONDS = 100;
     private static final String CAPTURE = "01-docs-supercluster/004-stream-add-no-args-prompts";
 
     @BeforeAll
-    static void aPseudoTerminalIsNeeded() {
-        boolean possible = Files.isExecutable(SCRIPT) && isOfLinux();
-        if (!possible) {
+    static void requirePseudoTerminal() {
+        boolean available = Files.isExecutable(SCRIPT) && isLinux();
+        if (!available) {
             System.out.println("no pseudo-terminal here: questions at one are not compared");
         }
-        Assumptions.assumeTrue(possible);
+        Assumptions.assumeTrue(available);
     }
 
     /** The whole program, at its own servers. */
     @Test
     @Timeout(120)
-    void questionsAreThoseOfTheRealTool() throws IOException {
-        Capture capture = Capture.all().stream()
-                .filter(each -> each.name().equals(CAPTURE))
+    void promptsMatchTheRealCli() throws IOException {
+        CommandCapture capture = CommandCapture.all().stream()
+                .filter(candidate -> candidate.name().equals(CAPTURE))
                 .findFirst()
                 .orElseThrow();
-        String captured = Capture.text("/natscli/oracle/" + CAPTURE + ".prompts.txt");
-        List<String> expected = questions(captured.substring(captured.lastIndexOf("=====")));
+        String captured = CommandCapture.readResource("/natscli/oracle/" + CAPTURE + ".prompts.txt");
+        List<String> expected = promptLines(captured.substring(captured.lastIndexOf("=====")));
         // A key that comes before the question listens is shown by the terminal itself: the question then stands there
         // twice.
-        assertThat(questions(Screen.after(typed(capture)))).containsSubsequence(expected);
+        assertThat(promptLines(ScreenEmulator.render(runWithKeys(capture)))).containsSubsequence(expected);
     }
 
     /** One process plays all captured sessions, one after the other; keys are typed when the screen is the captured one. */
     @Test
     void everyCapturedSessionShowsItsScreens() throws IOException {
-        List<PromptSession> sessions = PromptSession.all();
-        Process process = atAPseudoTerminal(PromptPlayer.class.getName());
-        CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS).execute(process::destroyForcibly);
-        try (Typist typist = new Typist(process)) {
-            assertThat(sessions).hasSize(CAPTURED).allSatisfy(session -> assertThat(
-                            session.compared(typist.screensOf(session)))
+        List<PromptCapture> sessions = PromptCapture.all();
+        Process process = startInPseudoTerminal(PromptReplayMain.class.getName());
+        CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS).execute(process::destroyForcibly);
+        try (TerminalDriver driver = new TerminalDriver(process)) {
+            assertThat(sessions).hasSize(SESSION_COUNT).allSatisfy(session -> assertThat(
+                            session.normalize(driver.replay(session)))
                     .as(session.toString())
-                    .isEqualTo(session.compared(session.screens())));
+                    .isEqualTo(session.normalize(session.screens())));
         }
     }
 
-    private static boolean isOfLinux() {
+    private static boolean isLinux() {
         return System.getProperty("os.name", "").startsWith("Linux");
     }
 
-    private static List<String> questions(String screen) {
+    private static List<String> promptLines(String screen) {
         return screen.lines()
                 .map(String::strip)
                 .filter(line -> line.startsWith("? "))
@@ -76,7 +76,7 @@ class PseudoTerminalTest {
     }
 
     /** @param program main class and arguments */
-    private static Process atAPseudoTerminal(String program) throws IOException {
+    private static Process startInPseudoTerminal(String program) throws IOException {
         String command = "exec " + Path.of(System.getProperty("java.home", ""), "bin", "java")
                 + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dwavetank.terminal=ioe -Dwavetank.columns=200 -cp '"
                 + System.getProperty("java.class.path") + "' " + program;
@@ -86,28 +86,28 @@ class PseudoTerminalTest {
     }
 
     /** What the terminal got; each answer is typed when its question stands there. */
-    private static String typed(Capture capture) throws IOException {
-        Process process = atAPseudoTerminal("wavetank.sim.cli.Main nats " + String.join(" ", capture.args()));
+    private static String runWithKeys(CommandCapture capture) throws IOException {
+        Process process = startInPseudoTerminal("wavetank.sim.cli.Main nats " + String.join(" ", capture.args()));
         StringBuilder output = new StringBuilder();
         try {
-            InputStream from = process.getInputStream();
-            for (String answer : List.copyOf(capture.keys())) {
-                readTo(from, output, "? ");
-                process.getOutputStream().write((answer + "\r").getBytes(StandardCharsets.UTF_8));
+            InputStream stdout = process.getInputStream();
+            for (String input : List.copyOf(capture.keys())) {
+                readUntil(stdout, output, "? ");
+                process.getOutputStream().write((input + "\r").getBytes(StandardCharsets.UTF_8));
                 process.getOutputStream().flush();
-                readTo(from, output, "\n");
+                readUntil(stdout, output, "\n");
             }
-            output.append(new String(from.readAllBytes(), StandardCharsets.UTF_8));
+            output.append(new String(stdout.readAllBytes(), StandardCharsets.UTF_8));
         } finally {
             process.destroyForcibly();
         }
         return output.toString();
     }
 
-    private static void readTo(InputStream from, StringBuilder output, String text) throws IOException {
+    private static void readUntil(InputStream stdout, StringBuilder output, String text) throws IOException {
         int start = output.length();
         while (output.indexOf(text, start) < 0) {
-            int next = from.read();
+            int next = stdout.read();
             if (next < 0) {
                 throw new AssertionError("it ended after " + output);
             }
@@ -116,25 +116,25 @@ class PseudoTerminalTest {
     }
 
     /** Sits at the terminal: looks at each screen and types what was typed at it when it was captured. */
-    private static final class Typist implements AutoCloseable {
+    private static final class TerminalDriver implements AutoCloseable {
         private final Process process;
-        private final InputStream shown;
+        private final InputStream stdout;
 
-        Typist(Process process) {
+        TerminalDriver(Process process) {
             this.process = process;
-            this.shown = process.getInputStream();
+            this.stdout = process.getInputStream();
         }
 
         /** Up to the first that is another one than captured, and the last. */
-        List<String> screensOf(PromptSession session) throws IOException {
+        List<String> replay(PromptCapture session) throws IOException {
             List<String> screens = new ArrayList<>();
             ByteArrayOutputStream output = new ByteArrayOutputStream();
             for (int i = 0; i < session.keys().size(); i++) {
                 String expected = session.screens().get(i);
-                if (PromptSession.isTooLate(expected)) {
+                if (PromptCapture.isAfterLastPrompt(expected)) {
                     continue;
                 }
-                String screen = awaited(expected, output);
+                String screen = awaitScreen(expected, output);
                 screens.add(screen);
                 if (!isSame(screen, expected)) {
                     return screens;
@@ -142,20 +142,20 @@ class PseudoTerminalTest {
                 process.getOutputStream().write(session.keys().get(i).getBytes(StandardCharsets.UTF_8));
                 process.getOutputStream().flush();
             }
-            screens.add(awaited("", output));
+            screens.add(awaitScreen("", output));
             return screens;
         }
 
         /** Waits for a screen or, if it never comes, for the end of the session. */
-        private String awaited(String expected, ByteArrayOutputStream output) throws IOException {
+        private String awaitScreen(String expected, ByteArrayOutputStream output) throws IOException {
             while (true) {
-                int next = shown.read();
-                if (next < 0 || next == PromptPlayer.END) {
-                    return Screen.after(output.toString(StandardCharsets.UTF_8));
+                int next = stdout.read();
+                if (next < 0 || next == PromptReplayMain.END) {
+                    return ScreenEmulator.render(output.toString(StandardCharsets.UTF_8));
                 }
                 output.write(next);
-                if (shown.available() == 0 && !expected.isEmpty()) {
-                    String screen = Screen.after(output.toString(StandardCharsets.UTF_8));
+                if (stdout.available() == 0 && !expected.isEmpty()) {
+                    String screen = ScreenEmulator.render(output.toString(StandardCharsets.UTF_8));
                     if (isSame(screen, expected)) {
                         return screen;
                     }
@@ -164,7 +164,7 @@ class PseudoTerminalTest {
         }
 
         private static boolean isSame(String screen, String expected) {
-            return PromptSession.masked(screen).equals(PromptSession.masked(expected));
+            return PromptCapture.mask(screen).equals(PromptCapture.mask(expected));
         }
 
         @Override

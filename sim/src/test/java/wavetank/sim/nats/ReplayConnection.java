@@ -30,26 +30,26 @@ import wavetank.sim.wire.HeaderBlock;
  * A connection whose other end is a capture: it gives the captured answers and notes where the tool asks something else than the
  * real one did. Time is the capture's: a request moves the clock to when the real one was sent.
  */
-final class ReplayConnection implements Connection {
-    private record Listener(String subject, Consumer<Reply> listener) {}
+final class ReplayConnection implements CliConnection {
+    private record Listener(String subject, Consumer<Message> listener) {}
 
-    private record Alarm(Instant time, Runnable task) {}
+    private record Timer(Instant time, Runnable task) {}
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String NO_RESPONDERS = "NATS/1.0 503";
 
     /** Member that holds what is no text. */
-    private static final String BINARY = "_base64";
+    private static final String BINARY_FIELD = "_base64";
 
     private final Deque<JsonNode> exchanges;
     private final Deque<JsonNode> messages;
     private final Map<String, Long> rtts;
-    private final String printed;
+    private final String capturedOutput;
     private final boolean strict;
     private final List<String> deviations = new ArrayList<>();
     private final List<Listener> listeners = new ArrayList<>();
-    private final List<Alarm> alarms = new ArrayList<>();
-    private final Deque<Reply> answers = new ArrayDeque<>();
+    private final List<Timer> timers = new ArrayList<>();
+    private final Deque<Message> responses = new ArrayDeque<>();
     private String inbox = "";
     private final Instant start;
     private Instant now;
@@ -58,13 +58,13 @@ final class ReplayConnection implements Connection {
      * @param strict whether subjects, order and bodies must be the captured ones; else only the subject decides
      * @param rtts µs until a server answers, by its name
      */
-    ReplayConnection(Capture capture, boolean strict, Map<String, Long> rtts) {
+    ReplayConnection(CommandCapture capture, boolean strict, Map<String, Long> rtts) {
         this.exchanges = new ArrayDeque<>(capture.exchanges());
         this.messages = new ArrayDeque<>(capture.unsolicited());
-        this.printed = capture.printed();
+        this.capturedOutput = capture.output();
         this.strict = strict;
         this.rtts = rtts;
-        this.start = capture.began();
+        this.start = capture.startTime();
         this.now = start;
     }
 
@@ -80,12 +80,12 @@ final class ReplayConnection implements Connection {
 
     /** What the real tool asks the server about its user, the replica knows from the greeting; client and round trip are told by the text only. */
     @Override
-    public Greeting greeting() {
-        JsonNode user = nextOf("$SYS.REQ.USER.INFO");
+    public ConnectionInfo info() {
+        JsonNode user = takeExchangeFor("$SYS.REQ.USER.INFO");
         JsonNode server = user == null
                 ? JsonNodeFactory.instance.objectNode()
                 : user.path("responses").path(0).path("server");
-        return new Greeting(
+        return new ConnectionInfo(
                 server.path("name").asString("n1-c1"),
                 server.path("id").asString("NAAA"),
                 server.path("ver").asString("2.14.5"),
@@ -94,66 +94,68 @@ final class ReplayConnection implements Connection {
                 "127.0.0.1:4222",
                 "APP",
                 false,
-                printed("Client ID: ([\\d,]+)").orElse(7),
+                findInOutput("Client ID: ([\\d,]+)").orElse(7),
                 "127.0.0.1",
                 1 << 20);
     }
 
     @Override
     public long ping() {
-        OptionalLong millis = printed("(?:RTT|:4222): (\\d+)ms");
+        OptionalLong millis = findInOutput("(?:RTT|:4222): (\\d+)ms");
         return millis.isPresent() ? millis.getAsLong() * 1_000 : 184;
     }
 
     /** What the captured text tells; where it has no such number, nobody compares one with it. */
-    private OptionalLong printed(String number) {
-        Matcher found = Pattern.compile(number).matcher(printed);
+    private OptionalLong findInOutput(String regex) {
+        Matcher found = Pattern.compile(regex).matcher(capturedOutput);
         return found.find() ? OptionalLong.of(Long.parseLong(found.group(1).replace(",", ""))) : OptionalLong.empty();
     }
 
     @Override
-    public Answer request(String subject, Headers headers, Payload body, long timeoutMicros) {
-        JsonNode exchange = next(subject, body);
+    public RequestResult request(String subject, Headers headers, Payload body, long timeoutMicros) {
+        JsonNode exchange = nextExchange(subject, body);
         compareHeaders(exchange, headers);
         if (exchange == null) {
-            return new Answer.NoResponders();
+            return new RequestResult.NoResponders();
         }
         if (subject.contains(".CONSUMER.MSG.NEXT.") && !messages.isEmpty()) {
-            return new Answer.Got(message(messages.remove()));
+            return new RequestResult.Success(toPulledMessage(messages.remove()));
         }
         JsonNode response = exchange.path("responses").path(0);
         if (response.isMissingNode() || isExpired(response)) {
             now = now.plus(Duration.ofNanos(timeoutMicros * 1_000));
-            return new Answer.TimedOut();
+            return new RequestResult.TimedOut();
         }
-        return isNoResponders(response) ? new Answer.NoResponders() : new Answer.Got(reply(response));
+        return isNoResponders(response)
+                ? new RequestResult.NoResponders()
+                : new RequestResult.Success(toReply(response));
     }
 
     @Override
-    public List<Reply> requestMany(String subject, Headers headers, Payload body, Gather until) {
-        JsonNode exchange = next(subject, body);
+    public List<Message> requestMany(String subject, Headers headers, Payload body, GatherLimits limits) {
+        JsonNode exchange = nextExchange(subject, body);
         if (exchange == null || isNoResponders(exchange.path("responses").path(0))) {
             return List.of();
         }
-        List<Reply> replies = new ArrayList<>();
+        List<Message> replies = new ArrayList<>();
         if (subject.contains(".CONSUMER.MSG.NEXT.")) {
             // Each came to two subscriptions of the client.
-            Map<String, Reply> pulled = new LinkedHashMap<>();
-            messages.forEach(message -> pulled.putIfAbsent(heard(message).reply(), heard(message)));
+            Map<String, Message> pulled = new LinkedHashMap<>();
+            messages.forEach(message -> pulled.putIfAbsent(toMessage(message).reply(), toMessage(message)));
             replies.addAll(pulled.values());
         }
-        exchange.path("responses").forEach(response -> replies.add(reply(response)));
+        exchange.path("responses").forEach(response -> replies.add(toReply(response)));
         if (replies.isEmpty()) {
-            now = now.plus(Duration.ofNanos(until.timeoutMicros() * 1_000));
+            now = now.plus(Duration.ofNanos(limits.timeoutMicros() * 1_000));
         }
-        return until.expected() > 0 && until.expected() < replies.size()
-                ? replies.subList(0, until.expected())
+        return limits.expected() > 0 && limits.expected() < replies.size()
+                ? replies.subList(0, limits.expected())
                 : replies;
     }
 
     @Override
     public void publish(String subject, String reply, Headers headers, Payload body) {
-        JsonNode exchange = next(subject, body);
+        JsonNode exchange = nextExchange(subject, body);
         compareHeaders(exchange, headers);
         if (reply.startsWith("_INBOX.") && exchange != null) {
             inbox = reply;
@@ -162,7 +164,7 @@ final class ReplayConnection implements Connection {
                 JsonNode last = null;
                 for (JsonNode response : exchange.path("responses")) {
                     if (!response.equals(last)) {
-                        answers.add(answer(response));
+                        responses.add(toResponse(response));
                     }
                     last = response;
                 }
@@ -170,24 +172,24 @@ final class ReplayConnection implements Connection {
         }
     }
 
-    private static Reply answer(JsonNode response) {
-        Reply message = heard(JSON.createObjectNode().set("payload", response));
+    private static Message toResponse(JsonNode response) {
+        Message message = toMessage(JSON.createObjectNode().set("payload", response));
         String block = response.path("_headers").asString("");
         return block.matches("(?s)NATS/1.0 \\d{3}.*")
-                ? new Reply(message.headers().with("Status", block.substring(9, 12)), message.payload())
+                ? new Message(message.headers().with("Status", block.substring(9, 12)), message.payload())
                 : message;
     }
 
     @Override
-    public Runnable listen(String subject, String queue, Consumer<Reply> listener) {
-        Listener each = new Listener(subject, listener);
-        listeners.add(each);
-        return () -> listeners.remove(each);
+    public Runnable subscribe(String subject, String queue, Consumer<Message> listener) {
+        Listener entry = new Listener(subject, listener);
+        listeners.add(entry);
+        return () -> listeners.remove(entry);
     }
 
     /** All that came while the real tool listened. */
     @Override
-    public void stay(Runnable broken, Runnable restored) {
+    public void runUntilInterrupted(Runnable onDisconnect, Runnable onReconnect) {
         await(() -> false, Duration.ofDays(1).toSeconds() * 1_000_000);
     }
 
@@ -195,60 +197,60 @@ final class ReplayConnection implements Connection {
     @Override
     public void await(BooleanSupplier done, long micros) {
         Instant end = now.plus(Duration.ofNanos(micros * 1_000));
-        while (!done.getAsBoolean() && !listeners.isEmpty() && (!answers.isEmpty() || !messages.isEmpty())) {
-            if (!answers.isEmpty()) {
-                deliver(inbox, answers.remove());
+        while (!done.getAsBoolean() && !listeners.isEmpty() && (!responses.isEmpty() || !messages.isEmpty())) {
+            if (!responses.isEmpty()) {
+                deliver(inbox, responses.remove());
                 continue;
             }
-            Instant arrives = start.plusMillis(messages.element().path("t_ms").asLong());
-            if (arrives.isAfter(end)) {
+            Instant arrival = start.plusMillis(messages.element().path("t_ms").asLong());
+            if (arrival.isAfter(end)) {
                 return;
             }
-            now = arrives.isAfter(now) ? arrives : now;
-            ring();
+            now = arrival.isAfter(now) ? arrival : now;
+            fireDueTimers();
             JsonNode message = messages.remove();
-            deliver(message.path("subject").asString(), heard(message));
+            deliver(message.path("subject").asString(), toMessage(message));
         }
     }
 
     /** What a consumer delivers has the subject that it was stored under, wherever it is sent. */
-    private void deliver(String subject, Reply message) {
-        List<Listener> hearing = listeners.stream()
-                .filter(each -> Subjects.matches(each.subject(), subject))
+    private void deliver(String subject, Message message) {
+        List<Listener> matching = listeners.stream()
+                .filter(entry -> Subjects.matches(entry.subject(), subject))
                 .toList();
-        boolean delivered = hearing.isEmpty()
+        boolean delivered = matching.isEmpty()
                 && listeners.size() == 1
                 && (message.reply().startsWith("$JS.ACK.") || subject.startsWith("_INBOX."));
-        (delivered ? List.copyOf(listeners) : hearing)
-                .forEach(each -> each.listener().accept(message));
+        (delivered ? List.copyOf(listeners) : matching)
+                .forEach(entry -> entry.listener().accept(message));
     }
 
-    private void ring() {
-        for (Alarm each : List.copyOf(alarms)) {
-            if (!each.time().isAfter(now) && alarms.remove(each)) {
-                each.task().run();
+    private void fireDueTimers() {
+        for (Timer entry : List.copyOf(timers)) {
+            if (!entry.time().isAfter(now) && timers.remove(entry)) {
+                entry.task().run();
             }
         }
     }
 
     @Override
-    public Runnable later(long micros, Runnable task) {
-        Alarm alarm = new Alarm(now.plus(Duration.ofNanos(micros * 1_000)), task);
-        alarms.add(alarm);
-        return () -> alarms.remove(alarm);
+    public Runnable schedule(long micros, Runnable task) {
+        Timer timer = new Timer(now.plus(Duration.ofNanos(micros * 1_000)), task);
+        timers.add(timer);
+        return () -> timers.remove(timer);
     }
 
-    private static Reply heard(JsonNode message) {
+    private static Message toMessage(JsonNode message) {
         JsonNode payload = message.path("payload");
         JsonNode body = payload.has("_payload") ? payload.get("_payload") : payload;
         String text = body.isString() ? body.asString() : body.isNull() ? "" : body.toString();
         Headers headers =
                 HeaderBlock.parse(payload.path("_headers").asString("").getBytes(StandardCharsets.UTF_8));
-        return new Reply(
+        return new Message(
                 headers,
-                body.has(BINARY)
-                        ? Payload.of(
-                                Base64.getDecoder().decode(body.path(BINARY).asString()))
+                body.has(BINARY_FIELD)
+                        ? Payload.of(Base64.getDecoder()
+                                .decode(body.path(BINARY_FIELD).asString()))
                         : Payload.of(text),
                 message.path("subject").asString(),
                 message.path("reply").asString(""),
@@ -265,12 +267,12 @@ final class ReplayConnection implements Connection {
         return now;
     }
 
-    private @Nullable JsonNode next(String subject, Payload body) {
+    private @Nullable JsonNode nextExchange(String subject, Payload body) {
         if (subject.contains(".CONSUMER.DELETE.") && exchanges.isEmpty()) {
             // The real tool had left before it said so.
             return null;
         }
-        JsonNode exchange = strict ? exchanges.poll() : nextOf(subject);
+        JsonNode exchange = strict ? exchanges.poll() : takeExchangeFor(subject);
         if (exchange == null) {
             deviations.add("asked beyond the capture: " + subject);
             return null;
@@ -283,7 +285,7 @@ final class ReplayConnection implements Connection {
         return exchange;
     }
 
-    private @Nullable JsonNode nextOf(String subject) {
+    private @Nullable JsonNode takeExchangeFor(String subject) {
         for (JsonNode exchange : exchanges) {
             if (exchange.path("subject").asString().equals(subject)) {
                 exchanges.remove(exchange);
@@ -295,12 +297,12 @@ final class ReplayConnection implements Connection {
 
     private void compare(JsonNode exchange, String subject, Payload body) {
         String captured = exchange.path("subject").asString();
-        if (!unnumbered(captured).equals(unnumbered(subject))) {
+        if (!maskGeneratedValues(captured).equals(maskGeneratedValues(subject))) {
             deviations.add("asked " + subject + " instead of " + captured);
             return;
         }
-        String expected = unnumbered(exchange.path("request").toString());
-        String actual = unnumbered(tree(body).toString());
+        String expected = maskGeneratedValues(exchange.path("request").toString());
+        String actual = maskGeneratedValues(toJsonTree(body).toString());
         if (!expected.equals(actual) && !JSON.readTree(expected).equals(JSON.readTree(actual))) {
             deviations.add(subject + ": body " + actual + " instead of " + expected);
         }
@@ -320,8 +322,8 @@ final class ReplayConnection implements Connection {
 
     private static String fields(Headers headers) {
         return headers.fields().stream()
-                .filter(each -> !each.name().equals("Nats-Required-Api-Level"))
-                .map(each -> each.name() + ": " + each.value())
+                .filter(entry -> !entry.name().equals("Nats-Required-Api-Level"))
+                .map(entry -> entry.name() + ": " + entry.value())
                 .sorted()
                 .toList()
                 .toString()
@@ -330,7 +332,7 @@ final class ReplayConnection implements Connection {
     }
 
     /** The name of a consumer that the tool makes for itself has the time in it; a pause ends and a consumer starts so much from now. */
-    private static String unnumbered(String text) {
+    private static String maskGeneratedValues(String text) {
         return text.replaceAll("stream_pager_\\d+", "stream_pager")
                 .replaceAll("\\b\\w{22}_1\\b", "<ordered>")
                 .replaceAll("(CONSUMER\\.(CREATE|DELETE|MSG\\.NEXT)\\.\\w+\\.)\\w{8}\\b", "$1<ephemeral>")
@@ -341,12 +343,12 @@ final class ReplayConnection implements Connection {
                 .replaceAll("(\"pause_until\":\"[^\"]{16})[^\"]*", "$1");
     }
 
-    private static JsonNode tree(Payload body) {
+    private static JsonNode toJsonTree(Payload body) {
         if (body.size() == 0) {
             return JsonNodeFactory.instance.nullNode();
         }
         if (!Payload.of(body.text()).equals(body)) {
-            return JSON.createObjectNode().put(BINARY, Base64.getEncoder().encodeToString(body.toBytes()));
+            return JSON.createObjectNode().put(BINARY_FIELD, Base64.getEncoder().encodeToString(body.toBytes()));
         }
         try {
             return JSON.readTree(body.text());
@@ -355,12 +357,12 @@ final class ReplayConnection implements Connection {
         }
     }
 
-    private Reply reply(JsonNode response) {
+    private Message toReply(JsonNode response) {
         JsonNode body = response.has("_payload") ? response.get("_payload") : response;
         long after = rtts.getOrDefault(body.path("server").path("name").asString(""), 0L);
-        Headers headers = answer(response).headers();
+        Headers headers = toResponse(response).headers();
         String text = body.isString() ? body.asString() : body.isNull() ? "" : body.toString();
-        return new Reply(headers, Payload.of(text), "", "", after);
+        return new Message(headers, Payload.of(text), "", "", after);
     }
 
     /** The end of a pull, which reaches the tool just after its own time is over. */
@@ -369,12 +371,12 @@ final class ReplayConnection implements Connection {
     }
 
     /** Where to acknowledge it tells only the acknowledgment that was sent. */
-    private Reply message(JsonNode message) {
-        JsonNode answer = exchanges.peek();
-        String reply = answer == null ? "" : answer.path("subject").asString();
-        return new Reply(
-                heard(message).headers(),
-                heard(message).payload(),
+    private Message toPulledMessage(JsonNode message) {
+        JsonNode ackExchange = exchanges.peek();
+        String reply = ackExchange == null ? "" : ackExchange.path("subject").asString();
+        return new Message(
+                toMessage(message).headers(),
+                toMessage(message).payload(),
                 message.path("subject").asString(""),
                 reply.startsWith("$JS.ACK.") ? reply : "",
                 0);

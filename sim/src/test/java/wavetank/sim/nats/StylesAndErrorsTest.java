@@ -13,52 +13,52 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 
 /** What no single capture shows: the same answers in other styles, with other flags, asked by a script. */
 class StylesAndErrorsTest {
     private final StringBuilder out = new StringBuilder();
-    private Style style = Style.MODERN;
+    private CliStyle style = CliStyle.MODERN;
     private ZoneId zone = ZoneOffset.UTC;
-    private List<String> answers = List.of();
+    private List<String> promptInputs = List.of();
     private SortedMap<String, String> variables = new TreeMap<>();
     private String context = "";
-    private Duration took = Duration.ZERO;
+    private Duration elapsed = Duration.ZERO;
     private final List<Dialer.Target> dialed = new ArrayList<>();
 
     /** Runs a command against the answers of a capture; gives the exit status. */
     private int run(String capture, String... args) {
-        Capture captured = Capture.all().stream()
+        CommandCapture captured = CommandCapture.all().stream()
                 .filter(c -> c.name().equals(capture))
                 .findFirst()
                 .orElseThrow();
         ReplayConnection connection = new ReplayConnection(captured, false, Map.of());
         Instant start = connection.now();
-        Prompter prompter = answers.isEmpty() ? Prompter.none() : new ScriptedAnswers(answers, out::append);
+        Prompter prompter = promptInputs.isEmpty() ? Prompter.none() : new ScriptedPrompter(promptInputs, out::append);
         Dialer dialer = target -> {
             dialed.add(target);
             return connection;
         };
-        int exit = NatsTool.run(
+        int exit = NatsCli.run(
                 List.of(args),
-                ToolIo.piped(out::append, out::append).asking(prompter),
-                ToolEnvironment.of(style, zone, variables, dialer).inContext(context));
-        took = Duration.between(start, connection.now());
+                CommandIo.piped(out::append, out::append).withPrompter(prompter),
+                CliEnvironment.of(style, zone, variables, dialer).withContext(context));
+        elapsed = Duration.between(start, connection.now());
         return exit;
     }
 
     @Test
     void docsShowsTheFirstLinesOfAMetaStepDown() {
-        style = Style.DOCS;
+        style = CliStyle.DOCS;
         assertThat(run("01-docs-supercluster/135-meta-step-down", "server", "cluster", "step-down"))
                 .isZero();
         assertThat(out).hasToString("06:48:00 Current leader: n2-c2\n06:48:00 New leader: n2-c1\n");
     }
 
     @Test
-    void docsAsksAboutAPeerWithoutExplanation() {
-        style = Style.DOCS;
-        answers = List.of("");
+    void docsConfirmsPeerRemovalWithoutWarning() {
+        style = CliStyle.DOCS;
+        promptInputs = List.of("");
         run(
                 "08-offline-after-graceful-stop/014-meta-peer-remove-offline-prompt-decline",
                 "server",
@@ -70,8 +70,8 @@ class StylesAndErrorsTest {
 
     @Test
     void docsShowsAStreamsPeerRemoval() {
-        style = Style.DOCS;
-        answers = List.of("n2-c1");
+        style = CliStyle.DOCS;
+        promptInputs = List.of("n2-c1");
         run("02-admin-five-servers/055-stream-peer-remove-prompt", "stream", "cluster", "peer-remove", "ORDERS");
         assertThat(out.toString().lines())
                 .containsExactly(
@@ -81,8 +81,8 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void docsShowsANewStreamWithoutSayingThatItWasCreated() {
-        style = Style.DOCS;
+    void docsOmitsTheStreamCreatedLine() {
+        style = CliStyle.DOCS;
         run(
                 "01-docs-supercluster/001-stream-add",
                 "stream",
@@ -99,8 +99,8 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void docsStepsAStreamDownInTheWordsOfItsTime() {
-        style = Style.DOCS;
+    void docsUsesTheOldStepDownWording() {
+        style = CliStyle.DOCS;
         run("01-docs-supercluster/108-stream-step-down", "stream", "cluster", "step-down", "ORDERS");
         assertThat(out.toString())
                 .startsWith("06:48:00 Requesting leader step down of \"n1-c1\" in a 3 peer RAFT group\n"
@@ -108,41 +108,41 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void bothNamesOfTheMetaGroupsCommandsWorkInEveryStyle() {
-        for (Style each : Style.values()) {
-            style = each;
-            for (String word : List.of("cluster", "raft", "r")) {
-                assertThat(run("01-docs-supercluster/135-meta-step-down", "server", word, "step-down"))
+    void metaGroupCommandAliasesWorkInEveryStyle() {
+        for (CliStyle candidate : CliStyle.values()) {
+            style = candidate;
+            for (String alias : List.of("cluster", "raft", "r")) {
+                assertThat(run("01-docs-supercluster/135-meta-step-down", "server", alias, "step-down"))
                         .isZero();
             }
         }
     }
 
     @Test
-    void theFirstToolEndsItsErrorsWithAHint() {
-        style = Style.CLASSIC;
+    void classicAppendsAHelpHintToErrors() {
+        style = CliStyle.CLASSIC;
         assertThat(run("04-meta-group/005-peer-remove-unknown", "server", "raft", "peer-remove", "nope"))
                 .isEqualTo(1);
         assertThat(out).hasToString("nats: error: did not find a replica named nope, try --help\n");
     }
 
     @Test
-    void theFirstToolReadsTheEndOfItsInputWhereNobodyIs() {
-        style = Style.CLASSIC;
+    void classicReportsEofWhenPromptingWithoutATerminal() {
+        style = CliStyle.CLASSIC;
         run("05-errors/003-unknown-stream-info", "stream", "info", "NOPE");
         assertThat(out).hasToString("nats: error: could not pick a Stream to operate on: EOF\n");
     }
 
     @Test
-    void theOlderToolsRemoveOnlyOfflinePeers() {
-        style = Style.CLASSIC_UTF8;
+    void classicStylesRemoveOnlyOfflinePeers() {
+        style = CliStyle.CLASSIC_UTF8;
         run("04-meta-group/002-peer-remove-online-prompt-decline", "server", "raft", "peer-remove", "n3-c1");
         assertThat(out).hasToString("nats: error: can only remove offline nodes\n");
     }
 
     @Test
     void anUnknownStreamIsNotSelectedWithNoSelect() {
-        answers = List.of("ORDERS");
+        promptInputs = List.of("ORDERS");
         run("05-errors/003-unknown-stream-info", "stream", "info", "NOPE", "--no-select");
         assertThat(out).hasToString("nats: error: could not pick a Stream to operate on: unknown stream \"NOPE\"\n");
     }
@@ -157,14 +157,14 @@ class StylesAndErrorsTest {
 
     @Test
     void waitingForALeaderEndsAfterElevenTicks() {
-        style = Style.CLASSIC_UTF8;
+        style = CliStyle.CLASSIC_UTF8;
         run("13-misc/008-stream-step-down-R1.classic", "stream", "cluster", "step-down", "SOLO");
         assertThat(out.toString()).endsWith("nats: error: stream did not elect a new leader in time\n");
-        assertThat(took).isBetween(Duration.ofMillis(5_500), Duration.ofMillis(5_600));
+        assertThat(elapsed).isBetween(Duration.ofMillis(5_500), Duration.ofMillis(5_600));
     }
 
     @Test
-    void editPrintsWhatDiffersAndNothingElse() {
+    void editPrintsOnlyChangedFields() {
         assertThat(run(
                         "02-admin-five-servers/112-stream-edit-dry-run",
                         "stream",
@@ -182,7 +182,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void editSaysWhenNothingDiffers() {
+    void editReportsAnUnchangedConfig() {
         assertThat(run(
                         "02-admin-five-servers/111-stream-edit-no-change",
                         "stream",
@@ -217,7 +217,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void serverCommandsRunAsAnotherUserUnlessOneIsNamed() {
+    void serverCommandsDefaultToTheSystemUser() {
         run("01-docs-supercluster/135-meta-step-down", "server", "cluster", "step-down");
         run("01-docs-supercluster/019-stream-ls-names", "stream", "ls", "--names");
         run("01-docs-supercluster/019-stream-ls-names", "stream", "ls", "--names", "--user", "eve", "--password", "x");
@@ -235,7 +235,7 @@ class StylesAndErrorsTest {
 
     @Test
     void scriptedAnswersCreateAStream() {
-        answers = List.of("ORDERS_N", "ORDERS_N.*", "", "3", "", "", "", "", "", "", "", "", "", "", "");
+        promptInputs = List.of("ORDERS_N", "ORDERS_N.*", "", "3", "", "", "", "", "", "", "", "", "", "", "");
         assertThat(run("01-docs-supercluster/004-stream-add-no-args-prompts", "stream", "add"))
                 .isZero();
         assertThat(out.toString())
@@ -261,7 +261,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void anUnknownContextEndsTheToolBeforeItConnects() {
+    void unknownContextFailsBeforeConnecting() {
         assertThat(run("01-docs-supercluster/019-stream-ls-names", "--context", "nope", "stream", "ls"))
                 .isEqualTo(1);
         assertThat(out)
@@ -271,7 +271,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void theContextOfTheScenarioCanBeNamed() {
+    void acceptsTheScenarioContext() {
         context = "admin page";
         variables.put("NATS_CONTEXT", "admin page");
         assertThat(run("01-docs-supercluster/019-stream-ls-names", "stream", "ls", "--names"))
@@ -280,7 +280,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void accountInfoShowsConnectionUseAndLimits() {
+    void accountInfoShowsConnectionUsageAndLimits() {
         assertThat(run("01-docs-supercluster/001-stream-add", "account", "info"))
                 .isZero();
         assertThat(out.toString())
@@ -336,7 +336,7 @@ class StylesAndErrorsTest {
     }
 
     @Test
-    void commandsThatTheSimulatorDoesNotPlaySaySo() {
+    void unsimulatedCommandFailsWithoutConnecting() {
         assertThat(run("01-docs-supercluster/019-stream-ls-names", "schema", "ls"))
                 .isEqualTo(1);
         assertThat(out).hasToString("nats: error: the simulator does not play the command schema\n");

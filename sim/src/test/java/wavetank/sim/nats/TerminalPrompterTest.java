@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jline.terminal.impl.DumbTerminal;
 import org.junit.jupiter.api.Test;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.report.ColorScheme;
-import wavetank.sim.report.Style;
 
 /** Questions at a terminal: keys in, the lines that stay out. */
 class TerminalPrompterTest {
@@ -20,13 +20,13 @@ class TerminalPrompterTest {
 
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
 
-    private TerminalPrompter typing(String keys) throws IOException {
+    private TerminalPrompter prompterWithKeys(String keys) throws IOException {
         return new TerminalPrompter(
                 new DumbTerminal(new ByteArrayInputStream(keys.getBytes(StandardCharsets.UTF_8)), screen), false);
     }
 
     /** The last line that was written in full. */
-    private String settled() {
+    private String finalLine() {
         String text = screen.toString(StandardCharsets.UTF_8)
                 .replaceAll("\u001b\\[[0-9;]*[A-Za-z]", "")
                 .replace("\r", "");
@@ -34,21 +34,21 @@ class TerminalPrompterTest {
     }
 
     @Test
-    void enterTakesThePresetText() throws Exception {
-        assertThat(typing("\r").input(new Prompter.Input("Replication", "help", "1", true)))
+    void enterAcceptsTheDefault() throws Exception {
+        assertThat(prompterWithKeys("\r").input(new Prompter.Input("Replication", "help", "1", true)))
                 .isEqualTo("1");
-        assertThat(settled()).isEqualTo("? Replication 1");
+        assertThat(finalLine()).isEqualTo("? Replication 1");
     }
 
     @Test
     void typedTextCanBeCorrected() throws Exception {
-        assertThat(typing("ab\u007fc\r").input(new Prompter.Input("Subjects", "", "", true)))
+        assertThat(prompterWithKeys("ab\u007fc\r").input(new Prompter.Input("Subjects", "", "", true)))
                 .isEqualTo("ac");
     }
 
     @Test
-    void aRequiredAnswerIsAskedForAgain() throws Exception {
-        assertThat(typing("\rX\r").input(new Prompter.Input("Stream Name", "", "", true)))
+    void promptsAgainForARequiredValue() throws Exception {
+        assertThat(prompterWithKeys("\rX\r").input(new Prompter.Input("Stream Name", "", "", true)))
                 .isEqualTo("X");
         assertThat(screen.toString(StandardCharsets.UTF_8))
                 .contains("X Sorry, your reply was invalid: Value is required");
@@ -56,30 +56,30 @@ class TerminalPrompterTest {
 
     @Test
     void arrowsMoveThroughTheOptions() throws Exception {
-        assertThat(typing("\u001b[B\u001b[B\u001b[A\r").select(PEERS)).isEqualTo("n1-c1");
-        assertThat(settled()).isEqualTo("? Select a Peer n1-c1");
+        assertThat(prompterWithKeys("\u001b[B\u001b[B\u001b[A\r").select(PEERS)).isEqualTo("n1-c1");
+        assertThat(finalLine()).isEqualTo("? Select a Peer n1-c1");
     }
 
     @Test
     void typingFiltersTheOptions() throws Exception {
-        assertThat(typing("n2\r").select(PEERS)).isEqualTo("n2-c1");
+        assertThat(prompterWithKeys("n2\r").select(PEERS)).isEqualTo("n2-c1");
     }
 
     @Test
     void aQuestionMarkShowsTheHelpOfAList() throws Exception {
         Prompter.Select storage =
                 new Prompter.Select("Storage", List.of("file", "memory"), "", "Where messages are stored");
-        assertThat(typing("?\u001b[B\r").select(storage)).isEqualTo("memory");
-        assertThat(Screen.after(screen.toString(StandardCharsets.UTF_8)))
+        assertThat(prompterWithKeys("?\u001b[B\r").select(storage)).isEqualTo("memory");
+        assertThat(ScreenEmulator.render(screen.toString(StandardCharsets.UTF_8)))
                 .isEqualTo("? Where messages are stored\n? Storage memory");
     }
 
     /** As seen with natscli v0.4.0 and {@code --colors yellow}. */
     @Test
-    void aSchemesColourIsThatOfIconAndFocus() throws Exception {
+    void colorSchemeAppliesToIconAndFocusedOption() throws Exception {
         TerminalPrompter prompter = new TerminalPrompter(
                 new DumbTerminal(new ByteArrayInputStream("\r".getBytes(StandardCharsets.UTF_8)), screen), true);
-        prompter.wear(PromptLook.of(Style.MODERN, ColorScheme.YELLOW, "lab"));
+        prompter.setTheme(PromptTheme.of(CliStyle.MODERN, ColorScheme.YELLOW, "lab"));
         prompter.select(PEERS);
         assertThat(screen.toString(StandardCharsets.UTF_8))
                 .contains(
@@ -89,17 +89,19 @@ class TerminalPrompterTest {
     }
 
     @Test
-    void confirmationTakesYesNoOrItsPreset() throws Exception {
-        assertThat(typing("y\r").confirm(new Prompter.Confirm("Really", false))).isTrue();
-        assertThat(typing("\r").confirm(new Prompter.Confirm("Really", false))).isFalse();
-        assertThat(typing("maybe\rn\r").confirm(new Prompter.Confirm("Really", true)))
+    void confirmationAcceptsYesNoOrTheDefault() throws Exception {
+        assertThat(prompterWithKeys("y\r").confirm(new Prompter.Confirm("Really", false)))
+                .isTrue();
+        assertThat(prompterWithKeys("\r").confirm(new Prompter.Confirm("Really", false)))
+                .isFalse();
+        assertThat(prompterWithKeys("maybe\rn\r").confirm(new Prompter.Confirm("Really", true)))
                 .isFalse();
     }
 
     @Test
     void controlCInterrupts() {
-        assertThatThrownBy(() -> typing("\u0003").select(PEERS))
-                .isInstanceOf(Prompter.UnansweredException.class)
+        assertThatThrownBy(() -> prompterWithKeys("\u0003").select(PEERS))
+                .isInstanceOf(Prompter.AbortedException.class)
                 .hasMessage("interrupt");
     }
 }

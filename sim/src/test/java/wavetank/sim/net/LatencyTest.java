@@ -66,7 +66,7 @@ class LatencyTest {
     }
 
     @Test
-    void exponentialHasItsLeastAndItsMean() {
+    void exponentialHasItsMinimumAndMean() {
         Latency latency = Latency.exponential(2_000, 10_000);
         assertThat(at(latency, 0)).isBetween(2_000L, 2_001L);
         assertThat(mean(latency)).isCloseTo(10_000, within(5.0));
@@ -83,7 +83,7 @@ class LatencyTest {
     }
 
     @Test
-    void quantilesAreJoinedByLines() {
+    void quantilesAreInterpolatedLinearly() {
         Latency latency = Latency.quantiles(List.of(100L, 200L, 1_000L));
         assertThat(at(latency, 0)).isEqualTo(100);
         assertThat(at(latency, 0.25)).isEqualTo(150);
@@ -93,10 +93,10 @@ class LatencyTest {
     }
 
     @Property(tries = 200)
-    void longerDelaysBelongToLargerBits(
+    void sampleIsMonotonicInRandomBits(
             @ForAll @LongRange(min = 1, max = 100_000) long median,
-            @ForAll @LongRange(min = 0, max = 1_000_000) long more) {
-        Latency latency = Latency.lognormal(median, median + more);
+            @ForAll @LongRange(min = 0, max = 1_000_000) long excess) {
+        Latency latency = Latency.lognormal(median, median + excess);
         for (long i = 1; i < SIZE; i++) {
             assertThat(latency.sample(i << SHIFT)).isGreaterThanOrEqualTo(latency.sample((i - 1) << SHIFT));
         }

@@ -37,7 +37,7 @@ import wavetank.core.api.StreamInfo;
  */
 final class CapturedReportsTest {
     private static final int CAPTURES = 553;
-    private static final int OBSERVATIONS = 80;
+    private static final int SYNTHETIC_CAPTURES = 80;
 
     /**
      * How much later than the answering server the client read its clock, tried one after the other; one delay must do for all ages of
@@ -57,46 +57,47 @@ final class CapturedReportsTest {
             "/oracle/03-reports-many-streams/002-stream-report-80cols");
 
     @Test
-    void allCapturesAreThere() {
+    void loadsAllCaptures() {
         TreeMap<String, Integer> counts = new TreeMap<>();
-        for (Capture capture : Capture.all()) {
+        for (ReportCapture capture : ReportCapture.all()) {
             counts.merge(capture.command() + ", " + capture.style().optionName(), 1, Integer::sum);
         }
-        System.out.println("captured reports compared: " + Capture.all().size() + " " + counts);
-        assertThat(Capture.all()).hasSize(CAPTURES);
-        assertThat(Capture.observations()).hasSize(OBSERVATIONS);
+        System.out.println("captured reports compared: " + ReportCapture.all().size() + " " + counts);
+        assertThat(ReportCapture.all()).hasSize(CAPTURES);
+        assertThat(ReportCapture.synthetic()).hasSize(SYNTHETIC_CAPTURES);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("captures")
-    void printsWhatTheRealToolPrinted(Capture capture) {
+    void matchesCapturedOutput(ReportCapture capture) {
         if (RANDOM_ORDER.contains(capture.name())) {
             assertThat(render(capture, Duration.ZERO).lines())
-                    .containsExactlyInAnyOrderElementsOf(capture.text().lines().toList());
+                    .containsExactlyInAnyOrderElementsOf(
+                            capture.output().lines().toList());
         } else if (TERMINAL_CAPTURES.contains(capture.name())) {
             assertThat(render(capture, Duration.ZERO).stripTrailing())
-                    .isEqualTo(capture.text().stripTrailing());
+                    .isEqualTo(capture.output().stripTrailing());
         } else {
-            assertThat(render(capture, clientDelay(capture))).isEqualTo(capture.text());
+            assertThat(render(capture, clientDelay(capture))).isEqualTo(capture.output());
         }
     }
 
     /** Made-up answers show what no captured server had: sources, pauses, domains, colours, ties, formats. */
     @ParameterizedTest(name = "{0}")
-    @MethodSource("observations")
-    void printsWhatTheRealToolMadeOfMadeUpAnswers(Capture capture) {
-        assertThat(render(capture, Duration.ZERO)).isEqualTo(capture.text());
+    @MethodSource("syntheticCaptures")
+    void matchesCapturedOutputForSyntheticResponses(ReportCapture capture) {
+        assertThat(render(capture, Duration.ZERO)).isEqualTo(capture.output());
     }
 
-    static List<Capture> observations() {
-        return Capture.observations();
+    static List<ReportCapture> syntheticCaptures() {
+        return ReportCapture.synthetic();
     }
 
     /** The delay that explains the ages; none where no delay does or no age depends on it. */
-    private static Duration clientDelay(Capture capture) {
-        if (printsAgesByItsOwnClock(capture)) {
+    private static Duration clientDelay(ReportCapture capture) {
+        if (usesClientClockForAges(capture)) {
             for (Duration delay : CLIENT_DELAYS) {
-                if (render(capture, delay).equals(capture.text())) {
+                if (render(capture, delay).equals(capture.output())) {
                     return delay;
                 }
             }
@@ -104,19 +105,19 @@ final class CapturedReportsTest {
         return Duration.ZERO;
     }
 
-    private static boolean printsAgesByItsOwnClock(Capture capture) {
+    private static boolean usesClientClockForAges(ReportCapture capture) {
         return switch (capture.command()) {
-            case "stream ls", "consumer info" -> capture.style() == Style.CLASSIC_UTF8;
-            case "server list" -> capture.style() != Style.MODERN;
+            case "stream ls", "consumer info" -> capture.style() == CliStyle.CLASSIC_UTF8;
+            case "server list" -> capture.style() != CliStyle.MODERN;
             default -> false;
         };
     }
 
-    static List<Capture> captures() {
-        return Capture.all();
+    static List<ReportCapture> captures() {
+        return ReportCapture.all();
     }
 
-    private static String render(Capture capture, Duration clientDelay) {
+    private static String render(ReportCapture capture, Duration clientDelay) {
         return switch (capture.command()) {
             case "stream info", "stream state" -> streamInfo(capture);
             case "stream report" -> streamReport(capture);
@@ -130,24 +131,24 @@ final class CapturedReportsTest {
         };
     }
 
-    private static String streamInfo(Capture capture) {
-        boolean stateOnly = capture.has("--state") || capture.command().equals("stream state");
-        return StreamInfoReport.render(info(capture), stateOnly, capture.context());
+    private static String streamInfo(ReportCapture capture) {
+        boolean stateOnly = capture.hasFlag("--state") || capture.command().equals("stream state");
+        return StreamInfoReport.render(lastStreamInfo(capture), stateOnly, capture.context());
     }
 
     /** The last that was asked for. */
-    private static StreamInfo info(Capture capture) {
-        List<ApiResponse.Stream> answers = capture.answers(ApiResponse.Stream.class);
-        return answers.get(answers.size() - 1).info();
+    private static StreamInfo lastStreamInfo(ReportCapture capture) {
+        List<ApiResponse.Stream> responses = capture.responses(ApiResponse.Stream.class);
+        return responses.get(responses.size() - 1).info();
     }
 
-    private static ApiResponse.StreamList streams(Capture capture, Duration clientDelay) {
+    private static ApiResponse.StreamList streams(ReportCapture capture, Duration clientDelay) {
         List<StreamInfo> streams = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         TreeMap<String, String> offline = new TreeMap<>();
-        for (ApiResponse.StreamList page : capture.answers(ApiResponse.StreamList.class)) {
+        for (ApiResponse.StreamList page : capture.responses(ApiResponse.StreamList.class)) {
             for (StreamInfo stream : page.streams()) {
-                streams.add(later(stream, clientDelay));
+                streams.add(withDelay(stream, clientDelay));
             }
             missing.addAll(page.missing());
             offline.putAll(page.offline());
@@ -155,95 +156,99 @@ final class CapturedReportsTest {
         return new ApiResponse.StreamList(new Page(streams.size(), 0, 256), streams, missing, offline);
     }
 
-    private static String streamReport(Capture capture) {
+    private static String streamReport(ReportCapture capture) {
         StreamReport.Sort sort = StreamReport.Sort.BYTES;
-        for (StreamReport.Sort each : StreamReport.Sort.values()) {
-            sort = capture.has("--" + each.name().toLowerCase(Locale.ROOT)) ? each : sort;
+        for (StreamReport.Sort candidate : StreamReport.Sort.values()) {
+            sort = capture.hasFlag("--" + candidate.name().toLowerCase(Locale.ROOT)) ? candidate : sort;
         }
         StreamReport.Options options = StreamReport.Options.DEFAULT
                 .sortedBy(sort)
-                .inCluster(capture.valueOf("--cluster"))
-                .withRaw(capture.has("--raw"))
-                .withRawSlip(true)
-                .withLeaders(capture.has("--leaders"));
+                .inCluster(capture.flagValue("--cluster"))
+                .withRaw(capture.hasFlag("--raw"))
+                .withOmitRawApiLevel(true)
+                .withLeaders(capture.hasFlag("--leaders"));
         return StreamReport.render(streams(capture, Duration.ZERO), options, capture.context());
     }
 
-    private static String streamList(Capture capture, Duration clientDelay) {
-        List<ApiResponse.StreamNames> names = capture.answers(ApiResponse.StreamNames.class);
-        if (capture.has("--names")) {
+    private static String streamList(ReportCapture capture, Duration clientDelay) {
+        List<ApiResponse.StreamNames> names = capture.responses(ApiResponse.StreamNames.class);
+        if (capture.hasFlag("--names")) {
             List<String> all = new ArrayList<>();
             names.forEach(page -> all.addAll(page.streams()));
             streams(capture, clientDelay)
                     .streams()
                     .forEach(stream -> all.add(stream.config().name()));
-            return StreamList.names(all);
+            return StreamListReport.renderNames(all);
         }
         if (!names.isEmpty()) {
             List<String> all = names.get(0).streams();
-            return all.isEmpty() ? "No Streams defined\n" : StreamList.plain(all, "");
+            return all.isEmpty() ? "No Streams defined\n" : StreamListReport.renderAsciiList(all, "");
         }
-        return StreamList.render(
-                streams(capture, clientDelay), capture.valueOf("--subject"), capture.has("--all"), capture.context());
+        return StreamListReport.render(
+                streams(capture, clientDelay),
+                capture.flagValue("--subject"),
+                capture.hasFlag("--all"),
+                capture.context());
     }
 
-    private static String consumerInfo(Capture capture, Duration clientDelay) {
-        List<ApiResponse.Consumer> answers = capture.answers(ApiResponse.Consumer.class);
-        ConsumerInfo info = later(answers.get(answers.size() - 1).info(), clientDelay);
-        return ConsumerInfoReport.render(info, capture.has("--state"), capture.context());
+    private static String consumerInfo(ReportCapture capture, Duration clientDelay) {
+        List<ApiResponse.Consumer> responses = capture.responses(ApiResponse.Consumer.class);
+        ConsumerInfo info = withDelay(responses.get(responses.size() - 1).info(), clientDelay);
+        return ConsumerInfoReport.render(info, capture.hasFlag("--state"), capture.context());
     }
 
     /** natscli 0.0.23 asks for each consumer once more after it has the list. */
-    private static ApiResponse.ConsumerList consumers(Capture capture) {
-        List<ApiResponse.ConsumerList> lists = capture.answers(ApiResponse.ConsumerList.class);
+    private static ApiResponse.ConsumerList consumers(ReportCapture capture) {
+        List<ApiResponse.ConsumerList> lists = capture.responses(ApiResponse.ConsumerList.class);
         if (lists.isEmpty()) {
             return new ApiResponse.ConsumerList(new Page(0, 0, 256), List.of(), List.of(), new TreeMap<>());
         }
         ApiResponse.ConsumerList list = lists.get(0);
-        List<ConsumerInfo> asked = new ArrayList<>();
-        capture.answers(ApiResponse.Consumer.class).forEach(answer -> asked.add(answer.info()));
-        return asked.isEmpty()
+        List<ConsumerInfo> refreshed = new ArrayList<>();
+        capture.responses(ApiResponse.Consumer.class).forEach(response -> refreshed.add(response.info()));
+        return refreshed.isEmpty()
                 ? list
-                : new ApiResponse.ConsumerList(list.page(), asked, list.missing(), list.offline());
+                : new ApiResponse.ConsumerList(list.page(), refreshed, list.missing(), list.offline());
     }
 
-    private static String consumerReport(Capture capture) {
-        StreamInfo info = info(capture);
-        ConsumerReport.Stream stream = new ConsumerReport.Stream(
+    private static String consumerReport(ReportCapture capture) {
+        StreamInfo info = lastStreamInfo(capture);
+        ConsumerReport.StreamSummary stream = new ConsumerReport.StreamSummary(
                 info.config().name(), info.state().consumerCount(), info.state().messages());
-        ConsumerReport.Options options = new ConsumerReport.Options(capture.has("--raw"), capture.has("--leaders"));
+        ConsumerReport.Options options =
+                new ConsumerReport.Options(capture.hasFlag("--raw"), capture.hasFlag("--leaders"));
         return ConsumerReport.render(stream, consumers(capture), options, capture.context());
     }
 
-    private static String consumerList(Capture capture) {
-        if (capture.style() == Style.MODERN) {
-            return ConsumerList.render(capture.arguments().get(2), consumers(capture), capture.context());
+    private static String consumerList(ReportCapture capture) {
+        if (capture.style() == CliStyle.MODERN) {
+            return ConsumerListReport.render(capture.arguments().get(2), consumers(capture), capture.context());
         }
         List<String> names = new ArrayList<>();
-        capture.answers(ApiResponse.ConsumerNames.class).forEach(page -> names.addAll(page.consumers()));
-        return ConsumerList.plain(capture.arguments().get(2), names);
+        capture.responses(ApiResponse.ConsumerNames.class).forEach(page -> names.addAll(page.consumers()));
+        return ConsumerListReport.renderNames(capture.arguments().get(2), names);
     }
 
-    private static String serverReport(Capture capture) {
+    private static String serverReport(ReportCapture capture) {
         List<ApiResponse.Jsz> replies = new ArrayList<>();
-        for (ApiResponse.Jsz reply : capture.answers(ApiResponse.Jsz.class)) {
-            replies.add(capture.style() == Style.CLASSIC ? asReadBy0023(reply) : reply);
+        for (ApiResponse.Jsz reply : capture.responses(ApiResponse.Jsz.class)) {
+            replies.add(capture.style() == CliStyle.CLASSIC ? asReadBy0023(reply) : reply);
         }
         String last = capture.arguments().get(capture.arguments().size() - 1);
         if (last.matches("\\d+")) {
             replies = replies.subList(0, Integer.parseInt(last));
         }
         JetStreamReport.Options options = JetStreamReport.Options.DEFAULT
-                .forAccount(capture.valueOf("--account"))
-                .sortedBy(sort(capture.valueOf("--sort")))
-                .withCompact(!capture.has("--no-compact"))
-                .withLeaders(capture.has("--leaders"))
-                .withReverse(capture.has("--reverse"))
-                .withFiltered(capture.has("--cluster"));
+                .forAccount(capture.flagValue("--account"))
+                .sortedBy(parseSort(capture.flagValue("--sort")))
+                .withCompact(!capture.hasFlag("--no-compact"))
+                .withLeaders(capture.hasFlag("--leaders"))
+                .withReverse(capture.hasFlag("--reverse"))
+                .withFiltered(capture.hasFlag("--cluster"));
         return JetStreamReport.render(replies, options, capture.context());
     }
 
-    private static JetStreamReport.Sort sort(String name) {
+    private static JetStreamReport.Sort parseSort(String name) {
         return switch (name) {
             case "", "cluster" -> JetStreamReport.Sort.CLUSTER;
             case "name" -> JetStreamReport.Sort.NAME;
@@ -260,44 +265,46 @@ final class CapturedReportsTest {
     }
 
     /** The waiting time of each answer is taken from the text, to the digits shown there; equal ones grow in order of arrival. */
-    private static String serverList(Capture capture, Duration clientDelay) {
-        List<ServerReply> replies = new ArrayList<>();
-        for (ApiResponse.Statsz answer : capture.answers(ApiResponse.Statsz.class)) {
-            long rtt = shownRtt(capture, answer.server().name());
-            boolean exact = capture.style() == Style.CLASSIC;
-            replies.add(new ServerReply(later(answer, clientDelay), exact ? rtt : rtt + replies.size()));
+    private static String serverList(ReportCapture capture, Duration clientDelay) {
+        List<PingReply> replies = new ArrayList<>();
+        for (ApiResponse.Statsz response : capture.responses(ApiResponse.Statsz.class)) {
+            long rtt = capturedRtt(capture, response.server().name());
+            boolean exact = capture.style() == CliStyle.CLASSIC;
+            replies.add(new PingReply(withDelay(response, clientDelay), exact ? rtt : rtt + replies.size()));
         }
-        ServerList.Options options = new ServerList.Options(
-                listSort(capture.valueOf("--sort")), capture.has("--reverse"), !capture.has("--no-compact"));
-        return ServerList.render(replies, options, capture.context());
+        ServerListReport.Options options = new ServerListReport.Options(
+                parseListSort(capture.flagValue("--sort")),
+                capture.hasFlag("--reverse"),
+                !capture.hasFlag("--no-compact"));
+        return ServerListReport.render(replies, options, capture.context());
     }
 
-    private static ServerList.Sort listSort(String name) {
+    private static ServerListReport.Sort parseListSort(String name) {
         return switch (name) {
-            case "name" -> ServerList.Sort.NAME;
-            case "cluster" -> ServerList.Sort.CLUSTER;
-            case "conns" -> ServerList.Sort.CONNECTIONS;
-            case "subs" -> ServerList.Sort.SUBSCRIPTIONS;
-            case "routes" -> ServerList.Sort.ROUTES;
-            case "mem" -> ServerList.Sort.MEMORY;
-            case "cpu" -> ServerList.Sort.CPU;
-            case "slow" -> ServerList.Sort.SLOW;
-            case "uptime" -> ServerList.Sort.UPTIME;
-            case "", "rtt" -> ServerList.Sort.RTT;
+            case "name" -> ServerListReport.Sort.NAME;
+            case "cluster" -> ServerListReport.Sort.CLUSTER;
+            case "conns" -> ServerListReport.Sort.CONNECTIONS;
+            case "subs" -> ServerListReport.Sort.SUBSCRIPTIONS;
+            case "routes" -> ServerListReport.Sort.ROUTES;
+            case "mem" -> ServerListReport.Sort.MEMORY;
+            case "cpu" -> ServerListReport.Sort.CPU;
+            case "slow" -> ServerListReport.Sort.SLOW;
+            case "uptime" -> ServerListReport.Sort.UPTIME;
+            case "", "rtt" -> ServerListReport.Sort.RTT;
             default -> throw new AssertionError(name);
         };
     }
 
-    private static long shownRtt(Capture capture, String server) {
+    private static long capturedRtt(ReportCapture capture, String server) {
         Matcher row = Pattern.compile("(?m)^[│|] " + Pattern.quote(server) + " .* ([0-9.]+)(ms|µs|s) +[│|]$")
-                .matcher(capture.text());
+                .matcher(capture.output());
         assertThat(row.find()).as("row of %s", server).isTrue();
         double unit = row.group(2).equals("ms") ? 1e6 : row.group(2).equals("s") ? 1e9 : 1e3;
         return Math.round(Double.parseDouble(row.group(1)) * unit);
     }
 
-    private static ApiResponse.Statsz later(ApiResponse.Statsz answer, Duration delay) {
-        ServerInfo server = answer.server();
+    private static ApiResponse.Statsz withDelay(ApiResponse.Statsz response, Duration delay) {
+        ServerInfo server = response.server();
         return new ApiResponse.Statsz(
                 new ServerInfo(
                         server.name(),
@@ -311,10 +318,10 @@ final class CapturedReportsTest {
                         server.flags(),
                         server.seq(),
                         server.time().plus(delay)),
-                answer.stats());
+                response.stats());
     }
 
-    private static StreamInfo later(StreamInfo info, Duration delay) {
+    private static StreamInfo withDelay(StreamInfo info, Duration delay) {
         return new StreamInfo(
                 info.config(),
                 info.created(),
@@ -327,7 +334,7 @@ final class CapturedReportsTest {
                 info.ts().plus(delay));
     }
 
-    private static ConsumerInfo later(ConsumerInfo info, Duration delay) {
+    private static ConsumerInfo withDelay(ConsumerInfo info, Duration delay) {
         Instant ts = info.ts().plus(delay);
         return new ConsumerInfo(
                 info.streamName(),

@@ -67,15 +67,15 @@ final class HumanizeTest {
                 "9223372036854775807|never",
                 "-5000000000|-5s"
             })
-    void printsDurationsLikeTheModernTool(long nanos, String text) {
-        assertThat(Humanize.duration(Style.MODERN, nanos)).isEqualTo(text);
+    void formatsDurationsInModernStyle(long nanos, String text) {
+        assertThat(Humanize.duration(CliStyle.MODERN, nanos)).isEqualTo(text);
     }
 
     @Test
     void countsYearsOf365Days() {
         long day = DAY_SECONDS * 1_000_000_000;
-        assertThat(Humanize.duration(Style.MODERN, 364 * day)).isEqualTo("364d0h0m0s");
-        assertThat(Humanize.duration(Style.MODERN, 365 * day)).isEqualTo("1y0d0h0m0s");
+        assertThat(Humanize.duration(CliStyle.MODERN, 364 * day)).isEqualTo("364d0h0m0s");
+        assertThat(Humanize.duration(CliStyle.MODERN, 365 * day)).isEqualTo("1y0d0h0m0s");
     }
 
     @ParameterizedTest
@@ -90,10 +90,10 @@ final class HumanizeTest {
                 "93784000000000|1d2h3m4s",
                 "9223372036854775807|never"
             })
-    void printsDurationsLikeTheClassicTool(long nanos, String text) {
-        assertThat(Humanize.duration(Style.CLASSIC, nanos)).isEqualTo(text);
-        assertThat(Humanize.duration(Style.CLASSIC_UTF8, nanos)).isEqualTo(text);
-        assertThat(Humanize.duration(Style.DOCS, nanos)).isEqualTo(text);
+    void formatsDurationsInClassicStyles(long nanos, String text) {
+        assertThat(Humanize.duration(CliStyle.CLASSIC, nanos)).isEqualTo(text);
+        assertThat(Humanize.duration(CliStyle.CLASSIC_UTF8, nanos)).isEqualTo(text);
+        assertThat(Humanize.duration(CliStyle.DOCS, nanos)).isEqualTo(text);
     }
 
     @ParameterizedTest
@@ -127,12 +127,12 @@ final class HumanizeTest {
     @CsvSource(
             delimiter = '|',
             value = {"1234.5678|1,234.567", "1|1", "2.5|2.5", "-0.5|-0.5", "1e6|1,000,000"})
-    void cutsDecimalsRatherThanRounding(double value, String text) {
+    void truncatesDecimals(double value, String text) {
         assertThat(Humanize.commas(value)).isEqualTo(text);
     }
 
     @Test
-    void printsTimesInTheReadersZone() {
+    void formatsTimesInTheGivenZone() {
         Instant time = Instant.parse("2021-02-05T11:07:34.9Z");
         ZoneId berlin = ZoneId.of("Europe/Berlin");
         assertThat(Humanize.localTime(time, berlin)).isEqualTo("2021-02-05 12:07:34");
@@ -142,14 +142,15 @@ final class HumanizeTest {
     }
 
     @Test
-    void neverIsTheAgeOfTheZeroTime() {
-        assertThat(Humanize.between(ApiTime.ZERO, Given.NOW)).isEqualTo(Humanize.NEVER);
-        assertThat(Humanize.between(Given.NOW, Given.NOW)).isZero();
+    void ageOfTheZeroTimeIsNever() {
+        assertThat(Humanize.nanosBetween(ApiTime.ZERO, ReportFixtures.NOW)).isEqualTo(Humanize.NEVER);
+        assertThat(Humanize.nanosBetween(ReportFixtures.NOW, ReportFixtures.NOW))
+                .isZero();
     }
 
     /** Reading the groups back gives the number. */
     @Property
-    void commasOnlyGroup(@ForAll long value) {
+    void commasPreserveTheDigits(@ForAll long value) {
         String text = Humanize.commas(value);
         assertThat(text.replace(",", "")).isEqualTo(Long.toString(value));
         assertThat(text).matches("-?\\d{1,3}(,\\d{3})*");

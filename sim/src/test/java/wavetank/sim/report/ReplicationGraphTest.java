@@ -12,31 +12,32 @@ import wavetank.core.api.StreamSource;
 /** The graph of {@code stream report --dot}, as natscli v0.4.0 wrote it of such streams. */
 class ReplicationGraphTest {
     private static StreamInfo stream(StreamConfig.Builder config) {
-        return Given.stream(config.build(), Given.state(0, 0, 0, 0), Given.cluster("c1", "n1-c1"));
+        return ReportFixtures.stream(
+                config.build(), ReportFixtures.state(0, 0, 0, 0), ReportFixtures.cluster("c1", "n1-c1"));
     }
 
     private static StreamConfig.Builder mirror(String name, String origin) {
-        StreamConfig.Builder config = Given.config(name);
+        StreamConfig.Builder config = ReportFixtures.config(name);
         config.mirror = StreamSource.of(origin);
         return config;
     }
 
     private static StreamConfig.Builder sourcing(String name, String... origins) {
-        StreamConfig.Builder config = Given.config(name);
+        StreamConfig.Builder config = ReportFixtures.config(name);
         config.sources = List.of(origins).stream().map(StreamSource::of).toList();
         return config;
     }
 
     private static String dot(ApiResponse.StreamList streams) {
-        return StreamReport.dot(streams, StreamReport.Options.DEFAULT);
+        return StreamReport.renderDot(streams, StreamReport.Options.DEFAULT);
     }
 
     @Test
     void mirrorsAndSourcesAreEdgesFromTheirOrigins() {
-        ApiResponse.StreamList streams = Given.streams(
+        ApiResponse.StreamList streams = ReportFixtures.streams(
                 stream(mirror("MIR", "ORDERS_2")),
-                stream(Given.config("ORDERS_0")),
-                stream(Given.config("ORDERS_2")),
+                stream(ReportFixtures.config("ORDERS_0")),
+                stream(ReportFixtures.config("ORDERS_2")),
                 stream(sourcing("SRC", "ORDERS_2", "ORDERS_0")));
         assertThat(dot(streams).replace("\t", "    "))
                 .isEqualTo(
@@ -57,6 +58,7 @@ class ReplicationGraphTest {
 
     @Test
     void streamsThatDoNotReplicateHaveNoGraph() {
-        assertThat(dot(Given.streams(stream(Given.config("ORDERS"))))).isEmpty();
+        assertThat(dot(ReportFixtures.streams(stream(ReportFixtures.config("ORDERS")))))
+                .isEmpty();
     }
 }

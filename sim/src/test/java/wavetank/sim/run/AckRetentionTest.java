@@ -8,10 +8,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams that keep a message only as long as a consumer needs it. The figures are those of nats-server 2.14.5 for the same commands. */
 final class AckRetentionTest {
-    private static final String STATE_OF_JOBS = "nats stream info JOBS --state";
-    private static final String INFO_OF_W = "nats consumer info JOBS W";
+    private static final String JOBS_STATE_COMMAND = "nats stream info JOBS --state";
+    private static final String CONSUMER_INFO_COMMAND = "nats consumer info JOBS W";
 
-    private static String scene(String stream, String timeline) {
+    private static String scenario(String stream, String timeline) {
         return """
                 scenario: messages that are acknowledged go
                 clusters: [{name: C1, servers: 3}]
@@ -24,15 +24,15 @@ final class AckRetentionTest {
                 .formatted(stream, timeline.indent(2));
     }
 
-    private static String jobs(int replicas, String rest) {
-        return "{name: JOBS, subjects: [jobs.*], replicas: %d, %s}".formatted(replicas, rest);
+    private static String jobs(int replicas, String settings) {
+        return "{name: JOBS, subjects: [jobs.*], replicas: %d, %s}".formatted(replicas, settings);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void workQueueKeepsOnlyWhatIsNotAcknowledged(int replicas) {
-        Play play = Play.of(
-                scene(
+    void workQueueKeepsOnlyUnacknowledgedMessages(int replicas) {
+        CompletedRun outcome = CompletedRun.run(
+                scenario(
                         jobs(
                                 replicas,
                                 "retention: workqueue, messages: 10 x 10B, consumers: [{name: W, ack: explicit, replicas: %d}]"
@@ -41,9 +41,9 @@ final class AckRetentionTest {
                 - {at: 1s, show: nats consumer next JOBS W --count 5 --ack}
                 - {after: 2s, show: nats stream info JOBS --state}
                 """));
-        assertThat(play.unmet()).isEmpty();
-        assertThat(messages(play, 1)).isEqualTo("Messages: 5");
-        assertThat(play.lines(STATE_OF_JOBS, "First Sequence:"))
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(messages(outcome, 1)).isEqualTo("Messages: 5");
+        assertThat(outcome.lines(JOBS_STATE_COMMAND, "First Sequence:"))
                 .singleElement()
                 .asString()
                 .contains(": 6 @");
@@ -51,9 +51,9 @@ final class AckRetentionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void whatAConsumerWithoutAcknowledgmentsHasGivenOutGoes(int replicas) {
-        Play play = Play.of(
-                scene(
+    void messagesDeliveredWithAckNoneAreRemoved(int replicas) {
+        CompletedRun outcome = CompletedRun.run(
+                scenario(
                         jobs(
                                 replicas,
                                 "retention: interest, consumers: [{name: W, ack: none, replicas: %d}]"
@@ -63,31 +63,31 @@ final class AckRetentionTest {
                 - {show: nats consumer next JOBS W --count 1}
                 - {after: 1s, show: nats stream info JOBS --state}
                 """));
-        assertThat(play.unmet()).isEmpty();
-        assertThat(messages(play, 1)).isEqualTo("Messages: 2");
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(messages(outcome, 1)).isEqualTo("Messages: 2");
     }
 
     /** Its consumers are there first: nobody else would keep them. */
     @Test
-    void interestStreamBeginsWithItsMessages() {
-        Play play = Play.of(scene(
+    void interestStreamKeepsItsInitialMessages() {
+        CompletedRun outcome = CompletedRun.run(scenario(
                 jobs(3, "retention: interest, messages: 10 x 10B, consumers: [{name: W}]"),
                 "- {at: 1s, show: nats stream info JOBS --state}"));
-        assertThat(messages(play, 1)).isEqualTo("Messages: 10");
+        assertThat(messages(outcome, 1)).isEqualTo("Messages: 10");
     }
 
     @Test
-    void messageThatTakesThePlaceOfAllOthersMovesConsumersOn() {
-        Play play = Play.of(
-                scene(
+    void rollupAdvancesConsumerAckFloor() {
+        CompletedRun outcome = CompletedRun.run(
+                scenario(
                         jobs(3, "allow_rollup_hdrs: yes, consumers: [{name: W}]"),
                         """
                 - {at: 1s, run: nats publish jobs.a one --count 3 --jetstream --quiet}
                 - {run: 'nats publish jobs.a all -H Nats-Rollup:all --jetstream --quiet'}
                 - {after: 1s, show: nats consumer info JOBS W}
                 """));
-        assertThat(play.unmet()).isEmpty();
-        assertThat(play.lines(INFO_OF_W, "Acknowledgment Floor:"))
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(outcome.lines(CONSUMER_INFO_COMMAND, "Acknowledgment Floor:"))
                 .singleElement()
                 .asString()
                 .contains("Consumer sequence: 0 Stream sequence: 3");
@@ -95,9 +95,9 @@ final class AckRetentionTest {
 
     /** As the real server, a replica that starts again knows its consumers from its disk; the meta group may tell of the last one only later. */
     @Test
-    void replicaThatComesBackKeepsWhatItsConsumersWant() {
+    void restartedReplicaKeepsMessagesWithConsumerInterest() {
         for (int seed = 1; seed <= 5; seed++) {
-            Play play = Play.of(
+            CompletedRun outcome = CompletedRun.run(
                     """
                     scenario: a replica of an interest stream comes back while messages come
                     servers: 3
@@ -108,14 +108,14 @@ final class AckRetentionTest {
                     expect: ['replicas of S: equal', S has at least 60 messages]
                     """,
                     seed);
-            assertThat(play.unmet()).as("seed %s", seed).isEmpty();
+            assertThat(outcome.failures()).as("seed %s", seed).isEmpty();
         }
     }
 
     @Test
-    void acknowledgmentsThatComeWhileNobodyLeadsTheStreamCountLater() {
-        Play play = Play.of(
-                scene(
+    void acksReceivedWhileStreamIsLeaderlessTakeEffectLater() {
+        CompletedRun outcome = CompletedRun.run(
+                scenario(
                         jobs(
                                 3,
                                 "retention: workqueue, leader: n1-c1, messages: 10 x 10B, consumers: [{name: W, ack: explicit, leader: n2-c1}]"),
@@ -126,15 +126,15 @@ final class AckRetentionTest {
                 - {after: 150s, show: nats stream info JOBS --state}
                 - {start: n1-c1}
                 """));
-        assertThat(play.unmet()).isEmpty();
-        assertThat(messages(play, 1)).isEqualTo("Messages: 10");
-        assertThat(messages(play, 2)).isEqualTo("Messages: 5");
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(messages(outcome, 1)).isEqualTo("Messages: 10");
+        assertThat(messages(outcome, 2)).isEqualTo("Messages: 5");
     }
 
     @Test
-    void messageThatIsGivenUpStaysInTheQueueAndHoldsTheFloor() {
-        Play play = Play.of(
-                scene(
+    void messageExceedingMaxDeliverStaysInQueueAndHoldsAckFloor() {
+        CompletedRun outcome = CompletedRun.run(
+                scenario(
                         jobs(
                                 3,
                                 "retention: workqueue, messages: 6 x 10B, consumers: [{name: W, ack: explicit, max deliver: 1, ack wait: 1s}]"),
@@ -144,18 +144,18 @@ final class AckRetentionTest {
                 - {after: 2s, show: nats stream info JOBS --state}
                 - {show: nats consumer info JOBS W}
                 """));
-        assertThat(play.unmet()).isEmpty();
-        assertThat(messages(play, 1)).isEqualTo("Messages: 3");
-        assertThat(play.lines(STATE_OF_JOBS, "First Sequence:"))
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(messages(outcome, 1)).isEqualTo("Messages: 3");
+        assertThat(outcome.lines(JOBS_STATE_COMMAND, "First Sequence:"))
                 .singleElement()
                 .asString()
                 .contains(": 1 @");
     }
 
     @Test
-    void givingUpWhilePullsWaitTakesOneEntryNotAStormOfThem() {
-        Play play = Play.of(
-                scene(
+    void exceedingMaxDeliverWithWaitingPullsProposesOneEntry() {
+        CompletedRun outcome = CompletedRun.run(
+                scenario(
                         jobs(
                                 3,
                                 "messages: 1 x 10B, consumers: [{name: W, ack: explicit, max deliver: 1, ack wait: 2s, leader: n2-c1}]"),
@@ -164,21 +164,24 @@ final class AckRetentionTest {
                 - {after: 1s, show: nats consumer next JOBS W --count 1 --wait 10s --no-ack}
                 - {after: 2s, show: nats consumer info JOBS W}
                 """));
-        assertThat(play.lines(INFO_OF_W, "Leader:")).singleElement().asString().contains("n2-c1");
-        assertThat(play.lines(INFO_OF_W, "Outstanding Acks:"))
+        assertThat(outcome.lines(CONSUMER_INFO_COMMAND, "Leader:"))
+                .singleElement()
+                .asString()
+                .contains("n2-c1");
+        assertThat(outcome.lines(CONSUMER_INFO_COMMAND, "Outstanding Acks:"))
                 .singleElement()
                 .asString()
                 .contains(": 0 out of");
-        assertThat(play.lines(INFO_OF_W, "Acknowledgment Floor:"))
+        assertThat(outcome.lines(CONSUMER_INFO_COMMAND, "Acknowledgment Floor:"))
                 .singleElement()
                 .asString()
                 .contains("Consumer sequence: 0 Stream sequence: 0");
     }
 
     @Test
-    void interestStreamWaitsForAllConsumersThatWantTheMessage() {
-        Play play = Play.of(
-                scene(
+    void interestStreamWaitsForAllInterestedConsumers() {
+        CompletedRun outcome = CompletedRun.run(
+                scenario(
                         jobs(
                                 3,
                                 "retention: interest, consumers: [{name: A, filter: jobs.a}, {name: B, filter: jobs.>}]"),
@@ -196,19 +199,19 @@ final class AckRetentionTest {
                 - {run: nats consumer rm JOBS A --force}
                 - {after: 1s, show: nats stream info JOBS --state}
                 """));
-        assertThat(play.unmet()).isEmpty();
-        assertThat(messages(play, 1)).isEqualTo("Messages: 6");
-        assertThat(messages(play, 2)).as("jobs.b is for B only").isEqualTo("Messages: 4");
-        assertThat(messages(play, 3)).as("A has acknowledged two").isEqualTo("Messages: 2");
-        assertThat(messages(play, 4)).as("nobody wants jobs.b any more").isEqualTo("Messages: 2");
-        assertThat(messages(play, 5)).as("nobody wants anything").isEqualTo("Messages: 0");
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(messages(outcome, 1)).isEqualTo("Messages: 6");
+        assertThat(messages(outcome, 2)).as("jobs.b is for B only").isEqualTo("Messages: 4");
+        assertThat(messages(outcome, 3)).as("A has acknowledged two").isEqualTo("Messages: 2");
+        assertThat(messages(outcome, 4)).as("nobody wants jobs.b any more").isEqualTo("Messages: 2");
+        assertThat(messages(outcome, 5)).as("nobody wants anything").isEqualTo("Messages: 0");
     }
 
     /** In a cluster, a change may let consumers of a work queue overlap. */
     @Test
-    void workQueueWaitsForAllConsumersThatWantTheMessage() {
-        Play play = Play.of(
-                scene(
+    void workQueueWaitsForAllInterestedConsumers() {
+        CompletedRun outcome = CompletedRun.run(
+                scenario(
                         jobs(
                                 3,
                                 "retention: workqueue, consumers: [{name: A, filter: jobs.a}, {name: B, filter: jobs.b}]"),
@@ -220,15 +223,15 @@ final class AckRetentionTest {
                 - {show: nats consumer next JOBS B --count 1 --ack}
                 - {after: 1s, show: nats stream info JOBS --state}
                 """));
-        assertThat(play.unmet()).isEmpty();
-        assertThat(messages(play, 1)).as("B has not acknowledged").isEqualTo("Messages: 1");
-        assertThat(messages(play, 2)).isEqualTo("Messages: 0");
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(messages(outcome, 1)).as("B has not acknowledged").isEqualTo("Messages: 1");
+        assertThat(messages(outcome, 2)).isEqualTo("Messages: 0");
     }
 
     @Test
-    void manyMessagesThatNobodyWantsAnyMoreDoNotOverrunTheLeader() {
-        Play play = Play.of(
-                scene(
+    void bulkRemovalAfterInterestEndsDoesNotOverloadLeader() {
+        CompletedRun outcome = CompletedRun.run(
+                scenario(
                         jobs(3, "retention: interest, leader: n1-c1, consumers: [{name: A}]"),
                         """
                 - {at: 1s, run: nats publish jobs.a one --count 25000 --quiet}
@@ -237,21 +240,21 @@ final class AckRetentionTest {
                 - {after: 5s, show: nats stream info JOBS --state}
                 - {show: nats stream info JOBS}
                 """));
-        assertThat(play.unmet()).isEmpty();
-        assertThat(messages(play, 1)).isEqualTo("Messages: 25,000");
-        assertThat(messages(play, 2)).isEqualTo("Messages: 0");
-        assertThat(play.lines("nats stream info JOBS", "Leader:"))
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(messages(outcome, 1)).isEqualTo("Messages: 25,000");
+        assertThat(messages(outcome, 2)).isEqualTo("Messages: 0");
+        assertThat(outcome.lines("nats stream info JOBS", "Leader:"))
                 .singleElement()
                 .asString()
                 .contains("n1-c1");
     }
 
-    private static String messages(Play play, int run) {
-        return state(play, run, "Messages:");
+    private static String messages(CompletedRun outcome, int run) {
+        return state(outcome, run, "Messages:");
     }
 
-    private static String state(Play play, int run, String label) {
-        return play.output(run, STATE_OF_JOBS)
+    private static String state(CompletedRun outcome, int run, String label) {
+        return outcome.output(run, JOBS_STATE_COMMAND)
                 .lines()
                 .map(String::strip)
                 .filter(l -> l.startsWith(label))

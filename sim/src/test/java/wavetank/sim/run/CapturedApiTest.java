@@ -11,49 +11,50 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every captured request, made again of simulated servers in the same state, has the captured answer, field by field but for what {@link
- * Differences} masks. What is not equal is in {@code exchanges/differences.txt} with its reason, and nothing else is there. Seeds are those
+ * JsonDiff} masks. What is not equal is in {@code exchanges/differences.txt} with its reason, and nothing else is there. Seeds are those
  * that agree best with what was left to chance; leaders and placements that were are told by the sessions.
  */
 final class CapturedApiTest {
     /** Of a hundred fields. */
-    private static final double EQUAL_AT_LEAST = 99;
+    private static final double MIN_EQUAL_PERCENT = 99;
 
     static final Map<String, Long> SEEDS = seeds();
 
     @Test
-    void answersAreEqualFieldByField() {
-        List<Known> known = known();
+    void responsesMatchFieldByField() {
+        List<KnownDifference> known = loadKnownDifferences();
         List<String> unknown = new ArrayList<>();
         int fields = 0;
         int different = 0;
-        for (Map.Entry<String, Long> each : SEEDS.entrySet()) {
-            ExchangeSession played = ExchangeSession.play(each.getKey(), each.getValue());
-            Differences d = played.differences();
-            fields += d.fields();
-            different += d.found().size();
-            print(each.getKey(), played, d.fields(), d.found().size());
-            for (String found : d.found()) {
-                String text = each.getKey().substring(0, 2) + "/" + found;
+        for (Map.Entry<String, Long> entry : SEEDS.entrySet()) {
+            ExchangeReplay session = ExchangeReplay.replay(entry.getKey(), entry.getValue());
+            JsonDiff diff = session.differences();
+            fields += diff.fieldCount();
+            different += diff.differences().size();
+            print(entry.getKey(), session, diff.fieldCount(), diff.differences().size());
+            for (String difference : diff.differences()) {
+                String text = entry.getKey().substring(0, 2) + "/" + difference;
                 if (known.stream().noneMatch(k -> k.covers(text))) {
                     unknown.add(text);
                 }
             }
         }
-        System.out.printf("all: %d of %d fields differ, %.2f %% equal%n", different, fields, equal(fields, different));
+        System.out.printf(
+                "all: %d of %d fields differ, %.2f %% equal%n", different, fields, equalPercent(fields, different));
         assertThat(unknown).as("differences without a reason").isEmpty();
         assertThat(known.stream().filter(k -> !k.used).map(k -> k.pattern))
                 .as("reasons without a difference")
                 .isEmpty();
-        assertThat(equal(fields, different)).isGreaterThanOrEqualTo(EQUAL_AT_LEAST);
+        assertThat(equalPercent(fields, different)).isGreaterThanOrEqualTo(MIN_EQUAL_PERCENT);
     }
 
-    private static void print(String folder, ExchangeSession played, int fields, int different) {
+    private static void print(String folder, ExchangeReplay session, int fields, int different) {
         System.out.printf(
                 "%-40s %4d exchanges, %6d fields, %4d different, %.2f %% equal%n",
-                folder, played.exchanges(), fields, different, equal(fields, different));
+                folder, session.exchangeCount(), fields, different, equalPercent(fields, different));
     }
 
-    private static double equal(int fields, int different) {
+    private static double equalPercent(int fields, int different) {
         return 100.0 * (fields - different) / fields;
     }
 
@@ -78,11 +79,11 @@ final class CapturedApiTest {
     // ---- differences with a reason
 
     /** Lines that a regular expression finds, and why they are there. */
-    private static final class Known {
+    private static final class KnownDifference {
         final Pattern pattern;
         boolean used;
 
-        Known(String pattern) {
+        KnownDifference(String pattern) {
             this.pattern = Pattern.compile(pattern);
         }
 
@@ -94,11 +95,11 @@ final class CapturedApiTest {
     }
 
     /** A reason begins with {@code # }; the patterns that it explains follow. */
-    private static List<Known> known() {
-        return Files.resource("exchanges/differences.txt")
+    private static List<KnownDifference> loadKnownDifferences() {
+        return RunResources.resource("exchanges/differences.txt")
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .map(Known::new)
+                .map(KnownDifference::new)
                 .toList();
     }
 }

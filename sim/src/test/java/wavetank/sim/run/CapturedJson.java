@@ -14,24 +14,24 @@ final class CapturedJson {
 
     /** A captured answer as it went over the wire, without the blanks that the capture added. */
     static String compact(String resource) {
-        return MAPPER.readTree(Files.resource(resource)).toString();
+        return MAPPER.readTree(RunResources.resource(resource)).toString();
     }
 
     /** An answer without the top-level fields that differ from run to run; its other fields in order. */
-    static String without(List<String> fields, JsonNode answer) {
-        ObjectNode copy = (ObjectNode) answer.deepCopy();
+    static String without(List<String> fields, JsonNode response) {
+        ObjectNode copy = (ObjectNode) response.deepCopy();
         copy.remove(fields);
         return copy.toPrettyString();
     }
 
     /** All values of a text, as an array. */
-    static JsonNode lines(String json) {
+    static JsonNode parseAll(String json) {
         List<JsonNode> all = new ArrayList<>();
         MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(json).forEachRemaining(all::add);
-        return Captures.array(all);
+        return CaptureFiles.array(all);
     }
 
-    static JsonNode tree(String json) {
+    static JsonNode parse(String json) {
         return MAPPER.readTree(json);
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.scenario.Scenario;
 
 /** The same seed makes the same run, to the byte, wherever it runs; another seed makes another. */
@@ -23,20 +23,21 @@ final class DeterminismTest {
     private static final long SEED = 7;
 
     /** The run that most tests compare with. */
-    private static final String USUAL = here(FILE, SEED);
+    private static final String BASELINE = runInThisJvm(FILE, SEED);
 
-    private static String here(String file, long seed) {
-        return Fingerprint.of(Files.scenario(file), seed, Style.MODERN).text();
+    private static String runInThisJvm(String file, long seed) {
+        return RunFingerprint.of(RunResources.scenario(file), seed, CliStyle.MODERN)
+                .text();
     }
 
     /** What the run prints in a JVM of its own, started with these options. */
-    private static String elsewhere(String file, String... options) throws IOException, InterruptedException {
+    private static String runInNewJvm(String file, String... options) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of(options));
         command.add("-cp");
         command.add(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
-        command.addAll(List.of(RunInAnotherJvm.class.getName(), file, Long.toString(SEED), Style.MODERN.name()));
+        command.addAll(List.of(FingerprintMain.class.getName(), file, Long.toString(SEED), CliStyle.MODERN.name()));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -47,31 +48,31 @@ final class DeterminismTest {
     }
 
     @Test
-    void sameSeedIsTheSameRunTwiceInOneJvm() {
-        assertThat(here(FILE, SEED)).isEqualTo(USUAL);
+    void sameSeedProducesSameRunInOneJvm() {
+        assertThat(runInThisJvm(FILE, SEED)).isEqualTo(BASELINE);
     }
 
     @Test
-    void anotherSeedIsAnotherRun() {
-        assertThat(here(FILE, SEED + 1)).isNotEqualTo(USUAL);
+    void differentSeedProducesDifferentRun() {
+        assertThat(runInThisJvm(FILE, SEED + 1)).isNotEqualTo(BASELINE);
     }
 
     /** What is found while a run settles is found again by the command that is printed with it. */
     @Test
-    void stopWhileItSettlesIsNone() {
-        Scenario scenario = Files.scenario("jetstream/B48-idempotent-create.yaml");
+    void stopTimeDuringSettlingIsIgnored() {
+        Scenario scenario = RunResources.scenario("jetstream/B48-idempotent-create.yaml");
         assertThat(result(scenario, OptionalLong.of(MINUTE * 5))).isEqualTo(result(scenario, OptionalLong.empty()));
         assertThat(result(scenario, OptionalLong.of(MILLISECOND)).virtualMicros())
                 .isEqualTo(MILLISECOND);
     }
 
     private static RunResult result(Scenario scenario, OptionalLong until) {
-        return new ScenarioRun(scenario, SEED, Style.MODERN, new Silence()).run(until);
+        return new ScenarioRun(scenario, SEED, CliStyle.MODERN, new NoOpOutput()).run(until);
     }
 
     @Test
     void languageCharsetTimeZoneAndHashCodesOfTheJvmChangeNothing() throws IOException, InterruptedException {
-        String other = elsewhere(
+        String other = runInNewJvm(
                 FILE,
                 "-Duser.language=tr",
                 "-Duser.country=TR",
@@ -80,20 +81,20 @@ final class DeterminismTest {
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:hashCode=2",
                 "-XX:TieredStopAtLevel=1");
-        assertThat(other).isEqualTo(USUAL);
+        assertThat(other).isEqualTo(BASELINE);
     }
 
     @Tag("campaign")
     @ParameterizedTest
     @ValueSource(strings = {FILE, "administration-supercluster.yaml"})
-    void anotherJvmMakesTheSameRun(String file) throws IOException, InterruptedException {
-        String other = elsewhere(
+    void anotherJvmProducesSameRun(String file) throws IOException, InterruptedException {
+        String other = runInNewJvm(
                 file,
                 "-da",
                 "-Duser.language=ar",
                 "-Duser.country=EG",
                 "-XX:+UseParallelGC",
                 "-XX:TieredStopAtLevel=1");
-        assertThat(other).isEqualTo(here(file, SEED));
+        assertThat(other).isEqualTo(runInThisJvm(file, SEED));
     }
 }

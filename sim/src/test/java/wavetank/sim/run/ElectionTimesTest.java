@@ -15,8 +15,8 @@ final class ElectionTimesTest {
             streams: [{name: ORDERS, subjects: [orders], replicas: 5, leader: n1}]
             """;
 
-    private static Play play(String timeline, String expected) {
-        return Play.of(HEAD + "timeline: [" + timeline + "]\nexpect: [" + expected + "]\n");
+    private static CompletedRun run(String timeline, String expected) {
+        return CompletedRun.run(HEAD + "timeline: [" + timeline + "]\nexpect: [" + expected + "]\n");
     }
 
     /** A follower loses patience after 4 to 9 s. */
@@ -32,41 +32,49 @@ final class ElectionTimesTest {
                 "drop: {messages: [heartbeat, append-entries], from: n1}"
             })
     void newLeaderIsTimedFromTheFaultThatHitTheOldOne(String fault) {
-        Play play = play(
+        CompletedRun outcome = run(
                 "{at: 10s, " + fault + ", for: 20s}, {at: 11s, slow: {link: n4 -> n5, latency: 2ms}}",
                 "new leader of ORDERS within: 10s, new leader of ORDERS within: 4s, 'max election time: < 4s'");
-        assertThat(play.unmet()).hasSize(2).first().asString().matches("new leader of ORDERS within: 4s: [4-9].*s");
+        assertThat(outcome.failures())
+                .hasSize(2)
+                .first()
+                .asString()
+                .matches("new leader of ORDERS within: 4s: [4-9].*s");
     }
 
     /** It has missed the others from the beginning, and steps down after 10 s. */
     @Test
-    void leaderThatGivesUpWithoutAQuorumWasLostWhenTheFaultCame() {
-        Play play =
-                play("{at: 10s, isolate: {target: n1, direction: to}, for: 20s}", "new leader of ORDERS within: 10s");
-        assertThat(play.unmet()).singleElement().asString().matches("new leader of ORDERS within: 10s: [12].\\..*s");
+    void stepDownAfterQuorumLossIsTimedFromTheFault() {
+        CompletedRun outcome =
+                run("{at: 10s, isolate: {target: n1, direction: to}, for: 20s}", "new leader of ORDERS within: 10s");
+        assertThat(outcome.failures())
+                .singleElement()
+                .asString()
+                .matches("new leader of ORDERS within: 10s: [12].\\..*s");
     }
 
     @Test
-    void leaderThatHandsOverIsReplacedAtOnceWhateverHitItBefore() {
-        Play play = play(
+    void leadershipTransferIgnoresEarlierFaults() {
+        CompletedRun outcome = run(
                 "{at: 2s, slow: {target: n1, latency: 2ms}}, {at: 10s, run: nats stream cluster step-down ORDERS}",
                 "new leader of ORDERS within: 1s, 'max election time: < 1s'");
-        assertThat(play.unmet()).isEmpty();
+        assertThat(outcome.failures()).isEmpty();
     }
 
     /** n5 has stood for election all the while and is in a later term. */
     @Test
-    void leaderThatMakesWayForAPeerThatIsBackWasNotLostBefore() {
-        Play play = play(
+    void stepDownForReturningPeerIsNotTimedFromTheFault() {
+        CompletedRun outcome = run(
                 "{at: 10s, partition: [[n5], [n1, n2, n3, n4]], for: 30s}, {at: 60s, mark: all is well}",
                 "new leader of ORDERS within: 10s, 'ORDERS leader changed: 1'");
-        assertThat(play.unmet()).isEmpty();
+        assertThat(outcome.failures()).isEmpty();
     }
 
     @Test
-    void timesThatDidNotOccurMeetNothing() {
-        Play play = play("{at: 1s, mark: all is well}", "'max election time: < 1ms', 'p50 catch-up time: < 1ms'");
-        assertThat(play.unmet())
+    void timingExpectationWithoutSamplesFails() {
+        CompletedRun outcome =
+                run("{at: 1s, mark: all is well}", "'max election time: < 1ms', 'p50 catch-up time: < 1ms'");
+        assertThat(outcome.failures())
                 .containsExactly(
                         "max election time: < 1ms: there was nothing to measure",
                         "p50 catch-up time: < 1ms: there was nothing to measure");

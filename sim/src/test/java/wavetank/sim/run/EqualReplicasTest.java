@@ -17,21 +17,21 @@ final class EqualReplicasTest {
 
     /** The last message is published just before the end of the disk's errors starts n1 again: it hears of it after a second, and a second later that it is committed. */
     @Test
-    void replicaThatHasJustStartedMayFetchWhatItHasMissed() {
-        Play play = Play.of(
+    void restartedReplicaGetsTimeToCatchUp() {
+        CompletedRun outcome = CompletedRun.run(
                 HEAD
                         + """
                         timeline: [{at: 5s, io error: {servers: n1, file: raft log, op: write}}, {at: 6s, kill: n1, for: 1s}]
                         run for: 20.0007s
                         """,
                 14);
-        assertThat(play.unmet()).isEmpty();
+        assertThat(outcome.failures()).isEmpty();
     }
 
     @Test
-    void replicaThatIsCutOffIsNotEqual() {
-        Play play = Play.of(HEAD.replace("50/s", "50/s, publishers: 3")
+    void isolatedReplicaIsNotEqual() {
+        CompletedRun outcome = CompletedRun.run(HEAD.replace("50/s", "50/s, publishers: 3")
                 + "timeline: [{at: 1s, isolate: n1}]\nrun for: 3s\nsettle: no\n");
-        assertThat(play.unmet()).singleElement().asString().startsWith("replicas of ORDERS: equal: ");
+        assertThat(outcome.failures()).singleElement().asString().startsWith("replicas of ORDERS: equal: ");
     }
 }

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
@@ -24,11 +24,11 @@ final class FailingStepsTest {
             timeline:
             """;
 
-    private final Transcript transcript = new Transcript();
+    private final RecordingOutput recorder = new RecordingOutput();
 
-    private RunResult.Verdict play(String timeline) {
+    private RunResult.Verdict run(String timeline) {
         Scenario scenario = ScenarioReader.read("wrong.yaml", HEAD + timeline);
-        return new ScenarioRun(scenario, 1, Style.MODERN, transcript)
+        return new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder)
                 .run(OptionalLong.empty())
                 .verdict();
     }
@@ -48,47 +48,47 @@ final class FailingStepsTest {
                 "nats cheat kv | nats: error: the simulator does not play the command cheat",
                 "nats server cluster peer-remove nope --force | nats: error: did not find a replica named nope"
             })
-    void commandThatFailsIsUnmetAndSaysWhatTheToolSays(String command, String error) {
-        assertThat(play("  - run: " + command + "\n")).isEqualTo(RunResult.Verdict.FAIL);
-        assertThat(transcript.unmet()).containsExactly(command + ": it failed: exit status 1");
-        assertThat(transcript.commands()).singleElement().satisfies(ran -> {
-            assertThat(ran.exit()).isEqualTo(1);
-            assertThat(ran.text()).contains(error).doesNotContain("Exception", "\tat ");
+    void failingCommandFailsRunAndShowsCliError(String command, String error) {
+        assertThat(run("  - run: " + command + "\n")).isEqualTo(RunResult.Verdict.FAIL);
+        assertThat(recorder.failures()).containsExactly(command + ": it failed: exit status 1");
+        assertThat(recorder.commands()).singleElement().satisfies(result -> {
+            assertThat(result.exit()).isEqualTo(1);
+            assertThat(result.text()).contains(error).doesNotContain("Exception", "\tat ");
         });
     }
 
     @Test
-    void commandThatShallFailPassesIfItFailsInTheseWords() {
-        assertThat(play("  - {run: nats stream rm NOPE -f, expect: ['command fails: stream not found (10059)']}\n"))
+    void expectedFailurePassesWithMatchingMessage() {
+        assertThat(run("  - {run: nats stream rm NOPE -f, expect: ['command fails: stream not found (10059)']}\n"))
                 .isEqualTo(RunResult.Verdict.PASS);
     }
 
     @Test
-    void commandThatShallFailIsUnmetIfItFailsInOtherWords() {
-        assertThat(play("  - {run: nats stream rm NOPE -f, expect: ['command fails: peer remap failed']}\n"))
+    void expectedFailureIsUnmetWithDifferentMessage() {
+        assertThat(run("  - {run: nats stream rm NOPE -f, expect: ['command fails: peer remap failed']}\n"))
                 .isEqualTo(RunResult.Verdict.FAIL);
     }
 
     @Test
-    void commandThatShallFailIsUnmetIfItDoesNot() {
-        assertThat(play("  - {run: nats stream ls, expect: [command fails]}\n")).isEqualTo(RunResult.Verdict.FAIL);
+    void expectedFailureIsUnmetIfCommandSucceeds() {
+        assertThat(run("  - {run: nats stream ls, expect: [command fails]}\n")).isEqualTo(RunResult.Verdict.FAIL);
     }
 
     @Test
     void shownCommandMayFail() {
-        assertThat(play("  - show: nats stream info NOPE\n")).isEqualTo(RunResult.Verdict.PASS);
+        assertThat(run("  - show: nats stream info NOPE\n")).isEqualTo(RunResult.Verdict.PASS);
     }
 
     @Test
-    void selectorThatFindsNobodyIsUnmetNotACrash() {
-        assertThat(play("  - {kill: all}\n  - {kill: leader of ORDERS}\n")).isEqualTo(RunResult.Verdict.FAIL);
-        assertThat(transcript.unmet()).singleElement().asString().contains("nobody");
+    void emptySelectorFailsRunWithoutCrashing() {
+        assertThat(run("  - {kill: all}\n  - {kill: leader of ORDERS}\n")).isEqualTo(RunResult.Verdict.FAIL);
+        assertThat(recorder.failures()).singleElement().asString().contains("nobody");
     }
 
     @Test
-    void commandWithoutAnyServerSaysSo() {
-        assertThat(play("  - {kill: all}\n  - {show: nats stream ls}\n")).isEqualTo(RunResult.Verdict.PASS);
-        assertThat(transcript.output(1, "nats stream ls"))
+    void commandReportsThatNoServerIsAvailable() {
+        assertThat(run("  - {kill: all}\n  - {show: nats stream ls}\n")).isEqualTo(RunResult.Verdict.PASS);
+        assertThat(recorder.output(1, "nats stream ls"))
                 .isEqualTo("nats: error: setup failed: nats: no servers available for connection\n");
     }
 
@@ -100,21 +100,20 @@ final class FailingStepsTest {
                 "pause | 'resume' ends it",
                 "fill disk | its entry says with 'for' when it ends"
             })
-    void faultThatIsNoneOfTheNetworkIsNotHealed(String fault, String remedy) {
-        assertThat(play("  - " + fault + ": n1-c1\n  - heal: F1\n")).isEqualTo(RunResult.Verdict.FAIL);
-        assertThat(transcript.unmet())
-                .containsExactly(
-                        "heal F1: cannot heal F1: '" + fault + "' is no fault of the network (" + remedy + ")");
+    void healRejectsNonNetworkFault(String fault, String hint) {
+        assertThat(run("  - " + fault + ": n1-c1\n  - heal: F1\n")).isEqualTo(RunResult.Verdict.FAIL);
+        assertThat(recorder.failures())
+                .containsExactly("heal F1: cannot heal F1: '" + fault + "' is no fault of the network (" + hint + ")");
     }
 
     @Test
-    void timeThatIsTooLongIsToldAsADuration() {
+    void exceededTimeIsPrintedAsDuration() {
         Scenario scenario = ScenarioReader.read(
                 "slow.yaml",
                 HEAD.replace("timeline:", "expect: ['max publish latency: <= 1us']")
                         + "workload: [{publish: {to: orders.new, rate: 5/s}}]\n");
-        RunResult result = new ScenarioRun(scenario, 1, Style.MODERN, transcript).run(OptionalLong.empty());
-        assertThat(transcript.unmet())
+        RunResult result = new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder).run(OptionalLong.empty());
+        assertThat(recorder.failures())
                 .singleElement()
                 .asString()
                 .matches("max publish latency: <= 1us: \\d+(\\.\\d+)?ms");
@@ -124,8 +123,9 @@ final class FailingStepsTest {
 
     @Test
     void conditionThatIsNotMetInTimeIsUnmet() {
-        assertThat(play("  - {when: ORDERS has no leader, within: 2s}\n")).isEqualTo(RunResult.Verdict.FAIL);
-        assertThat(transcript.unmet()).containsExactly("when: ORDERS has no leader: it did not come to that within 2s");
+        assertThat(run("  - {when: ORDERS has no leader, within: 2s}\n")).isEqualTo(RunResult.Verdict.FAIL);
+        assertThat(recorder.failures())
+                .containsExactly("when: ORDERS has no leader: it did not come to that within 2s");
     }
 
     @ParameterizedTest
@@ -137,17 +137,17 @@ final class FailingStepsTest {
                 "{name: B, max_msg_size: 10B, messages: 2 x 1KiB} | 4:3: messages of B: message size exceeds maximum allowed (10054)",
                 "{name: B, max_msgs: 1, discard: new, messages: 2 x 1B} | 4:3: messages of B: maximum messages exceeded (10077)"
             })
-    void whatCannotBeMadeBeforeT0IsToldWithItsPlace(String stream, String problem) {
+    void setupErrorIsReportedWithItsLocation(String stream, String problem) {
         String file = "scenario: s\nservers: 3\nstreams: [{name: A, subjects: [a.>]},\n  " + stream + "]\n";
-        assertThatThrownBy(() -> Play.of(file))
+        assertThatThrownBy(() -> CompletedRun.run(file))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessage("play.yaml:" + problem);
     }
 
     /** It begins at sequence 1 again: that is what such a stream does, no broken rule. */
     @Test
-    void memoryOfAServerThatStopsIsLost() {
-        Play play = Play.of(
+    void memoryStreamIsLostWhenItsServerStops() {
+        CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: a stream in memory, without replicas
                 servers: 3
@@ -157,20 +157,20 @@ final class FailingStepsTest {
                 run for: 6s
                 allow: [H1, D6]
                 """);
-        assertThat(play.unmet()).isEmpty();
+        assertThat(outcome.failures()).isEmpty();
     }
 
     @Test
     void conditionThatTheRunDoesNotWaitForIsNotUnmet() {
         Scenario scenario = ScenarioReader.read("wrong.yaml", HEAD + "  - {when: ORDERS has no leader, within: 2s}\n");
-        ScenarioRun run = new ScenarioRun(scenario, 1, Style.MODERN, transcript);
+        ScenarioRun run = new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder);
         run.run(OptionalLong.of(1_999_999));
-        assertThat(transcript.unmet()).isEmpty();
+        assertThat(recorder.failures()).isEmpty();
     }
 
     @Test
-    void answerThatFitsNoOptionIsAMistakeOfTheFileWithItsPlace() {
-        assertThatThrownBy(() -> play("  - run: nats stream cluster peer-remove ORDERS\n    answers: [n9-c1]\n"))
+    void invalidPromptAnswerIsReportedWithItsLocation() {
+        assertThatThrownBy(() -> run("  - run: nats stream cluster peer-remove ORDERS\n    answers: [n9-c1]\n"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith("wrong.yaml:7:")
                 .hasMessageContaining("n9-c1");
@@ -185,11 +185,11 @@ final class FailingStepsTest {
                 "- {at: 1s, kill: leader of NOPE} | NOPE",
                 "- {after: soon, kill: n1-c1} | soon"
             })
-    void mistakeInTheFileIsFoundBeforeAnythingRuns(String entry, String what) {
-        assertThatThrownBy(() -> play("  " + entry + "\n"))
+    void scenarioErrorIsFoundBeforeRunStarts(String entry, String offendingText) {
+        assertThatThrownBy(() -> run("  " + entry + "\n"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith("wrong.yaml:7:")
-                .hasMessageContaining(what);
-        assertThat(transcript.commands()).isEmpty();
+                .hasMessageContaining(offendingText);
+        assertThat(recorder.commands()).isEmpty();
     }
 }

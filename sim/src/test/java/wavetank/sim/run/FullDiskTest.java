@@ -10,7 +10,7 @@ import wavetank.sim.cluster.SimServer;
 final class FullDiskTest {
     private static final String THREE = "scenario: three servers\nservers: 3\nmeta leader: n1\n";
 
-    private final Lab lab = Lab.of(
+    private final ClusterFixture fixture = ClusterFixture.start(
             THREE
                     + """
                     streams:
@@ -18,44 +18,44 @@ final class FullDiskTest {
                       - {name: ALONE, subjects: [alone], replicas: 1, placed on: [n3]}
                     """,
             1);
-    private final SimServer full = lab.server("n3");
+    private final SimServer full = fixture.server("n3");
 
     private String publish(String subject) {
-        return lab.request(lab.server("n1"), subject, "hello");
+        return fixture.request(fixture.server("n1"), subject, "hello");
     }
 
     private String health() {
-        String all = lab.request(full, "admin", "$SYS.REQ.SERVER.PING.HEALTHZ", "{\"server_name\":\"n3\"}");
+        String all = fixture.request(full, "admin", "$SYS.REQ.SERVER.PING.HEALTHZ", "{\"server_name\":\"n3\"}");
         return all.substring(all.indexOf("\"data\""));
     }
 
     @Test
-    void streamWithoutReplicasAnswersNothingUntilTheServerIsStartedAgain() {
-        lab.run().cluster().fillDisk(full, true);
+    void singleReplicaStreamStopsAcknowledgingUntilRestart() {
+        fixture.run().cluster().setDiskFull(full, true);
         assertThat(publish("alone")).doesNotContain("seq");
-        lab.run().cluster().fillDisk(full, false);
+        fixture.run().cluster().setDiskFull(full, false);
         assertThat(publish("alone")).doesNotContain("seq");
         assertThat(health()).contains("\"status\":\"ok\"");
-        lab.run().cluster().stop(full);
-        lab.pass(SECOND);
-        lab.run().cluster().start(full);
-        lab.pass(10 * SECOND);
+        fixture.run().cluster().stop(full);
+        fixture.advance(SECOND);
+        fixture.run().cluster().start(full);
+        fixture.advance(10 * SECOND);
         assertThat(publish("alone")).contains("\"seq\":1");
     }
 
     @Test
-    void replicaThatCannotBeWrittenSwitchesJetStreamOffAndLosesNoPlace() {
-        lab.run().cluster().fillDisk(full, true);
+    void writeFailureDisablesJetStreamButKeepsAssignment() {
+        fixture.run().cluster().setDiskFull(full, true);
         assertThat(publish("orders.new")).contains("\"seq\":1");
-        lab.pass(SECOND);
+        fixture.advance(SECOND);
         assertThat(health()).contains("JetStream not enabled (10076)");
-        assertThat(lab.nats("stream info ORDERS").text()).contains("Replica: n3, outdated");
+        assertThat(fixture.nats("stream info ORDERS").text()).contains("Replica: n3, outdated");
     }
 
     /** The end of one fault is none of another that holds the same disk. */
     @Test
-    void diskIsFullAsLongAsAnythingFillsIt() {
-        Play play = Play.of(
+    void diskStaysFullUntilLastFaultEnds() {
+        CompletedRun outcome = CompletedRun.run(
                 THREE
                         + """
                         streams: [{name: ALONE, subjects: [alone], replicas: 1, placed on: [n3]}]
@@ -65,15 +65,15 @@ final class FullDiskTest {
                           - {at: 20s, show: nats request alone x --timeout 1s}
                         run for: 25s
                         """);
-        assertThat(play.output("nats request alone x --timeout 1s")).doesNotContain("seq");
+        assertThat(outcome.output("nats request alone x --timeout 1s")).doesNotContain("seq");
     }
 
     @Test
     void metaLeaderWithAFullDiskIsReplaced() {
-        lab.run().cluster().fillDisk(lab.server("n1"), true);
+        fixture.run().cluster().setDiskFull(fixture.server("n1"), true);
         publish("orders.new");
-        lab.until("another meta leader", 20 * SECOND, () -> lab.leader(Lab.META)
-                .filter(leader -> leader != lab.server("n1"))
+        fixture.await("another meta leader", 20 * SECOND, () -> fixture.leader(ClusterFixture.META)
+                .filter(leader -> leader != fixture.server("n1"))
                 .isPresent());
     }
 }

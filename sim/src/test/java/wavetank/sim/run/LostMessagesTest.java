@@ -6,12 +6,12 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /** Which acknowledged messages a run calls lost. */
 final class LostMessagesTest {
-    private static final String KEPT_BEHIND_ANOTHER =
+    private static final String INTERIOR_LIMIT_REMOVAL =
             """
             scenario: a stream keeps the last message of each subject
             servers: 1
@@ -22,7 +22,7 @@ final class LostMessagesTest {
             expect: [lost: 0]
             """;
 
-    private static final String WORKED_OFF_BEHIND_ANOTHER =
+    private static final String INTERIOR_WORK_QUEUE_REMOVAL =
             """
             scenario: a message of a work queue that nobody wants stays
             servers: 3
@@ -45,24 +45,24 @@ final class LostMessagesTest {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {KEPT_BEHIND_ANOTHER, WORKED_OFF_BEHIND_ANOTHER, DELETED})
-    void whatWasRemovedIsNotLost(String scenario) {
-        assertThat(Play.of(scenario).unmet()).isEmpty();
+    @ValueSource(strings = {INTERIOR_LIMIT_REMOVAL, INTERIOR_WORK_QUEUE_REMOVAL, DELETED})
+    void removedMessagesAreNotLost(String scenario) {
+        assertThat(CompletedRun.run(scenario).failures()).isEmpty();
     }
 
     @Test
-    void whatWasRemovedIsNotLostWhereNoRulesAreHeldAgainstTheRunEither() {
+    void removedMessagesAreNotLostWithChecksDisabled() {
         RunResult result = new ScenarioRun(
-                        ScenarioReader.read("play.yaml", DELETED), 1, Style.MODERN, new Transcript(), false)
+                        ScenarioReader.read("play.yaml", DELETED), 1, CliStyle.MODERN, new RecordingOutput(), false)
                 .run(OptionalLong.empty());
         assertThat(result.lost()).isZero();
-        assertThat(result.unmet()).isZero();
+        assertThat(result.unmetCount()).isZero();
     }
 
     /** The old leader does not know yet that there is another one. */
     @Test
-    void whatTheNewLeaderHasIsNotLost() {
-        Play play = Play.of(
+    void messagesOnNewLeaderAreNotLost() {
+        CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: the old leader is cut off
                 servers: 3
@@ -73,6 +73,6 @@ final class LostMessagesTest {
                   - {when: ORDERS leader changed}
                   - {after: 1500ms, mark: messages go on, expect: [lost: 0]}
                 """);
-        assertThat(play.unmet()).isEmpty();
+        assertThat(outcome.failures()).isEmpty();
     }
 }

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import wavetank.sim.cluster.GroupFaults;
+import wavetank.sim.cluster.MetaGroupFaults;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 
@@ -17,22 +17,22 @@ final class MetaDirectoryTest {
 
     @Tag("slow")
     @Test
-    void hundredStreamsOutliveIt() {
-        Lab lab = Lab.of(
+    void hundredStreamsSurviveLossOfMetaDirectory() {
+        ClusterFixture fixture = ClusterFixture.start(
                 "scenario: a hundred streams on one server\nservers: 3\nmeta leader: n1\nstreams:\n"
                         + IntStream.range(0, STREAMS)
                                 .mapToObj(i -> "  - {name: S" + i + ", subjects: [s" + i + "], placed on: [n3]}\n")
                                 .collect(Collectors.joining()),
                 1);
-        SimCluster cluster = lab.run().cluster();
-        SimServer owner = lab.server("n3");
-        lab.request(lab.server("n1"), "s7", "hello");
+        SimCluster cluster = fixture.run().cluster();
+        SimServer owner = fixture.server("n3");
+        fixture.request(fixture.server("n1"), "s7", "hello");
         cluster.stop(owner);
-        lab.pass(SECOND);
-        new GroupFaults(cluster).wipeMeta(owner);
+        fixture.advance(SECOND);
+        new MetaGroupFaults(cluster).wipeMeta(owner);
         cluster.start(owner);
-        lab.pass(45 * SECOND);
-        assertThat(lab.nats("server report jetstream").text())
+        fixture.advance(45 * SECOND);
+        assertThat(fixture.nats("server report jetstream").text())
                 .contains("│ n3     │ C1      │ 100     │ 0         │ 1 ");
     }
 }

@@ -10,7 +10,7 @@ final class MovedConsumersTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void consumersWithFewerReplicasThanTheStreamMoveToo(long seed) {
-        Play play = Play.of(
+        CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: a stream moves
                 clusters: [{name: C1, servers: 3}, {name: C2, servers: 3}]
@@ -28,18 +28,19 @@ final class MovedConsumersTest {
                 expect: ['replicas of ORDERS: equal']
                 """,
                 seed);
-        assertThat(play.unmet()).isEmpty();
-        assertThat(play.lines("nats stream info ORDERS", "Replica:"))
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(outcome.lines("nats stream info ORDERS", "Replica:"))
                 .hasSize(2)
                 .allMatch(line -> line.contains("-c2, current"));
-        assertThat(play.lines("nats consumer info ORDERS ONE", "Leader:"))
+        assertThat(outcome.lines("nats consumer info ORDERS ONE", "Leader:"))
                 .singleElement()
                 .asString()
                 .contains("-c2");
-        assertThat(play.lines("nats consumer info ORDERS ONE", "Replica:")).isEmpty();
-        assertThat(play.lines("nats consumer info ORDERS FULL", "Replica:"))
+        assertThat(outcome.lines("nats consumer info ORDERS ONE", "Replica:")).isEmpty();
+        assertThat(outcome.lines("nats consumer info ORDERS FULL", "Replica:"))
                 .hasSize(2)
                 .allMatch(line -> line.contains("-c2, current"));
-        assertThat(play.output("nats consumer next ORDERS ONE --count 1 --ack")).contains("str seq: 8");
+        assertThat(outcome.output("nats consumer next ORDERS ONE --count 1 --ack"))
+                .contains("str seq: 8");
     }
 }

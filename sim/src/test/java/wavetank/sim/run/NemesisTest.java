@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import wavetank.sim.report.Style;
-import wavetank.sim.scenario.Nemesis;
+import wavetank.sim.report.CliStyle;
+import wavetank.sim.scenario.NemesisSpec;
 import wavetank.sim.scenario.Scenario;
-import wavetank.sim.scenario.file.FaultText;
+import wavetank.sim.scenario.file.FaultWriter;
 import wavetank.sim.scenario.file.ScenarioReader;
-import wavetank.sim.scenario.yaml.Value;
-import wavetank.sim.scenario.yaml.YamlFile;
-import wavetank.sim.scenario.yaml.YamlText;
+import wavetank.sim.scenario.yaml.YamlNode;
+import wavetank.sim.scenario.yaml.YamlReader;
+import wavetank.sim.scenario.yaml.YamlWriter;
 
 final class NemesisTest {
     private static final String FIVE =
@@ -35,38 +35,38 @@ final class NemesisTest {
     }
 
     @Test
-    void noMoreServersThanSaidHaveAFaultAndAllRecover() {
+    void respectsConcurrentFaultLimitAndAllServersRecover() {
         Scenario scenario = scenario("nemesis: {faults: [kill, pause, isolate, slow], every: 2s, most at once: 2}");
-        Transcript transcript = new Transcript();
-        RunResult result = new ScenarioRun(scenario, 3, Style.MODERN, transcript).run(OptionalLong.empty());
+        RecordingOutput recorder = new RecordingOutput();
+        RunResult result = new ScenarioRun(scenario, 3, CliStyle.MODERN, recorder).run(OptionalLong.empty());
         assertThat(result.verdict()).isEqualTo(RunResult.Verdict.PASS);
         assertThat(result.faults()).isGreaterThan(10);
-        SortedSet<String> afflicted = new TreeSet<>();
-        int most = 0;
-        for (Transcript.Fault fault : transcript.faults()) {
+        SortedSet<String> faulty = new TreeSet<>();
+        int maxFaulty = 0;
+        for (RecordingOutput.Fault fault : recorder.faults()) {
             if (fault.undone()) {
-                afflicted.removeAll(fault.servers());
+                faulty.removeAll(fault.servers());
             } else {
-                assertThat(afflicted).doesNotContainAnyElementsOf(fault.servers());
-                afflicted.addAll(fault.servers());
+                assertThat(faulty).doesNotContainAnyElementsOf(fault.servers());
+                faulty.addAll(fault.servers());
             }
-            most = Math.max(most, afflicted.size());
+            maxFaulty = Math.max(maxFaulty, faulty.size());
         }
-        assertThat(most).isEqualTo(2);
-        assertThat(afflicted).isEmpty();
+        assertThat(maxFaulty).isEqualTo(2);
+        assertThat(faulty).isEmpty();
     }
 
     @Test
-    void stepDownsMoveLeadersAndHurtNobody() {
+    void stepDownsMoveLeadersWithoutFailures() {
         Scenario scenario =
                 scenario("nemesis: {faults: [step-down], swarm: no}\nexpect: ['ORDERS leader changed: >= 3']");
-        Transcript transcript = new Transcript();
-        RunResult result = new ScenarioRun(scenario, 1, Style.MODERN, transcript).run(OptionalLong.empty());
-        assertThat(result.verdict()).as("%s", transcript.unmet()).isEqualTo(RunResult.Verdict.PASS);
+        RecordingOutput recorder = new RecordingOutput();
+        RunResult result = new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder).run(OptionalLong.empty());
+        assertThat(result.verdict()).as("%s", recorder.failures()).isEqualTo(RunResult.Verdict.PASS);
     }
 
     @Test
-    void gatewaysAreCutByChanceAndHealed() {
+    void gatewaysAreRandomlyCutAndHealed() {
         Scenario scenario = ScenarioReader.read(
                 "gateways.yaml",
                 """
@@ -76,35 +76,35 @@ final class NemesisTest {
                 run for: 3m
                 nemesis: {faults: [cut gateway], swarm: no}
                 """);
-        Transcript transcript = new Transcript();
-        RunResult result = new ScenarioRun(scenario, 1, Style.MODERN, transcript).run(OptionalLong.empty());
+        RecordingOutput recorder = new RecordingOutput();
+        RunResult result = new ScenarioRun(scenario, 1, CliStyle.MODERN, recorder).run(OptionalLong.empty());
         assertThat(result.verdict()).isEqualTo(RunResult.Verdict.PASS);
-        long cut = transcript.faults().stream().filter(f -> !f.undone()).count();
+        long cut = recorder.faults().stream().filter(f -> !f.undone()).count();
         assertThat(cut).isGreaterThan(5).isEqualTo(result.faults());
-        assertThat(transcript.faults()).hasSize((int) (2 * cut));
+        assertThat(recorder.faults()).hasSize((int) (2 * cut));
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void whatItDidCanBeWrittenDownAndDoneAgain(long seed) {
-        String all = Arrays.stream(Nemesis.Fault.values())
-                .filter(fault -> fault != Nemesis.Fault.CUT_GATEWAY)
-                .map(Nemesis.Fault::word)
+    void injectedFaultsCanBeWrittenOutAndReplayed(long seed) {
+        String all = Arrays.stream(NemesisSpec.FaultType.values())
+                .filter(fault -> fault != NemesisSpec.FaultType.CUT_GATEWAY)
+                .map(NemesisSpec.FaultType::keyword)
                 .collect(Collectors.joining(", "));
         String text = FIVE + "nemesis: {faults: [" + all + "], every: 2s, recover: 7s, most at once: 3}\n";
-        ScenarioRun chance =
-                new ScenarioRun(ScenarioReader.read("chance.yaml", text), seed, Style.MODERN, new Silence());
-        RunResult first = chance.run(OptionalLong.empty());
+        ScenarioRun randomRun =
+                new ScenarioRun(ScenarioReader.read("chance.yaml", text), seed, CliStyle.MODERN, new NoOpOutput());
+        RunResult first = randomRun.run(OptionalLong.empty());
 
-        Value root = YamlFile.read("chance.yaml", text).orElseThrow();
-        Value faults =
-                YamlText.lines(chance.struck().stream().map(FaultText::of).toList(), root.reading());
-        String written = YamlText.print(root, List.of("nemesis"), Map.of("faults", faults));
-        RunResult again = new ScenarioRun(
-                        ScenarioReader.read("written.yaml", written), seed, Style.MODERN, new Silence())
+        YamlNode root = YamlReader.read("chance.yaml", text).orElseThrow();
+        YamlNode faults = YamlWriter.blockList(
+                randomRun.injectedFaults().stream().map(FaultWriter::toNode).toList(), root.context());
+        String written = YamlWriter.write(root, List.of("nemesis"), Map.of("faults", faults));
+        RunResult replayed = new ScenarioRun(
+                        ScenarioReader.read("written.yaml", written), seed, CliStyle.MODERN, new NoOpOutput())
                 .run(OptionalLong.empty());
 
-        assertThat(again.faults()).isEqualTo(first.faults());
-        assertThat(again.digest()).as("%s", written).isEqualTo(first.digest());
+        assertThat(replayed.faults()).isEqualTo(first.faults());
+        assertThat(replayed.digest()).as("%s", written).isEqualTo(first.digest());
     }
 }

@@ -13,12 +13,12 @@ final class NetworkKeysTest {
     private static final String HEAD = "scenario: keys\nservers: 3\n";
 
     private static void check(String line) {
-        ScenarioRun.check(ScenarioReader.read("wrong.yaml", HEAD + line + "\n"));
+        ScenarioRun.requireSupported(ScenarioReader.read("wrong.yaml", HEAD + line + "\n"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"duplicate", "reorder"})
-    void clientsSpeakTcpWhateverServersDo(String key) {
+    void clientLinksRejectDatagramOnlyKeys(String key) {
         assertThatThrownBy(() -> check("network: {client: {" + key + ": 0.1}, transport: datagram}"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith("wrong.yaml:3:")
@@ -34,7 +34,7 @@ final class NetworkKeysTest {
                 "accounts: [{name: A, limits: {max_streams: 3, max_consumers: 1, max_memory: 1MiB, max_file: 1MiB}}]",
                 "disk: {budget: recoverable, write: 10us, read: 1ms}"
             })
-    void allOthersArePlayed(String line) {
+    void allOtherKeysAreSupported(String line) {
         assertThatCode(() -> check(line)).doesNotThrowAnyException();
     }
 }

@@ -9,8 +9,8 @@ import tools.jackson.databind.JsonNode;
 
 /** What the meta leader says of consumers none of whose servers is online; as nats-server 2.14.5 does. */
 final class OfflineConsumersTest {
-    private final Lab lab = Lab.of(
-            Lab.FIVE
+    private final ClusterFixture fixture = ClusterFixture.start(
+            ClusterFixture.FIVE
                     + """
                     meta leader: n1-c1
                     streams: [{name: ONE, subjects: [one.*], replicas: 1, placed on: [n5-c1], consumers: [{name: D}, {name: E}]}]
@@ -18,37 +18,37 @@ final class OfflineConsumersTest {
             1);
 
     OfflineConsumersTest() {
-        lab.run().cluster().stop(lab.server("n5-c1"));
-        lab.pass(2 * SECOND);
+        fixture.run().cluster().stop(fixture.server("n5-c1"));
+        fixture.advance(2 * SECOND);
     }
 
     @Test
     void updateIsRefusedHalfASecondLater() {
-        long start = lab.now();
-        String answer = lab.request(
-                lab.server("n1-c1"),
+        long start = fixture.now();
+        String response = fixture.request(
+                fixture.server("n1-c1"),
                 "$JS.API.CONSUMER.CREATE.ONE.D",
                 "{\"stream_name\":\"ONE\",\"config\":{\"durable_name\":\"D\",\"name\":\"D\",\"ack_policy\":\"explicit\","
                         + "\"description\":\"x\"}}");
-        assertThat(answer)
+        assertThat(response)
                 .isEqualTo("{\"type\":\"io.nats.jetstream.api.v1.consumer_create_response\","
                         + "\"error\":{\"code\":500,\"err_code\":10119,\"description\":\"consumer is offline\"}}");
-        assertThat(lab.now() - start).isBetween(500 * MILLISECOND, 510 * MILLISECOND);
+        assertThat(fixture.now() - start).isBetween(500 * MILLISECOND, 510 * MILLISECOND);
     }
 
     @Test
-    void newConsumerOfAnOfflineStreamIsAnotherMatter() {
-        String answer = lab.request(
-                lab.server("n1-c1"),
+    void newConsumerOnOfflineStreamFailsWithInsufficientResources() {
+        String response = fixture.request(
+                fixture.server("n1-c1"),
                 "$JS.API.CONSUMER.CREATE.ONE.F",
                 "{\"stream_name\":\"ONE\",\"config\":{\"durable_name\":\"F\",\"name\":\"F\",\"ack_policy\":\"explicit\"}}");
-        assertThat(answer).contains("\"err_code\":10023");
+        assertThat(response).contains("\"err_code\":10023");
     }
 
     @Test
-    void listHasTheirConfigurationsAndNamesThemMissing() {
-        String answer = lab.request(lab.server("n1-c1"), "$JS.API.CONSUMER.LIST.ONE", "");
-        JsonNode list = CapturedJson.tree(answer);
+    void listIncludesConfigsAndReportsConsumersAsMissing() {
+        String response = fixture.request(fixture.server("n1-c1"), "$JS.API.CONSUMER.LIST.ONE", "");
+        JsonNode list = CapturedJson.parse(response);
         assertThat(list.get("total").intValue()).isEqualTo(2);
         assertThat(list.get("missing").toString()).isEqualTo("[\"D\",\"E\"]");
         assertThat(list.get("consumers").size()).isEqualTo(2);

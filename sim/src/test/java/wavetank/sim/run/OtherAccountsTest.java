@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 /** Streams of a scenario that are not in its first account: names mean them, too. */
 final class OtherAccountsTest {
-    private static final String SCENE =
+    private static final String SCENARIO =
             """
             scenario: two accounts
             servers: 3
@@ -17,9 +17,9 @@ final class OtherAccountsTest {
             """;
 
     @Test
-    void conditionsAndSelectorsFindThem() {
-        Play play = Play.of(
-                SCENE
+    void conditionsAndSelectorsResolveStreamsInOtherAccounts() {
+        CompletedRun outcome = CompletedRun.run(
+                SCENARIO
                         + """
                 timeline:
                   - {at: 1s, kill: leader of INVOICES}
@@ -28,18 +28,18 @@ final class OtherAccountsTest {
                   - {when: INVOICES > LEDGER is current, within: 20s}
                 expect: [new leader of INVOICES within: 20s, 'replicas of INVOICES: equal']
                 """);
-        assertThat(play.unmet()).isEmpty();
-        assertThat(play.stories()).anyMatch(story -> story.startsWith("INVOICES: "));
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(outcome.clusterEvents()).anyMatch(event -> event.startsWith("INVOICES: "));
     }
 
     /** Chance would take one of the stream's three servers. */
     @Test
-    void aConsumerWithoutReplicasIsWhereItsLeaderIsWanted() {
+    void singleReplicaConsumerIsPlacedOnRequestedLeader() {
         for (String server : new String[] {"n1", "n2", "n3"}) {
-            Play play = Play.of(
-                    SCENE.replace("{name: LEDGER, leader: n3}", "{name: LEDGER, replicas: 1, leader: " + server + "}")
-                            + "expect: [INVOICES > LEDGER leader is " + server + "]\n");
-            assertThat(play.unmet()).isEmpty();
+            CompletedRun outcome = CompletedRun.run(SCENARIO.replace(
+                            "{name: LEDGER, leader: n3}", "{name: LEDGER, replicas: 1, leader: " + server + "}")
+                    + "expect: [INVOICES > LEDGER leader is " + server + "]\n");
+            assertThat(outcome.failures()).isEmpty();
         }
     }
 }

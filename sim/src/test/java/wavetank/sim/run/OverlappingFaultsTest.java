@@ -15,12 +15,12 @@ final class OverlappingFaultsTest {
             """;
 
     private static String replica(String timeline) {
-        Play play = Play.of(ORDERS + timeline);
-        return play.lines("nats stream info ORDERS", "Replica: n3").get(0);
+        CompletedRun outcome = CompletedRun.run(ORDERS + timeline);
+        return outcome.lines("nats stream info ORDERS", "Replica: n3").get(0);
     }
 
     @Test
-    void anOverloadEndsWithItsOwnTime() {
+    void overlappingOverloadsEndIndependently() {
         assertThat(
                         replica(
                                 """
@@ -34,7 +34,7 @@ final class OverlappingFaultsTest {
     }
 
     @Test
-    void roomOnADiskWakesNobody() {
+    void freeingDiskDoesNotResumePausedServer() {
         assertThat(
                         replica(
                                 """
@@ -49,19 +49,21 @@ final class OverlappingFaultsTest {
 
     @Test
     void aSlowDiskIsSlowUntilTheLastFaultIsOver() {
-        Lab lab = Lab.of("scenario: slow\nservers: 3\n", 1);
-        Runnable one = lab.run().cluster().disks().slow(lab.server("n3"), 10, null);
-        Runnable other = lab.run().cluster().disks().slow(lab.server("n3"), 2, null);
+        ClusterFixture fixture = ClusterFixture.start("scenario: slow\nservers: 3\n", 1);
+        Runnable one = fixture.run().cluster().diskFaults().slowDown(fixture.server("n3"), 10, null);
+        Runnable other = fixture.run().cluster().diskFaults().slowDown(fixture.server("n3"), 2, null);
         other.run();
-        assertThat(lab.run().cluster().disks().isSlow(lab.server("n3"))).isTrue();
+        assertThat(fixture.run().cluster().diskFaults().isSlow(fixture.server("n3")))
+                .isTrue();
         one.run();
-        assertThat(lab.run().cluster().disks().isSlow(lab.server("n3"))).isFalse();
+        assertThat(fixture.run().cluster().diskFaults().isSlow(fixture.server("n3")))
+                .isFalse();
     }
 
     /** The timeline goes on, whatever an entry of it expects. */
     @Test
-    void anExpectationHoldsUpNoLaterEntry() {
-        Play play = Play.of(
+    void expectationDoesNotDelayLaterEntries() {
+        CompletedRun outcome = CompletedRun.run(
                 ORDERS
                         + """
                         timeline:
@@ -71,13 +73,13 @@ final class OverlappingFaultsTest {
                           - {at: 21s, show: nats stream info ORDERS, expect: [ORDERS has a leader]}
                         run for: 30s
                         """);
-        assertThat(play.unmet()).hasSize(1);
-        assertThat(play.output("nats stream info ORDERS")).contains("Replica: n3");
+        assertThat(outcome.failures()).hasSize(1);
+        assertThat(outcome.output("nats stream info ORDERS")).contains("Replica: n3");
     }
 
     @Test
-    void aNemesisPassesOverWhatALoneServerCannotBear() {
-        Play play = Play.of(
+    void nemesisSkipsFaultsUnsupportedOnStandaloneServer() {
+        CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: a lone server and its nemesis
                 servers: 1
@@ -87,6 +89,6 @@ final class OverlappingFaultsTest {
                 run for: 2m
                 allow: [D2, H1]
                 """);
-        assertThat(play.unmet()).isEmpty();
+        assertThat(outcome.failures()).isEmpty();
     }
 }

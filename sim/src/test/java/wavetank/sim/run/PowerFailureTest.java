@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.check.Invariant;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**
@@ -20,7 +20,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 final class PowerFailureTest {
     private static final String RACK = "09-rack-power-loss.yaml";
 
-    private final Transcript transcript = new Transcript();
+    private final RecordingOutput recorder = new RecordingOutput();
 
     private static String example(String name) {
         try (InputStream in = PowerFailureTest.class.getResourceAsStream("/scenario/examples/" + name)) {
@@ -31,22 +31,22 @@ final class PowerFailureTest {
         }
     }
 
-    private static String synced(String text) {
+    private static String withSyncAlways(String text) {
         return text.replaceFirst("sync_interval: \\w+", "sync_interval: always")
                 .replaceFirst("(?m)^allow: .*$", "")
                 .replaceFirst("(?m)^expect: .*$", "expect: ['lost: 0']");
     }
 
-    private RunResult play(String text, long seed) {
-        return new ScenarioRun(ScenarioReader.read("power.yaml", text), seed, Style.MODERN, transcript)
+    private RunResult run(String text, long seed) {
+        return new ScenarioRun(ScenarioReader.read("power.yaml", text), seed, CliStyle.MODERN, recorder)
                 .run(OptionalLong.empty());
     }
 
     @Test
-    void rackWithoutPowerLosesWhatItHadAcknowledged() {
-        RunResult result = play(example(RACK), 4);
+    void rackPowerLossLosesAcknowledgedMessages() {
+        RunResult result = run(example(RACK), 4);
         assertThat(result.lost()).isPositive();
-        assertThat(result.verdict()).as("%s", transcript.unmet()).isEqualTo(RunResult.Verdict.PASS);
+        assertThat(result.verdict()).as("%s", recorder.failures()).isEqualTo(RunResult.Verdict.PASS);
         assertThat(result.anomalies())
                 .extracting(Anomaly::invariant)
                 .contains(Invariant.D2)
@@ -55,22 +55,22 @@ final class PowerFailureTest {
 
     @Test
     void rackThatSyncsEveryWriteLosesNothing() {
-        RunResult result = play(synced(example(RACK)), 2);
-        assertThat(result.verdict()).as("%s", transcript.unmet()).isEqualTo(RunResult.Verdict.PASS);
+        RunResult result = run(withSyncAlways(example(RACK)), 2);
+        assertThat(result.verdict()).as("%s", recorder.failures()).isEqualTo(RunResult.Verdict.PASS);
         assertThat(result.lost()).isZero();
         assertThat(result.anomalies()).isEmpty();
     }
 
     @Test
-    void lossThatNobodyAllowsFailsTheRun() {
+    void lossThatIsNotAllowedFailsRun() {
         String strict = example(RACK).replaceFirst("(?m)^allow: .*$", "").replaceFirst("(?m)^expect: .*$", "");
-        RunResult result = play(strict, 2);
+        RunResult result = run(strict, 2);
         assertThat(result.verdict()).isEqualTo(RunResult.Verdict.FAIL);
-        assertThat(transcript.anomalies()).isNotEmpty().noneMatch(Anomaly::allowed);
+        assertThat(recorder.anomalies()).isNotEmpty().noneMatch(Anomaly::allowed);
     }
 
     @Test
-    void reportOfAViolationSaysWhereWhoWhatAndHowToSeeItAgain() {
+    void violationReportListsDetailsAndReproductionCommands() {
         ViolationReport report = new ViolationReport(
                 Invariant.S4,
                 67_304_118,
@@ -98,7 +98,7 @@ final class PowerFailureTest {
     /** Whoever has not gone off when the fault is taken back stays on. */
     @Test
     void powerDoesNotFailAfterTheFaultIsOver() {
-        Play play = Play.of(
+        CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: Power that fails later than it may
                 servers: 3
@@ -108,6 +108,6 @@ final class PowerFailureTest {
                   - {wait: 30s}
                 run for: 40s
                 """);
-        assertThat(play.stories()).isEmpty();
+        assertThat(outcome.clusterEvents()).isEmpty();
     }
 }

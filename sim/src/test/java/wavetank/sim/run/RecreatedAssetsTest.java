@@ -16,7 +16,7 @@ final class RecreatedAssetsTest {
             settle: no
             """;
 
-    private static final String MADE_AGAIN =
+    private static final String RECREATE_STREAM =
             """
               - run: nats stream rm ORDERS --force
               - {after: 1s, run: 'nats stream add ORDERS --subjects orders.> --replicas 3 --defaults'}
@@ -25,8 +25,8 @@ final class RecreatedAssetsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"kill", "stop"})
-    void streamThatWasMadeAgainHasNoOldMessagesOnTheReturnedServer(String fault) {
-        Play play = Play.of(
+    void recreatedStreamHasNoOldMessagesOnRestartedServer(String fault) {
+        CompletedRun outcome = CompletedRun.run(
                 CLUSTER
                         + """
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1-c1, messages: 50 x 100B}]
@@ -34,38 +34,40 @@ final class RecreatedAssetsTest {
                   - {at: 1s, %s: n3-c1}
                 """
                                 .formatted(fault)
-                        + MADE_AGAIN
+                        + RECREATE_STREAM
                         + """
                   - {after: 1s, start: n3-c1}
                   - {after: 40s, show: nats stream info ORDERS --state}
                 expect: ['replicas of ORDERS: equal']
                 """);
-        assertThat(play.unmet()).isEmpty();
-        assertThat(play.lines("nats stream info ORDERS --state", "Messages:")).containsExactly("Messages: 3");
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(outcome.lines("nats stream info ORDERS --state", "Messages:"))
+                .containsExactly("Messages: 3");
     }
 
     @Test
-    void serverCutOffMeanwhileDropsItsReplicaOfTheOldStream() {
-        Play play = Play.of(
+    void isolatedServerDropsItsReplicaOfOldStream() {
+        CompletedRun outcome = CompletedRun.run(
                 CLUSTER
                         + """
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1-c1, messages: 50 x 100B}]
                 timeline:
                   - {at: 1s, isolate: n3-c1}
                 """
-                        + MADE_AGAIN
+                        + RECREATE_STREAM
                         + """
                   - {after: 70s, heal: all}
                   - {after: 60s, show: nats stream info ORDERS --state}
                 expect: ['replicas of ORDERS: equal']
                 """);
-        assertThat(play.unmet()).isEmpty();
-        assertThat(play.lines("nats stream info ORDERS --state", "Messages:")).containsExactly("Messages: 3");
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(outcome.lines("nats stream info ORDERS --state", "Messages:"))
+                .containsExactly("Messages: 3");
     }
 
     @Test
-    void consumerThatWasMadeAgainStartsAtTheBeginningOnTheReturnedServerToo() {
-        Play play = Play.of(
+    void recreatedConsumerStartsFromBeginningOnRestartedServer() {
+        CompletedRun outcome = CompletedRun.run(
                 CLUSTER
                         + """
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1-c1, messages: 20 x 10B, consumers: [{name: W, leader: n1-c1}]}]
@@ -78,8 +80,8 @@ final class RecreatedAssetsTest {
                   - {after: 20s, run: nats consumer cluster step-down ORDERS W --preferred n3-c1}
                   - {after: 2s, show: nats consumer info ORDERS W}
                 """);
-        assertThat(play.unmet()).isEmpty();
-        assertThat(play.lines("nats consumer info ORDERS W", "Unprocessed Messages:"))
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(outcome.lines("nats consumer info ORDERS W", "Unprocessed Messages:"))
                 .containsExactly("Unprocessed Messages: 20");
     }
 }

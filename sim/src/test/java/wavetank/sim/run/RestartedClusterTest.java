@@ -12,7 +12,7 @@ import wavetank.sim.cluster.SimServer;
 
 /** What is there after all servers were killed and started again, as seen on three real ones ({@code sim/conformance/tool/commands/restarts.txt}). */
 final class RestartedClusterTest {
-    private final Lab lab = Lab.of(
+    private final ClusterFixture fixture = ClusterFixture.start(
             """
             scenario: all are killed
             clusters: [{name: C1, servers: 3}]
@@ -25,60 +25,60 @@ final class RestartedClusterTest {
     @BeforeEach
     void publish() {
         for (String stream : new String[] {"three", "one"}) {
-            assertThat(lab.nats("pub --jetstream " + stream + ".a x -H Nats-Msg-Id:id")
+            assertThat(fixture.nats("pub --jetstream " + stream + ".a x -H Nats-Msg-Id:id")
                             .text())
                     .contains("Sequence: 1");
-            assertThat(lab.nats("consumer add " + stream.toUpperCase(Locale.ROOT) + " FILE --pull --defaults")
+            assertThat(fixture.nats("consumer add " + stream.toUpperCase(Locale.ROOT) + " FILE --pull --defaults")
                             .exit())
                     .isZero();
         }
-        assertThat(lab.nats("consumer add THREE MEMORY --pull --memory --defaults")
+        assertThat(fixture.nats("consumer add THREE MEMORY --pull --memory --defaults")
                         .exit())
                 .isZero();
     }
 
     private void restart() {
-        lab.run().cluster().servers().forEach(lab::kill);
-        lab.run().cluster().startAll();
-        lab.pass(15 * SECOND);
-        assertThat(lab.run().cluster().servers()).allMatch(SimServer::isRunning);
+        fixture.run().cluster().servers().forEach(fixture::kill);
+        fixture.run().cluster().startAll();
+        fixture.advance(15 * SECOND);
+        assertThat(fixture.run().cluster().servers()).allMatch(SimServer::isRunning);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"three", "one"})
-    void aMessageIsStillKnownByItsId(String stream) {
+    void duplicateDetectionSurvivesRestart(String stream) {
         restart();
-        assertThat(lab.nats("pub --jetstream " + stream + ".a x -H Nats-Msg-Id:id")
+        assertThat(fixture.nats("pub --jetstream " + stream + ".a x -H Nats-Msg-Id:id")
                         .text())
                 .contains("Sequence: 1 Duplicate: true");
-        assertThat(lab.nats("pub --jetstream " + stream + ".a x -H Nats-Msg-Id:other")
+        assertThat(fixture.nats("pub --jetstream " + stream + ".a x -H Nats-Msg-Id:other")
                         .text())
                 .contains("Sequence: 2")
                 .doesNotContain("Duplicate");
-        lab.pass(120 * SECOND);
-        assertThat(lab.nats("pub --jetstream " + stream + ".a x -H Nats-Msg-Id:id")
+        fixture.advance(120 * SECOND);
+        assertThat(fixture.nats("pub --jetstream " + stream + ".a x -H Nats-Msg-Id:id")
                         .text())
                 .contains("Sequence: 3");
     }
 
     @Test
-    void aConsumerInMemoryBeginsAgain() {
-        lab.nats("consumer next THREE MEMORY");
-        lab.nats("consumer next THREE FILE");
+    void memoryConsumerLosesItsState() {
+        fixture.nats("consumer next THREE MEMORY");
+        fixture.nats("consumer next THREE FILE");
         restart();
-        assertThat(lab.nats("consumer info THREE MEMORY").text())
+        assertThat(fixture.nats("consumer info THREE MEMORY").text())
                 .contains("Last Delivered Message: Consumer sequence: 0 Stream sequence: 0");
-        assertThat(lab.nats("consumer info THREE FILE").text())
+        assertThat(fixture.nats("consumer info THREE FILE").text())
                 .contains("Last Delivered Message: Consumer sequence: 1 Stream sequence: 1 Last delivery: ");
     }
 
     @Test
-    void aConsumerWithoutReplicasDoesNotKnowWhenItLastGaveSomethingOut() {
-        lab.nats("consumer next ONE FILE");
-        assertThat(lab.nats("consumer info ONE FILE").text()).contains("Last delivery: ");
-        lab.pass(SECOND);
+    void singleReplicaConsumerLosesLastDeliveryTime() {
+        fixture.nats("consumer next ONE FILE");
+        assertThat(fixture.nats("consumer info ONE FILE").text()).contains("Last delivery: ");
+        fixture.advance(SECOND);
         restart();
-        assertThat(lab.nats("consumer info ONE FILE").text())
+        assertThat(fixture.nats("consumer info ONE FILE").text())
                 .contains("Last Delivered Message: Consumer sequence: 1 Stream sequence: 1\n")
                 .contains("Acknowledgment Floor: Consumer sequence: 1 Stream sequence: 1\n");
     }

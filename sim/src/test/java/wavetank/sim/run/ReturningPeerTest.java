@@ -14,50 +14,53 @@ import wavetank.sim.cluster.SimServer;
  * leader brings that up to date, and takes it in. Real servers of 2.14.5 did so in four of seven tries: {@code /raftz} tells of four members, one long silent.
  */
 final class ReturningPeerTest {
-    private static final int TRIES = 10;
+    private static final int SEEDS = 10;
 
-    private static Lab returned(long seed) {
-        Lab lab = Lab.unchecked(
-                Lab.FIVE
+    private static ClusterFixture clusterAfterPeerReturns(long seed) {
+        ClusterFixture fixture = ClusterFixture.startUnchecked(
+                ClusterFixture.FIVE
                         + """
                         meta leader: n5-c1
                         streams: [{name: ORDERS, subjects: [o.*], replicas: 3, placed on: [n2-c1, n3-c1, n4-c1], leader: n3-c1, messages: 2000 x 16KiB, consumers: [{name: NEW}]}]
                         """,
                 seed);
-        lab.kill(lab.server("n3-c1"), lab.server("n2-c1"));
-        lab.pass(38 * SECOND);
-        assertThat(lab.nats("stream cluster peer-remove ORDERS n3-c1 --force").exit())
+        fixture.kill(fixture.server("n3-c1"), fixture.server("n2-c1"));
+        fixture.advance(38 * SECOND);
+        assertThat(fixture.nats("stream cluster peer-remove ORDERS n3-c1 --force")
+                        .exit())
                 .isZero();
-        lab.pass(6 * SECOND);
-        lab.run().cluster().start(lab.server("n2-c1"));
-        lab.run().cluster().start(lab.server("n3-c1"));
-        lab.pass(30 * SECOND);
-        return lab;
+        fixture.advance(6 * SECOND);
+        fixture.run().cluster().start(fixture.server("n2-c1"));
+        fixture.run().cluster().start(fixture.server("n3-c1"));
+        fixture.advance(30 * SECOND);
+        return fixture;
     }
 
-    private static RaftView leader(Lab lab) {
-        return Objects.requireNonNull(lab.run().situation().leaderView(Lab.ORDERS));
+    private static RaftView leader(ClusterFixture fixture) {
+        return Objects.requireNonNull(fixture.run().inspector().leaderView(ClusterFixture.ORDERS));
     }
 
     @Test
-    void mayStayInTheRaftGroupButInNoReport() {
-        Lab lab = LongStream.rangeClosed(1, TRIES)
-                .mapToObj(ReturningPeerTest::returned)
-                .filter(each -> leader(each).clusterSize() > 3)
+    void removedPeerCanRemainInRaftGroupWithoutBeingReported() {
+        ClusterFixture fixture = LongStream.rangeClosed(1, SEEDS)
+                .mapToObj(ReturningPeerTest::clusterAfterPeerReturns)
+                .filter(candidate -> leader(candidate).clusterSize() > 3)
                 .findFirst()
                 .orElseThrow();
-        SimServer removed = lab.server("n3-c1");
-        SimServer other = lab.server("n2-c1");
-        assertThat(leader(lab).peers() >> removed.index() & 1).isOne();
-        assertThat(lab.run().situation().view(removed, Lab.ORDERS)).isNull();
-        assertThat(lab.nats("stream info ORDERS").text())
+        SimServer removed = fixture.server("n3-c1");
+        SimServer other = fixture.server("n2-c1");
+        assertThat(leader(fixture).peers() >> removed.index() & 1).isOne();
+        assertThat(fixture.run().inspector().view(removed, ClusterFixture.ORDERS))
+                .isNull();
+        assertThat(fixture.nats("stream info ORDERS").text())
                 .contains("n2-c1", "n4-c1")
                 .doesNotContain("n3-c1");
 
-        String next = lab.leader(Lab.ORDERS).filter(other::equals).isPresent() ? "n4-c1" : "n2-c1";
-        assertThat(lab.nats("stream cluster step-down ORDERS --preferred " + next)
+        String next =
+                fixture.leader(ClusterFixture.ORDERS).filter(other::equals).isPresent() ? "n4-c1" : "n2-c1";
+        assertThat(fixture.nats("stream cluster step-down ORDERS --preferred " + next)
                         .exit())
                 .isZero();
-        assertThat(lab.leader(Lab.ORDERS)).contains(lab.server(next));
+        assertThat(fixture.leader(ClusterFixture.ORDERS)).contains(fixture.server(next));
     }
 }

@@ -9,60 +9,61 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import wavetank.sim.scenario.Group;
+import wavetank.sim.scenario.GroupRef;
 
 /** Messages that wait in a stream for their time, as seen on three real servers. */
 final class ScheduledMessagesTest {
-    private static final Group LATER = new Group.Stream("LATER");
+    private static final GroupRef LATER = new GroupRef.Stream("LATER");
 
-    private static long stored(Lab lab) {
-        return lab.leaderOf(LATER).insightOrNull().stream("APP", "LATER")
+    private static long stored(ClusterFixture fixture) {
+        return fixture.leaderOf(LATER).insightOrNull().stream("APP", "LATER")
                 .store()
                 .lastSeq();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aNewLeaderPublishesAtOnceWhatIsOverdue(long seed) {
-        Lab lab = Lab.of("scenario: later\nclusters: [{name: C1, servers: 3}]\n", seed);
-        lab.request(
-                lab.leaderOf(Lab.META),
+    void newLeaderPublishesOverdueMessagesImmediately(long seed) {
+        ClusterFixture fixture = ClusterFixture.start("scenario: later\nclusters: [{name: C1, servers: 3}]\n", seed);
+        fixture.request(
+                fixture.leaderOf(ClusterFixture.META),
                 "$JS.API.STREAM.CREATE.LATER",
                 "{\"name\":\"LATER\",\"subjects\":[\"l.*\"],\"num_replicas\":3,\"allow_msg_schedules\":true}");
-        lab.pass(SECOND);
-        lab.nats("pub --jetstream -H 'Nats-Schedule:@every 2s' -H Nats-Schedule-Target:l.tick l.every tick");
-        lab.pass(5 * SECOND);
-        long before = stored(lab);
+        fixture.advance(SECOND);
+        fixture.nats("pub --jetstream -H 'Nats-Schedule:@every 2s' -H Nats-Schedule-Target:l.tick l.every tick");
+        fixture.advance(5 * SECOND);
+        long before = stored(fixture);
         assertThat(before).isGreaterThan(2);
-        lab.kill(lab.leaderOf(LATER));
-        lab.pass(3 * SECOND);
-        lab.until("another leader", 30 * SECOND, () -> lab.leader(LATER).isPresent());
-        lab.pass(400 * MILLISECOND);
-        assertThat(stored(lab)).isEqualTo(before + 1);
+        fixture.kill(fixture.leaderOf(LATER));
+        fixture.advance(3 * SECOND);
+        fixture.await("another leader", 30 * SECOND, () -> fixture.leader(LATER).isPresent());
+        fixture.advance(400 * MILLISECOND);
+        assertThat(stored(fixture)).isEqualTo(before + 1);
     }
 
     /** NATS {@code resetTimer}: a real server publishes it after 0.3 s, too, while others are stored each 0.1 s. */
     @Test
-    void whatIsDueDoesNotWaitForSilence() {
-        Lab lab = Lab.of("scenario: later\nclusters: [{name: C1, servers: 3}]\n", 1);
-        lab.request(
-                lab.leaderOf(Lab.META),
+    void dueMessageIsPublishedDespiteOngoingWrites() {
+        ClusterFixture fixture = ClusterFixture.start("scenario: later\nclusters: [{name: C1, servers: 3}]\n", 1);
+        fixture.request(
+                fixture.leaderOf(ClusterFixture.META),
                 "$JS.API.STREAM.CREATE.LATER",
                 "{\"name\":\"LATER\",\"subjects\":[\"l.*\"],\"num_replicas\":3,\"allow_msg_schedules\":true}");
-        lab.pass(SECOND);
-        lab.nats(
+        fixture.advance(SECOND);
+        fixture.nats(
                 "pub --jetstream -H 'Nats-Schedule:@at 2020-01-01T00:00:00Z' -H Nats-Schedule-Target:l.out l.past tick");
         for (int i = 0; i < 5; i++) {
-            lab.nats("pub --jetstream -H 'Nats-Schedule:@every 1h' -H Nats-Schedule-Target:l.later l.w" + i + " tick");
-            lab.pass(100 * MILLISECOND);
+            fixture.nats(
+                    "pub --jetstream -H 'Nats-Schedule:@every 1h' -H Nats-Schedule-Target:l.later l.w" + i + " tick");
+            fixture.advance(100 * MILLISECOND);
         }
-        assertThat(lab.nats("stream get LATER --last-for l.out").text()).contains("tick");
+        assertThat(fixture.nats("stream get LATER --last-for l.out").text()).contains("tick");
     }
 
     /** NATS {@code parseMsgSchedule}: counted from when it was due, not from when it came. */
     @Test
-    void whatComesLateKeepsTheBeat() {
-        Play play = Play.of(
+    void lateScheduleKeepsItsPeriod() {
+        CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: a schedule that is late
                 servers: 3
@@ -76,13 +77,13 @@ final class ScheduledMessagesTest {
                   - {show: nats stream get LATER 3}
                   - {show: nats stream get LATER 4}
                 """);
-        assertThat(List.of(next(play, 2), next(play, 3), next(play, 4)))
-                .extracting(time -> time.getEpochSecond() - next(play, 2).getEpochSecond())
+        assertThat(List.of(next(outcome, 2), next(outcome, 3), next(outcome, 4)))
+                .extracting(time -> time.getEpochSecond() - next(outcome, 2).getEpochSecond())
                 .containsExactly(0L, 20L, 40L);
     }
 
-    private static Instant next(Play play, int seq) {
-        return Instant.parse(play.lines("nats stream get LATER " + seq, "Nats-Schedule-Next:")
+    private static Instant next(CompletedRun outcome, int seq) {
+        return Instant.parse(outcome.lines("nats stream get LATER " + seq, "Nats-Schedule-Next:")
                 .get(0)
                 .replaceAll(".*Next: ", ""));
     }

@@ -10,30 +10,30 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.scenario.Group;
+import wavetank.sim.scenario.GroupRef;
 
 /**
  * What servers log of their cluster, held against what those of nats-server 2.14.5 logged after the same actions (folder 07 of the captures): which lines, how
  * many servers write each, at which level. Whose name a line has depends on the election.
  */
 final class ServerLogTest {
-    private static final Group ADV = new Group.Stream("ADV");
-    private static final Group CON = new Group.Consumer("ADV", "CON");
+    private static final GroupRef ADV = new GroupRef.Stream("ADV");
+    private static final GroupRef CON = new GroupRef.Consumer("ADV", "CON");
     private static final Pattern LINE = Pattern.compile("log +\\S+ +(\\S+) +(.*(?:JetStream cluster|Self is new).*)");
 
-    private final Lab lab = Lab.of(Lab.FIVE, 1);
+    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE, 1);
     private final List<String> logged = new ArrayList<>();
 
     @BeforeEach
-    void streamAndConsumer() {
-        lab.run().trace(this::take);
-        lab.nats("stream add ADV --subjects adv.> --replicas 3 --defaults");
-        lab.nats("consumer add ADV CON --pull --defaults");
-        lab.pass(3 * SECOND);
+    void createStreamAndConsumer() {
+        fixture.run().trace(this::collect);
+        fixture.nats("stream add ADV --subjects adv.> --replicas 3 --defaults");
+        fixture.nats("consumer add ADV CON --pull --defaults");
+        fixture.advance(3 * SECOND);
         logged.clear();
     }
 
-    private void take(String line) {
+    private void collect(String line) {
         Matcher log = LINE.matcher(line.strip());
         if (log.find()) {
             logged.add(log.group(1) + " " + log.group(2).replaceAll("n\\d-c1", "SERVER"));
@@ -41,12 +41,12 @@ final class ServerLogTest {
     }
 
     private void step(String command) {
-        assertThat(lab.nats(command).exit()).as(command).isZero();
-        lab.pass(5 * SECOND);
+        assertThat(fixture.nats(command).exit()).as(command).isZero();
+        fixture.advance(5 * SECOND);
     }
 
-    private void oneLeaderForBoth() {
-        while (!lab.leader(ADV).equals(lab.leader(CON))) {
+    private void colocateLeaders() {
+        while (!fixture.leader(ADV).equals(fixture.leader(CON))) {
             step("consumer cluster step-down ADV CON");
         }
         logged.clear();
@@ -60,8 +60,8 @@ final class ServerLogTest {
 
     @Test
     void metaLeaderStepsDown() {
-        lab.request(lab.server("n1-c1"), "admin", "$JS.API.META.LEADER.STEPDOWN", "{}");
-        lab.pass(3 * SECOND);
+        fixture.request(fixture.server("n1-c1"), "admin", "$JS.API.META.LEADER.STEPDOWN", "{}");
+        fixture.advance(3 * SECOND);
         assertThat(logged)
                 .containsExactlyInAnyOrder(
                         "INFO JetStream cluster no metadata leader",
@@ -74,8 +74,8 @@ final class ServerLogTest {
 
     @Test
     void followerIsReplaced() {
-        oneLeaderForBoth();
-        step("stream cluster peer-remove ADV " + lab.followers(ADV).get(0).name() + " --force");
+        colocateLeaders();
+        step("stream cluster peer-remove ADV " + fixture.followers(ADV).get(0).name() + " --force");
         assertThat(logged)
                 .containsExactly(
                         "WARN JetStream cluster detected duplicate assignment for stream \"ADV\" for account \"APP\"",
@@ -84,9 +84,9 @@ final class ServerLogTest {
 
     @Test
     void metaLeaderIsKilled() {
-        SimServer leader = lab.leaderOf(Lab.META);
-        lab.kill(leader);
-        lab.pass(15 * SECOND);
+        SimServer leader = fixture.leaderOf(ClusterFixture.META);
+        fixture.kill(leader);
+        fixture.advance(15 * SECOND);
         assertThat(logged)
                 .filteredOn(line -> line.contains("metadata"))
                 .containsExactlyInAnyOrder(
@@ -98,9 +98,9 @@ final class ServerLogTest {
 
     @Test
     void streamAndConsumerLoseTheirQuorum() {
-        oneLeaderForBoth();
-        lab.kill(lab.followers(ADV).toArray(SimServer[]::new));
-        lab.pass(25 * SECOND);
+        colocateLeaders();
+        fixture.kill(fixture.followers(ADV).toArray(SimServer[]::new));
+        fixture.advance(25 * SECOND);
         assertThat(logged)
                 .filteredOn(line -> !line.contains("metadata"))
                 .containsExactlyInAnyOrder(

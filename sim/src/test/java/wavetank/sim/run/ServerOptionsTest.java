@@ -17,44 +17,47 @@ import wavetank.sim.cluster.SimServer;
 final class ServerOptionsTest {
     /** As captured: JetStream off after 1 s, 10 s of grace, 20 clients closed within 11 s, then the end. */
     @Test
-    void aLameDuckLetsItsClientsGoOneByOne() {
-        Lab lab = Lab.of(Lab.FIVE + "meta leader: n4-c1\nconfig: {lame_duck_duration: 30s}\n", 1);
-        SimServer duck = lab.server("n4-c1");
+    void lameDuckServerClosesClientsGradually() {
+        ClusterFixture fixture = ClusterFixture.start(
+                ClusterFixture.FIVE + "meta leader: n4-c1\nconfig: {lame_duck_duration: 30s}\n", 1);
+        SimServer server = fixture.server("n4-c1");
         List<SimClient> clients = IntStream.range(0, 20)
-                .mapToObj(i -> lab.run().cluster().connect(duck, "APP", "app"))
+                .mapToObj(i -> fixture.run().cluster().connect(server, "APP", "app"))
                 .toList();
-        lab.run().cluster().lameDuck(duck);
-        lab.pass(10 * SECOND);
+        fixture.run().cluster().lameDuck(server);
+        fixture.advance(10 * SECOND);
         assertThat(clients).allMatch(SimClient::isConnected);
-        List<Long> left = new ArrayList<>();
+        List<Long> connectedCounts = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
-            lab.pass(SECOND);
-            left.add(clients.stream().filter(SimClient::isConnected).count());
+            fixture.advance(SECOND);
+            connectedCounts.add(clients.stream().filter(SimClient::isConnected).count());
         }
-        assertThat(left.get(0)).isBetween(18L, 20L);
-        assertThat(left.get(5)).isBetween(8L, 14L);
-        lab.until("an end", 5 * SECOND, () -> !duck.isRunning());
+        assertThat(connectedCounts.get(0)).isBetween(18L, 20L);
+        assertThat(connectedCounts.get(5)).isBetween(8L, 14L);
+        fixture.await("an end", 5 * SECOND, () -> !server.isRunning());
         assertThat(clients).noneMatch(SimClient::isConnected);
     }
 
     @Test
-    void withoutClientsALameDuckEndsAtOnce() {
-        Lab lab = Lab.of(Lab.FIVE + "meta leader: n4-c1\n", 1);
-        SimServer duck = lab.server("n4-c1");
-        lab.run().cluster().lameDuck(duck);
-        assertThat(lab.until("an end", 2 * SECOND, () -> !duck.isRunning())).isBetween(SECOND, SECOND * 11 / 10);
+    void lameDuckServerWithoutClientsStopsImmediately() {
+        ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE + "meta leader: n4-c1\n", 1);
+        SimServer server = fixture.server("n4-c1");
+        fixture.run().cluster().lameDuck(server);
+        assertThat(fixture.await("an end", 2 * SECOND, () -> !server.isRunning()))
+                .isBetween(SECOND, SECOND * 11 / 10);
     }
 
     /** Two minutes hold at least one tick of the timer that compacts the meta group's log. */
     @ParameterizedTest
     @CsvSource({"0, true", "3, true", "1000, false"})
     void theMetaLogIsCompactedAboveItsThreshold(int entries, boolean compacted) {
-        Lab lab = Lab.of(
-                Lab.FIVE + "config: {meta_compact: " + entries + "}\n"
+        ClusterFixture fixture = ClusterFixture.start(
+                ClusterFixture.FIVE + "config: {meta_compact: " + entries + "}\n"
                         + "streams: [{name: A}, {name: B}, {name: C}, {name: D}]\n",
                 1);
-        lab.pass(2 * MINUTE);
-        String answer = lab.request(lab.leaderOf(Lab.META), "admin", "$SYS.REQ.SERVER.PING.JSZ", "{}");
-        assertThat(answer.contains("\"pending_entries\":0")).as(answer).isEqualTo(compacted);
+        fixture.advance(2 * MINUTE);
+        String response =
+                fixture.request(fixture.leaderOf(ClusterFixture.META), "admin", "$SYS.REQ.SERVER.PING.JSZ", "{}");
+        assertThat(response.contains("\"pending_entries\":0")).as(response).isEqualTo(compacted);
     }
 }

@@ -9,8 +9,8 @@ import wavetank.sim.cluster.SimServer;
 final class SessionActions {
     private SessionActions() {}
 
-    static void act(Lab lab, String verb, SimServer server) {
-        SimCluster cluster = lab.run().cluster();
+    static void apply(ClusterFixture fixture, String verb, SimServer server) {
+        SimCluster cluster = fixture.run().cluster();
         switch (verb) {
             case "kill" -> cluster.kill(server);
             case "stop" -> cluster.stop(server);
@@ -21,7 +21,7 @@ final class SessionActions {
             case "lame-duck" -> cluster.lameDuck(server);
             case "restart" -> {
                 cluster.stop(server);
-                lab.until(server.name() + " down", SECOND, () -> !server.isRunning());
+                fixture.await(server.name() + " down", SECOND, () -> !server.isRunning());
                 cluster.start(server);
             }
             default -> throw new AssertionError(verb);

@@ -11,8 +11,8 @@ final class StalledCatchupTest {
     private static final String INFO = "nats stream info ORDERS";
 
     @Test
-    void lagIsKeptUntilTheCatchUpGoesOn() {
-        Play play = Play.of(
+    void lagIsReportedUntilCatchUpResumes() {
+        CompletedRun outcome = CompletedRun.run(
                 """
                 scenario: a catch-up stalls
                 clusters: [{name: C1, servers: 4}]
@@ -30,9 +30,9 @@ final class StalledCatchupTest {
                   - {after: 60s, show: nats stream info ORDERS}
                 expect: ['replicas of ORDERS: equal']
                 """);
-        assertThat(play.unmet()).isEmpty();
+        assertThat(outcome.failures()).isEmpty();
         List<String> rows = IntStream.rangeClosed(1, 3)
-                .mapToObj(run -> play.output(run, INFO)
+                .mapToObj(run -> outcome.output(run, INFO)
                         .lines()
                         .filter(l -> l.contains("n4-c1"))
                         .findFirst()

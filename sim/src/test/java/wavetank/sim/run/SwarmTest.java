@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.scenario.Scenario;
 
 /** Seeds of faults by chance, five virtual minutes each: all rules hold, nothing that was acknowledged is lost. */
@@ -21,32 +21,32 @@ final class SwarmTest {
     private record Run(RunResult result, List<String> unmet) {}
 
     private static Run run(Scenario scenario, long seed) {
-        Transcript transcript = new Transcript();
-        RunResult result = new ScenarioRun(scenario, seed, Style.MODERN, transcript).run(OptionalLong.empty());
-        return new Run(result, transcript.unmet());
+        RecordingOutput recorder = new RecordingOutput();
+        RunResult result = new ScenarioRun(scenario, seed, CliStyle.MODERN, recorder).run(OptionalLong.empty());
+        return new Run(result, recorder.failures());
     }
 
     @Tag("slow")
     @Test
-    void allRulesHoldWhateverHappensToProcessesAndLinks() throws InterruptedException, ExecutionException {
-        everyRuleHolds(1, 100);
+    void invariantsHoldUnderProcessAndNetworkFaults() throws InterruptedException, ExecutionException {
+        assertInvariantsHold(1, 100);
     }
 
     @Tag("campaign")
     @Test
-    void allRulesHoldInALongCampaign() throws InterruptedException, ExecutionException {
-        everyRuleHolds(101, 500);
+    void invariantsHoldInLongCampaign() throws InterruptedException, ExecutionException {
+        assertInvariantsHold(101, 500);
     }
 
-    private static void everyRuleHolds(long from, long to) throws InterruptedException, ExecutionException {
-        Scenario scenario = Files.scenario("first/10-chance.yaml");
+    private static void assertInvariantsHold(long from, long to) throws InterruptedException, ExecutionException {
+        Scenario scenario = RunResources.scenario("first/10-chance.yaml");
         ExecutorService workers = Executors.newFixedThreadPool(WORKERS);
         long faults = 0;
         try {
             List<Future<Run>> runs = new ArrayList<>();
             for (long seed = from; seed <= to; seed++) {
-                long each = seed;
-                runs.add(workers.submit(() -> run(scenario, each)));
+                long runSeed = seed;
+                runs.add(workers.submit(() -> run(scenario, runSeed)));
             }
             for (Future<Run> future : runs) {
                 Run run = future.get();

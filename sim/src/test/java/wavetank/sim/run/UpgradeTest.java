@@ -13,16 +13,16 @@ final class UpgradeTest {
             streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, messages: 100 x 100B}]
             """;
 
-    private static long serversOf(String version, Play play, int run) {
-        return play.output(run, "nats server list")
+    private static long countServers(String version, CompletedRun outcome, int run) {
+        return outcome.output(run, "nats server list")
                 .lines()
                 .filter(line -> line.contains(version))
                 .count();
     }
 
     @Test
-    void serversAreUpgradedOneByOneAndSayWhatTheyAre() {
-        Play play = Play.of(
+    void rollingUpgradeChangesReportedVersions() {
+        CompletedRun outcome = CompletedRun.run(
                 HEAD
                         + """
                 server: 2.12.1
@@ -36,10 +36,10 @@ final class UpgradeTest {
                 run for: 2m
                 expect: [ORDERS is current, 'replicas of ORDERS: equal', 'lost: 0']
                 """);
-        assertThat(play.unmet()).isEmpty();
-        assertThat(serversOf("2.12.1", play, 1)).isEqualTo(3);
-        assertThat(serversOf("2.12.1", play, 2)).isEqualTo(2);
-        assertThat(serversOf("2.14.5", play, 3)).isEqualTo(3);
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(countServers("2.12.1", outcome, 1)).isEqualTo(3);
+        assertThat(countServers("2.12.1", outcome, 2)).isEqualTo(2);
+        assertThat(countServers("2.14.5", outcome, 3)).isEqualTo(3);
     }
 
     /** With a damaged snapshot the older version starts, and the newer one does not: the version is that of the server, not of the run. */
@@ -56,20 +56,22 @@ final class UpgradeTest {
                 run for: 30s
                 allow: [D2, D5, M1, M2, S4, L1]
                 """;
-        assertThat(Play.of(damaged.formatted("upgrade: {target: n2, to: 2.12.1}"))
-                        .unmet())
+        assertThat(CompletedRun.run(damaged.formatted("upgrade: {target: n2, to: 2.12.1}"))
+                        .failures())
                 .isEmpty();
-        assertThat(Play.of(damaged.formatted("restart: n2")).unmet()).isNotEmpty();
+        assertThat(CompletedRun.run(damaged.formatted("restart: n2")).failures())
+                .isNotEmpty();
     }
 
     @Test
-    void nobodyIsUpgradedFromTheTextbook() {
-        Play play = Play.of(HEAD + "server: textbook\ntimeline: [{at: 1s, upgrade: {target: n1, to: 2.14.5}}]\n");
-        assertThat(play.unmet()).singleElement().asString().contains("the textbook is no version of the server");
+    void textbookProfileCannotBeUpgraded() {
+        CompletedRun outcome =
+                CompletedRun.run(HEAD + "server: textbook\ntimeline: [{at: 1s, upgrade: {target: n1, to: 2.14.5}}]\n");
+        assertThat(outcome.failures()).singleElement().asString().contains("the textbook is no version of the server");
     }
 
     @Test
-    void serverThatRecoversForLongIsAwayAsLong() {
+    void serverIsUnavailableDuringRecovery() {
         String recovering = HEAD
                 + """
                 timeline:
@@ -78,7 +80,9 @@ final class UpgradeTest {
                   - {after: %s, run: nats server list}
                 run for: 1m
                 """;
-        assertThat(serversOf("2.14.5", Play.of(recovering.formatted("18s")), 1)).isEqualTo(2);
-        assertThat(serversOf("2.14.5", Play.of(recovering.formatted("22s")), 1)).isEqualTo(3);
+        assertThat(countServers("2.14.5", CompletedRun.run(recovering.formatted("18s")), 1))
+                .isEqualTo(2);
+        assertThat(countServers("2.14.5", CompletedRun.run(recovering.formatted("22s")), 1))
+                .isEqualTo(3);
     }
 }

@@ -11,14 +11,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import wavetank.core.api.Delivery;
 import wavetank.core.api.Headers;
 import wavetank.core.api.Payload;
-import wavetank.sim.cluster.ClientListener;
+import wavetank.sim.cluster.ResponseListener;
 import wavetank.sim.cluster.SimClient;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.scenario.Group;
+import wavetank.sim.scenario.GroupRef;
 
 /** What clients that wait for messages hear when their consumer's leader leaves. */
 final class WaitingPullsTest {
-    private static final String SCENE = Lab.FIVE
+    private static final String SCENARIO = ClusterFixture.FIVE
             + """
             meta leader: n5-c1
             streams:
@@ -26,72 +26,73 @@ final class WaitingPullsTest {
                  consumers: [{name: W, leader: n2-c1}, {name: ONE, replicas: 1, leader: n2-c1}]}
             """;
 
-    private final Lab lab = Lab.of(SCENE, 1);
-    private final List<String> heard = new ArrayList<>();
+    private final ClusterFixture fixture = ClusterFixture.start(SCENARIO, 1);
+    private final List<String> received = new ArrayList<>();
 
-    private final ClientListener listener = new ClientListener() {
+    private final ResponseListener listener = new ResponseListener() {
         @Override
-        public void answered(Headers headers, Payload payload) {
-            heard.add(headers.get("Status") + " " + headers.get("Description"));
+        public void onResponse(Headers headers, Payload payload) {
+            received.add(headers.get("Status") + " " + headers.get("Description"));
         }
 
         @Override
-        public void noResponders() {
-            heard.add("no responders");
+        public void onNoResponders() {
+            received.add("no responders");
         }
 
         @Override
-        public void delivered(Delivery delivery) {
-            heard.add(
+        public void onDelivery(Delivery delivery) {
+            received.add(
                     delivery.headers().get("Status") + " " + delivery.headers().get("Description"));
         }
     };
 
     private void pull(String consumer) {
-        SimServer far = lab.server("n4-c1");
-        lab.run()
+        SimServer otherServer = fixture.server("n4-c1");
+        fixture.run()
                 .cluster()
-                .connect(far, "APP", "app")
+                .connect(otherServer, "APP", "app")
                 .request(
                         "$JS.API.CONSUMER.MSG.NEXT.ORDERS." + consumer,
                         Headers.NONE,
                         Payload.of("{\"batch\":1,\"expires\":60000000000}"),
                         listener);
-        lab.pass(SECOND);
+        fixture.advance(SECOND);
     }
 
     @ParameterizedTest
     @CsvSource({"W, 409 Leadership Change", "ONE, ''"})
-    void consumerOfAServerTakenOutOfTheStreamIsNotCalledDeleted(String consumer, String told) {
+    void peerRemovalDoesNotReportConsumerDeleted(String consumer, String expectedStatus) {
         pull(consumer);
-        assertThat(lab.nats("stream cluster peer-remove ORDERS n2-c1 --force").exit())
+        assertThat(fixture.nats("stream cluster peer-remove ORDERS n2-c1 --force")
+                        .exit())
                 .isZero();
-        lab.pass(5 * SECOND);
-        assertThat(String.join(", ", heard)).isEqualTo(told);
+        fixture.advance(5 * SECOND);
+        assertThat(String.join(", ", received)).isEqualTo(expectedStatus);
     }
 
     /** Nobody else could serve it: the client is told, with what it still wanted, before the server goes. */
     @Test
-    void pullAtAServerThatStopsIsToldSo() {
+    void stoppingServerSendsShutdownStatus() {
         pull("ONE");
-        lab.run().cluster().stop(lab.server("n2-c1"));
-        lab.pass(SECOND);
-        assertThat(heard).containsExactly("409 Server Shutdown");
+        fixture.run().cluster().stop(fixture.server("n2-c1"));
+        fixture.advance(SECOND);
+        assertThat(received).containsExactly("409 Server Shutdown");
     }
 
     @Test
-    void consumerThatIsDeletedIsCalledSo() {
+    void deletingConsumerSendsDeletedStatus() {
         pull("W");
-        lab.nats("consumer rm ORDERS W --force");
-        lab.pass(SECOND);
-        assertThat(heard).containsExactly("409 Consumer Deleted");
+        fixture.nats("consumer rm ORDERS W --force");
+        fixture.advance(SECOND);
+        assertThat(received).containsExactly("409 Consumer Deleted");
     }
 
     /** Where there are other clusters, it is not known at once that a client has gone: what it asked for is given out, and waits for its acknowledgment. */
     @ParameterizedTest
     @CsvSource({"1, 1", "3, 0"})
-    void clientOfAnotherClusterMayHaveGone(int secondsLater, int open) {
-        Lab two = Lab.of(
+    void disconnectInOtherClusterIsNoticedLate(int secondsLater, int pending) {
+        ClusterFixture two = ClusterFixture.start(
                 """
                 scenario: two clusters
                 clusters: [{name: C1, servers: 3}, {name: C2, servers: 3}]
@@ -104,41 +105,44 @@ final class WaitingPullsTest {
                 Headers.NONE,
                 Payload.of("{\"batch\":5,\"expires\":60000000000}"),
                 listener);
-        two.pass(SECOND / 2);
+        two.advance(SECOND / 2);
         client.close();
-        two.pass(secondsLater * SECOND - SECOND / 2);
+        two.advance(secondsLater * SECOND - SECOND / 2);
         two.nats("pub orders.new x");
-        two.pass(SECOND);
-        assertThat(two.nats("consumer info ORDERS W").text()).contains("Outstanding Acks: " + open + " out of");
+        two.advance(SECOND);
+        assertThat(two.nats("consumer info ORDERS W").text()).contains("Outstanding Acks: " + pending + " out of");
     }
 
     /** The stream's leader has the only replica then, and leads the consumer, too. */
     @Test
-    void consumerWhoseStreamShrinksToAnotherServerSaysNothing() {
+    void streamScaleDownSendsNoStatus() {
         pull("W");
-        lab.nats("stream edit ORDERS --replicas 1 --force");
-        lab.pass(3 * SECOND);
-        assertThat(lab.leaderOf(new Group.Consumer("ORDERS", "W")).name()).isEqualTo("n1-c1");
-        assertThat(heard).isEmpty();
+        fixture.nats("stream edit ORDERS --replicas 1 --force");
+        fixture.advance(3 * SECOND);
+        assertThat(fixture.leaderOf(new GroupRef.Consumer("ORDERS", "W")).name())
+                .isEqualTo("n1-c1");
+        assertThat(received).isEmpty();
     }
 
     /** Only a leader says so: whoever deletes it hears nothing either. */
     @Test
-    void consumerThatIsDeletedWhileNobodyLeadsGoesWithoutAWord() {
+    void deletingLeaderlessConsumerSendsNoStatus() {
         pull("W");
-        SimServer far = lab.server("n4-c1");
-        assertThat(lab.request(far, "$JS.API.CONSUMER.LEADER.STEPDOWN.ORDERS.W", ""))
+        SimServer otherServer = fixture.server("n4-c1");
+        assertThat(fixture.request(otherServer, "$JS.API.CONSUMER.LEADER.STEPDOWN.ORDERS.W", ""))
                 .contains("\"success\":true");
-        assertThat(lab.request(far, "$JS.API.CONSUMER.DELETE.ORDERS.W", "")).doesNotContain("success");
-        assertThat(lab.request(far, "$JS.API.CONSUMER.NAMES.ORDERS", "")).doesNotContain("\"W\"");
-        assertThat(heard).isEmpty();
+        assertThat(fixture.request(otherServer, "$JS.API.CONSUMER.DELETE.ORDERS.W", ""))
+                .doesNotContain("success");
+        assertThat(fixture.request(otherServer, "$JS.API.CONSUMER.NAMES.ORDERS", ""))
+                .doesNotContain("\"W\"");
+        assertThat(received).isEmpty();
     }
 
     @Test
-    void consumersOfADeletedStreamAreCalledDeleted() {
+    void deletingStreamSendsConsumerDeletedStatus() {
         pull("W");
-        lab.nats("stream rm ORDERS --force");
-        lab.pass(SECOND);
-        assertThat(heard).containsExactly("409 Consumer Deleted");
+        fixture.nats("stream rm ORDERS --force");
+        fixture.advance(SECOND);
+        assertThat(received).containsExactly("409 Consumer Deleted");
     }
 }

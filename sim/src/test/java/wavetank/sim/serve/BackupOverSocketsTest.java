@@ -21,32 +21,33 @@ import tools.jackson.databind.json.JsonMapper;
 /** A backup over the connection of a real client, which has no calls for that: it says and hears what the {@code nats} tool does. */
 @SuppressWarnings("try") // closing a connection may be interrupted
 final class BackupOverSocketsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MESSAGES = 50;
 
-    private static JsonNode ask(Connection connection, String subject, String body) throws InterruptedException {
+    private static JsonNode requestJson(Connection connection, String subject, String body)
+            throws InterruptedException {
         return new JsonMapper().readTree(request(connection, subject, body.getBytes(UTF_8)));
     }
 
     private static byte[] request(Connection connection, String subject, byte[] body) throws InterruptedException {
-        return Objects.requireNonNull(connection.request(subject, body, PATIENCE), subject)
+        return Objects.requireNonNull(connection.request(subject, body, TIMEOUT), subject)
                 .getData();
     }
 
     @Test
-    void aStreamGoesToAnotherCluster() throws Exception {
+    void restoresStreamInAnotherCluster() throws Exception {
         List<byte[]> chunks = new ArrayList<>();
         String meta;
         try (ServedCluster cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 1, "1x"));
                 Connection connection = connect(cluster)) {
             fill(connection);
             Subscription inbox = connection.subscribe("backup");
-            JsonNode begun = ask(
+            JsonNode snapshotResponse = requestJson(
                     connection,
                     "$JS.API.STREAM.SNAPSHOT.ORDERS",
                     "{\"deliver_subject\":\"backup\",\"chunk_size\":1024}");
-            meta = "{\"config\":" + begun.path("config") + "}";
-            for (Message m = inbox.nextMessage(PATIENCE); m.getData().length > 0; m = inbox.nextMessage(PATIENCE)) {
+            meta = "{\"config\":" + snapshotResponse.path("config") + "}";
+            for (Message m = inbox.nextMessage(TIMEOUT); m.getData().length > 0; m = inbox.nextMessage(TIMEOUT)) {
                 chunks.add(m.getData());
                 if (m.getReplyTo() != null) {
                     connection.publish(m.getReplyTo(), new byte[0]);
@@ -56,13 +57,13 @@ final class BackupOverSocketsTest {
         assertThat(chunks).hasSizeGreaterThan(1);
         try (ServedCluster cluster = ServedCluster.start(ServedCluster.Settings.of("C2:3", 2, "1x"));
                 Connection connection = connect(cluster)) {
-            String subject = ask(connection, "$JS.API.STREAM.RESTORE.ORDERS", meta)
+            String subject = requestJson(connection, "$JS.API.STREAM.RESTORE.ORDERS", meta)
                     .path("deliver_subject")
                     .asString();
             for (byte[] chunk : chunks) {
                 assertThat(request(connection, subject, chunk)).isEmpty();
             }
-            JsonNode restored = ask(connection, subject, "");
+            JsonNode restored = requestJson(connection, subject, "");
             assertThat(restored.path("state").path("messages").asInt()).isEqualTo(MESSAGES);
             assertThat(connection
                             .jetStreamManagement()

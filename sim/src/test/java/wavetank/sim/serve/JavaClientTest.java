@@ -79,32 +79,32 @@ final class JavaClientTest {
     }
 
     @Test
-    void messagesOfOneServersClientReachThoseOfAnother() throws Exception {
-        try (Connection here = connect(cluster.url(0));
-                Connection there = connect(cluster.url(1))) {
-            Subscription subscription = there.subscribe("plain.*.x");
-            there.flush(Duration.ofSeconds(2));
-            assertThat(ask(here, there)).isEqualTo("pong");
-            here.publish("plain.a.x", bytes("hello"));
+    void routesMessagesBetweenServers() throws Exception {
+        try (Connection first = connect(cluster.url(0));
+                Connection second = connect(cluster.url(1))) {
+            Subscription subscription = second.subscribe("plain.*.x");
+            second.flush(Duration.ofSeconds(2));
+            assertThat(request(first, second)).isEqualTo("pong");
+            first.publish("plain.a.x", bytes("hello"));
             Message message = subscription.nextMessage(Duration.ofSeconds(2));
             assertThat(message.getSubject()).isEqualTo("plain.a.x");
             assertThat(message.getData()).isEqualTo(bytes("hello"));
         }
     }
 
-    private static String ask(Connection here, Connection there) throws InterruptedException {
+    private static String request(Connection first, Connection second) throws InterruptedException {
         io.nats.client.Dispatcher dispatcher =
-                there.createDispatcher(message -> there.publish(message.getReplyTo(), bytes("pong")));
+                second.createDispatcher(message -> second.publish(message.getReplyTo(), bytes("pong")));
         dispatcher.subscribe("ping", "queue");
-        Message answer = null;
-        for (int i = 0; answer == null && i < 100; i++) {
-            answer = here.request("ping", bytes("?"), Duration.ofMillis(200));
+        Message response = null;
+        for (int i = 0; response == null && i < 100; i++) {
+            response = first.request("ping", bytes("?"), Duration.ofMillis(200));
         }
-        return answer == null ? "" : new String(answer.getData(), StandardCharsets.UTF_8);
+        return response == null ? "" : new String(response.getData(), StandardCharsets.UTF_8);
     }
 
     @Test
-    void aWrongPasswordIsRefused() {
+    void rejectsWrongPassword() {
         assertThatThrownBy(() -> Nats.connect(options(cluster.url(0), "no")
                         .maxReconnects(0)
                         .ignoreDiscoveredServers()
@@ -117,8 +117,8 @@ final class JavaClientTest {
     void streamsAreManagedAndPublishesAcknowledgedOnce() throws Exception {
         try (Connection connection = connect(cluster.urls())) {
             assertThat(connection.getServerInfo().getVersion()).isEqualTo("2.14.5");
-            StreamInfo made = create(connection, "MANAGED");
-            assertThat(made.getClusterInfo().getReplicas()).hasSize(2);
+            StreamInfo created = create(connection, "MANAGED");
+            assertThat(created.getClusterInfo().getReplicas()).hasSize(2);
             JetStream stream = connection.jetStream();
             PublishOptions once = PublishOptions.builder()
                     .messageId("one")
@@ -174,10 +174,10 @@ final class JavaClientTest {
             for (int i = 0; i < MESSAGES; i++) {
                 if (i == MESSAGES / 3) {
                     String leader = info.getClusterInfo().getLeader();
-                    assertThat(cluster.order("kill " + leader).isDone()).isTrue();
+                    assertThat(cluster.execute("kill " + leader).isOk()).isTrue();
                 } else if (i == 2 * MESSAGES / 3) {
-                    assertThat(cluster.order("start " + downServer()).isDone()).isTrue();
-                    assertThat(cluster.order("nats stream cluster step-down SAFE"))
+                    assertThat(cluster.execute("start " + downServer()).isOk()).isTrue();
+                    assertThat(cluster.execute("nats stream cluster step-down SAFE"))
                             .isNotNull();
                 }
                 publishUntilAcknowledged(stream, String.format("%03d", i), acknowledged);
@@ -188,7 +188,7 @@ final class JavaClientTest {
     }
 
     private static String downServer() {
-        String status = cluster.order("status").text();
+        String status = cluster.execute("status").text();
         for (String word : status.split(" ")) {
             if (word.endsWith("=killed")) {
                 return word.substring(0, word.indexOf('='));

@@ -19,71 +19,74 @@ final class RecordedSessionTest {
     private static final int SERVERS = 3;
 
     /** What somebody does (nothing: it leaves), and how long nothing comes after it, µs; 0: the next thing comes at the same time. */
-    private record Act(String who, String what, long pause) {}
+    private record SessionStep(String actor, String input, long pause) {}
 
     @Property(tries = 40, shrinking = ShrinkingMode.BOUNDED)
-    void isTheSameWhenPlayedAgain(@ForAll("acts") @Size(min = 5, max = 60) List<Act> acts, @ForAll long seed)
-            throws Recording.BrokenException {
-        StringBuilder lived = new StringBuilder();
-        Theatre theatre = Theatre.of("C1:" + SERVERS, seed, Optional.of(lived::append));
-        theatre.order("nats stream add S --subjects s.> --replicas 3 --defaults");
+    void replayMatchesOriginalSession(
+            @ForAll("steps") @Size(min = 5, max = 60) List<SessionStep> steps, @ForAll long seed)
+            throws SessionRecording.InvalidRecordingException {
+        StringBuilder original = new StringBuilder();
+        ProtocolHarness harness = ProtocolHarness.of("C1:" + SERVERS, seed, Optional.of(original::append));
+        harness.execute("nats stream add S --subjects s.> --replicas 3 --defaults");
         List<Long> clients = new ArrayList<>();
         for (int i = 0; i < SERVERS; i++) {
-            clients.add(theatre.login(i, Theatre.APP));
-            clients.add(theatre.login(i, Theatre.ADMIN));
+            clients.add(harness.login(i, ProtocolHarness.APP));
+            clients.add(harness.login(i, ProtocolHarness.ADMIN));
         }
-        for (Act act : acts) {
-            play(theatre, clients, act);
+        for (SessionStep step : steps) {
+            perform(harness, clients, step);
         }
-        StringBuilder played = new StringBuilder();
-        Recording.Outcome outcome = Recording.play(theatre.recording(), Optional.of(played::append));
-        assertThat(firstDifference(lived.toString(), played.toString())).isEmpty();
-        assertThat(outcome.isSame()).isTrue();
+        StringBuilder replayed = new StringBuilder();
+        SessionRecording.ReplayResult outcome =
+                SessionRecording.replay(harness.recording(), Optional.of(replayed::append));
+        assertThat(firstDifference(original.toString(), replayed.toString())).isEmpty();
+        assertThat(outcome.matches()).isTrue();
     }
 
     /** A trace is long: the line that differs will do. */
-    private static String firstDifference(String lived, String played) {
-        List<String> before = lived.lines().toList();
-        List<String> after = played.lines().toList();
+    private static String firstDifference(String original, String replayed) {
+        List<String> before = original.lines().toList();
+        List<String> after = replayed.lines().toList();
         for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
-            String then = i < before.size() ? before.get(i) : "(nothing)";
-            String now = i < after.size() ? after.get(i) : "(nothing)";
-            if (!then.equals(now)) {
-                return "line " + i + " was  " + then + "\nand now is " + now;
+            String expected = i < before.size() ? before.get(i) : "(nothing)";
+            String actual = i < after.size() ? after.get(i) : "(nothing)";
+            if (!expected.equals(actual)) {
+                return "line " + i + " was  " + expected + "\nand now is " + actual;
             }
         }
         return "";
     }
 
-    private static void play(Theatre theatre, List<Long> clients, Act act) {
-        if (act.who().equals("operator")) {
-            theatre.order(act.what());
-        } else if (act.what().isEmpty()) {
-            theatre.leave(clients.get(Integer.parseInt(act.who())));
-        } else if (act.what().startsWith("/")) {
-            theatre.take(new Input.Asked(-1, Integer.parseInt(act.who()) / 2, act.what()));
+    private static void perform(ProtocolHarness harness, List<Long> clients, SessionStep step) {
+        if (step.actor().equals("operator")) {
+            harness.execute(step.input());
+        } else if (step.input().isEmpty()) {
+            harness.disconnect(clients.get(Integer.parseInt(step.actor())));
+        } else if (step.input().startsWith("/")) {
+            harness.handle(new ExternalInput.MonitoringRequest(-1, Integer.parseInt(step.actor()) / 2, step.input()));
         } else {
-            int which = Integer.parseInt(act.who());
-            if (theatre.isClosed(clients.get(which))) {
-                clients.set(which, theatre.connect(which / 2));
-                theatre.say(clients.get(which), which % 2 == 0 ? Theatre.APP : Theatre.ADMIN);
+            int clientIndex = Integer.parseInt(step.actor());
+            if (harness.isClosed(clients.get(clientIndex))) {
+                clients.set(clientIndex, harness.connect(clientIndex / 2));
+                harness.send(
+                        clients.get(clientIndex), clientIndex % 2 == 0 ? ProtocolHarness.APP : ProtocolHarness.ADMIN);
             }
-            theatre.say(clients.get(which), act.what());
+            harness.send(clients.get(clientIndex), step.input());
         }
         // as a served cluster does: in slices
-        long end = theatre.stage().now() + act.pause();
-        while (theatre.stage().now() < end) {
-            theatre.pass(Math.min(500, end - theatre.stage().now()));
+        long end = harness.driver().now() + step.pause();
+        while (harness.driver().now() < end) {
+            harness.runFor(Math.min(500, end - harness.driver().now()));
         }
     }
 
     @Provide
-    Arbitrary<List<Act>> acts() {
+    Arbitrary<List<SessionStep>> steps() {
         Arbitrary<Long> pauses = Arbitraries.frequencyOf(
                 net.jqwik.api.Tuple.of(6, Arbitraries.just(0L)),
                 net.jqwik.api.Tuple.of(3, Arbitraries.longs().between(1, 3_000)),
                 net.jqwik.api.Tuple.of(1, Arbitraries.longs().between(3_000, 900_000)));
-        Arbitrary<Act> said = Combinators.combine(
+        Arbitrary<SessionStep> clientSteps = Combinators.combine(
                         Arbitraries.integers().between(0, 2 * SERVERS - 1),
                         Arbitraries.of(
                                 "PING\r\n",
@@ -103,8 +106,8 @@ final class RecordedSessionTest {
                                 "/jsz?streams=true",
                                 ""),
                         pauses)
-                .as((who, what, pause) -> new Act(Integer.toString(who), what, pause));
-        Arbitrary<Act> ordered = Combinators.combine(
+                .as((actor, input, pause) -> new SessionStep(Integer.toString(actor), input, pause));
+        Arbitrary<SessionStep> operatorSteps = Combinators.combine(
                         Arbitraries.of(
                                 "pause n2-c1",
                                 "resume n2-c1",
@@ -115,8 +118,8 @@ final class RecordedSessionTest {
                                 "nats stream info S",
                                 "advance 100ms"),
                         pauses)
-                .as((what, pause) -> new Act("operator", what, pause));
-        return Arbitraries.frequencyOf(net.jqwik.api.Tuple.of(5, said), net.jqwik.api.Tuple.of(1, ordered))
+                .as((input, pause) -> new SessionStep("operator", input, pause));
+        return Arbitraries.frequencyOf(net.jqwik.api.Tuple.of(5, clientSteps), net.jqwik.api.Tuple.of(1, operatorSteps))
                 .list();
     }
 }

@@ -28,64 +28,65 @@ public final class ServedRun implements AutoCloseable {
     private static final long NANOS = 1_000;
 
     /** How far time goes at once, µs; when it is later than that, it slips. */
-    private static final long STRIDE = 5_000;
+    private static final long MAX_STEP = 5_000;
 
     private static final int TRIES = 5;
-    private static final long PATIENCE = 40_000_000_000L;
+    private static final long TIMEOUT = 40_000_000_000L;
 
     /** Each process has its own range: a server that is down for a while leaves its port free. */
     private static final AtomicInteger PORTS =
             new AtomicInteger(12_000 + (int) (ProcessHandle.current().pid() % 60) * 300);
 
     /** Seconds after which somebody who is interrupted and goes on is ended otherwise. */
-    private static final long DEAF = 5;
+    private static final long INTERRUPT_TIMEOUT_SECONDS = 5;
 
     private static final long PARK = 300_000;
 
     /** For those who have come, to say what they want, µs. */
-    private static final long SETTLING = 500_000;
+    private static final long CONNECT_GRACE = 500_000;
 
     /** For those who have gone, to be known as gone, µs. */
-    private static final long FAREWELL = 2_000;
+    private static final long DISCONNECT_GRACE = 2_000;
 
     /** For those who run beside others, to print what they have been sent, µs. */
-    private static final long FINISHING = 5_000_000;
+    private static final long OUTPUT_GRACE = 5_000_000;
 
-    private final LinkedBlockingQueue<Input> queue = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<ExternalInput> queue = new LinkedBlockingQueue<>();
 
     /** What somebody says to a program, and hears of it until it has ended. */
-    public interface Talk {
-        String with(Process process) throws IOException;
+    public interface Interaction {
+        String interact(Process process) throws IOException;
     }
 
-    private record Beside(Process process, Path output) {}
+    private record BackgroundProcess(Process process, Path output) {}
 
-    private final List<Beside> beside = new ArrayList<>();
-    private final Doors doors;
-    private final Stage stage;
+    private final List<BackgroundProcess> background = new ArrayList<>();
+    private final SocketServer sockets;
+    private final SimulationDriver driver;
     private final List<Integer> ports;
 
     public ServedRun(ScenarioRun run) {
         int servers = run.cluster().servers().size();
         this.ports = freePorts(servers);
-        this.doors = new Doors(
-                new Doors.Inbox() {
+        this.sockets = new SocketServer(
+                new SocketServer.InputSink() {
                     @Override
-                    public void put(Input input) {
+                    public void put(ExternalInput input) {
                         queue.add(input);
                     }
 
                     @Override
-                    public boolean isCrowded() {
+                    public boolean isOverloaded() {
                         return false;
                     }
                 },
                 ports,
-                Doors.MAX_PENDING);
+                SocketServer.MAX_PENDING);
         for (int server = 0; server < servers; server++) {
-            doors.open(server, true);
+            sockets.setAccepting(server, true);
         }
-        this.stage = new Stage(run.cluster(), new Control(run, new OrderOutput(), new Pace(1)), ports, doors);
+        this.driver = new SimulationDriver(
+                run.cluster(), new ControlInterpreter(run, new ControlOutput(), new TimeScale(1)), ports, sockets);
     }
 
     /**
@@ -109,25 +110,28 @@ public final class ServedRun implements AutoCloseable {
 
     /** Where clients of the server with that index connect. */
     public String url(int server) {
-        return "nats://" + Greetings.HOST + ":" + ports.get(server);
+        return "nats://" + InfoMessages.HOST + ":" + ports.get(server);
     }
 
-    /** Runs a program that stays connected beside the others until {@link #end}, or until all is over. */
-    public void begin(ProcessBuilder program) {
+    /** Runs a program that stays connected beside the others until {@link #stopBackgroundProcesses}, or until all is over. */
+    public void startInBackground(ProcessBuilder program) {
         try {
             Path output = Files.createTempFile("beside", ".txt"); // a pipe would be full one day
-            beside.add(new Beside(program.redirectOutput(output.toFile()).start(), output));
+            background.add(new BackgroundProcess(
+                    program.redirectOutput(output.toFile()).start(), output));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         long before = System.nanoTime();
-        while (stage.connections()
-                < beside.stream().filter(each -> each.process.isAlive()).count()) {
-            before = turn(before);
+        while (driver.connectionCount()
+                < background.stream()
+                        .filter(started -> started.process.isAlive())
+                        .count()) {
+            before = runIteration(before);
         }
-        long settled = stage.now() + SETTLING;
-        while (stage.now() < settled) {
-            before = turn(before);
+        long graceEnd = driver.now() + CONNECT_GRACE;
+        while (driver.now() < graceEnd) {
+            before = runIteration(before);
         }
     }
 
@@ -137,26 +141,26 @@ public final class ServedRun implements AutoCloseable {
      * @param lines how many each will have printed, in the order of their beginnings; they are not waited for forever
      * @return what each has printed
      */
-    public List<RealTool.Ran> end(List<Long> lines) {
-        long patient = stage.now() + FINISHING;
+    public List<RealNatsCli.Result> stopBackgroundProcesses(List<Long> lines) {
+        long deadline = driver.now() + OUTPUT_GRACE;
         long before = System.nanoTime();
-        while (stage.now() < patient && !haveSaid(lines)) {
-            before = turn(before);
+        while (driver.now() < deadline && !havePrinted(lines)) {
+            before = runIteration(before);
         }
         try {
-            List<RealTool.Ran> ran = new ArrayList<>();
-            for (Beside each : beside) {
-                new ProcessBuilder("kill", "-INT", Long.toString(each.process.pid()))
+            List<RealNatsCli.Result> result = new ArrayList<>();
+            for (BackgroundProcess started : background) {
+                new ProcessBuilder("kill", "-INT", Long.toString(started.process.pid()))
                         .start()
                         .waitFor();
-                if (!each.process.waitFor(DEAF, TimeUnit.SECONDS)) {
-                    each.process.destroy(); // what a shell runs in the background is deaf to interrupts
+                if (!started.process.waitFor(INTERRUPT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                    started.process.destroy(); // what a shell runs in the background is deaf to interrupts
                 }
-                ran.add(new RealTool.Ran(each.process.waitFor(), Files.readString(each.output)));
-                Files.delete(each.output);
+                result.add(new RealNatsCli.Result(started.process.waitFor(), Files.readString(started.output)));
+                Files.delete(started.output);
             }
-            beside.clear();
-            return ran;
+            background.clear();
+            return result;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -164,10 +168,10 @@ public final class ServedRun implements AutoCloseable {
         }
     }
 
-    private boolean haveSaid(List<Long> lines) {
+    private boolean havePrinted(List<Long> lines) {
         for (int i = 0; i < lines.size(); i++) {
-            try (Stream<String> said = Files.lines(beside.get(i).output)) {
-                if (said.count() < lines.get(i)) {
+            try (Stream<String> printed = Files.lines(background.get(i).output)) {
+                if (printed.count() < lines.get(i)) {
                     return false;
                 }
             } catch (IOException e) {
@@ -178,7 +182,7 @@ public final class ServedRun implements AutoCloseable {
     }
 
     /** Runs a program to its end. {@code input}: its stdin. */
-    public RealTool.Ran run(ProcessBuilder program, String input) {
+    public RealNatsCli.Result run(ProcessBuilder program, String input) {
         return run(program, process -> {
             try (OutputStream stdin = process.getOutputStream()) {
                 stdin.write(input.getBytes(UTF_8));
@@ -188,30 +192,30 @@ public final class ServedRun implements AutoCloseable {
     }
 
     /** Runs a program to its end, again when it did not even get its greeting in time, as happens on a busy machine. */
-    public RealTool.Ran run(ProcessBuilder program, Talk talk) {
-        RealTool.Ran ran = runOnce(program, talk);
-        for (int i = 0; i < TRIES && ran.text().contains("i/o timeout"); i++) {
-            ran = runOnce(program, talk);
+    public RealNatsCli.Result run(ProcessBuilder program, Interaction interaction) {
+        RealNatsCli.Result result = runOnce(program, interaction);
+        for (int i = 0; i < TRIES && result.text().contains("i/o timeout"); i++) {
+            result = runOnce(program, interaction);
         }
-        return ran;
+        return result;
     }
 
     /** For as long as anybody may wait. */
-    private RealTool.Ran runOnce(ProcessBuilder program, Talk talk) {
+    private RealNatsCli.Result runOnce(ProcessBuilder program, Interaction interaction) {
         try {
             Process process = program.start();
-            CompletableFuture<String> text = CompletableFuture.supplyAsync(() -> heard(process, talk));
-            int others = beside.size();
-            long begin = System.nanoTime();
-            long before = begin;
-            while (!text.isDone() || stage.connections() > others) {
-                before = turn(before);
-                if (before - begin > PATIENCE) {
+            CompletableFuture<String> text = CompletableFuture.supplyAsync(() -> interact(process, interaction));
+            int others = background.size();
+            long startedAt = System.nanoTime();
+            long before = startedAt;
+            while (!text.isDone() || driver.connectionCount() > others) {
+                before = runIteration(before);
+                if (before - startedAt > TIMEOUT) {
                     process.toHandle().destroyForcibly(); // which leaves its output to be read
                 }
             }
-            stage.advanceTo(stage.now() + FAREWELL);
-            return new RealTool.Ran(process.waitFor(), text.join());
+            driver.advanceTo(driver.now() + DISCONNECT_GRACE);
+            return new RealNatsCli.Result(process.waitFor(), text.join());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -219,25 +223,25 @@ public final class ServedRun implements AutoCloseable {
         }
     }
 
-    private static String heard(Process process, Talk talk) {
+    private static String interact(Process process, Interaction interaction) {
         try {
-            return talk.with(process);
+            return interaction.interact(process);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Returns the wall clock's time. */
-    private long turn(long before) {
+    private long runIteration(long before) {
         long wall = System.nanoTime();
-        if (stage.connections() > 0) {
-            stage.advanceTo(stage.now() + Math.min(STRIDE, (wall - before) / NANOS));
+        if (driver.connectionCount() > 0) {
+            driver.advanceTo(driver.now() + Math.min(MAX_STEP, (wall - before) / NANOS));
         }
         boolean idle = queue.isEmpty();
-        for (Input next = queue.poll(); next != null; next = queue.poll()) {
-            stage.take(next);
+        for (ExternalInput next = queue.poll(); next != null; next = queue.poll()) {
+            driver.handle(next);
         }
-        stage.flush();
+        driver.flush();
         if (idle) {
             LockSupport.parkNanos(PARK);
         }
@@ -246,7 +250,7 @@ public final class ServedRun implements AutoCloseable {
 
     @Override
     public void close() {
-        end(List.of());
-        doors.shutDown();
+        stopBackgroundProcesses(List.of());
+        sockets.shutDown();
     }
 }

@@ -12,13 +12,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
-import wavetank.sim.report.Style;
+import wavetank.sim.report.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.TextOutput;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
-import wavetank.sim.scenario.text.Durations;
+import wavetank.sim.scenario.text.DurationFormat;
 
 class ShellSessionTest {
     private static final String BASE =
@@ -31,29 +31,29 @@ class ShellSessionTest {
     private ShellSession session(String text) {
         Scenario scenario = ScenarioReader.read("base.yaml", text);
         ShellSession session = new ShellSession(
-                "typed", scenario, text, 7, Style.MODERN, output(scenario, out), out::append, files::put);
-        session.asks(new LinePrompter(() -> Optional.ofNullable(answers.poll())));
+                "typed", scenario, text, 7, CliStyle.MODERN, output(scenario, out), out::append, files::put);
+        session.setPrompter(new LinePrompter(() -> Optional.ofNullable(answers.poll())));
         return session;
     }
 
-    private static TextOutput output(Scenario scenario, StringBuilder to) {
-        return new TextOutput(scenario, "v", Style.MODERN, false, to::append);
+    private static TextOutput output(Scenario scenario, StringBuilder sink) {
+        return new TextOutput(scenario, "v", CliStyle.MODERN, false, sink::append);
     }
 
-    private static ShellSession typed(ShellSession session, String... lines) {
+    private static ShellSession execute(ShellSession session, String... lines) {
         for (String line : lines) {
-            session.take(line);
+            session.execute(line);
         }
         return session;
     }
 
-    private static String played(String file) {
+    private static String runScenario(String file) {
         Scenario scenario = ScenarioReader.read("saved.yaml", file);
         StringBuilder text = new StringBuilder();
         new ScenarioRun(
                         scenario,
                         scenario.seeds().stream().findFirst().orElseThrow(),
-                        Style.MODERN,
+                        CliStyle.MODERN,
                         output(scenario, text))
                 .run(OptionalLong.empty());
         return text.toString();
@@ -68,9 +68,9 @@ class ShellSessionTest {
     }
 
     @Test
-    void aSavedFileDoesItAllAgain() {
+    void savedScenarioReproducesTheSession() {
         answers.add("y");
-        ShellSession session = typed(
+        ShellSession session = execute(
                 session(BASE),
                 "kill leader of ORDERS --as victim",
                 "until ORDERS has a leader within 30s",
@@ -84,127 +84,128 @@ class ShellSessionTest {
                 "slow n1 -> n2 --latency 20ms",
                 "mark it is over",
                 "api $JS.API.STREAM.NAMES {\"subject\": \"x\"}");
-        String said = out.toString();
-        typed(session, "save again.yaml");
+        String sessionOutput = out.toString();
+        execute(session, "save again.yaml");
 
-        assertThat(said).contains("? Really delete Stream ORDERS (y/N) y");
+        assertThat(sessionOutput).contains("? Really delete Stream ORDERS (y/N) y");
         String saved = Objects.requireNonNull(files.get("again.yaml"));
         assertThat(saved).contains("seed: 7", "as: victim", "expect: command fails", "answers: [y]");
-        assertThat(body(played(saved))).isEqualTo(body(said));
-        assertThat(played(saved)).contains("\nPASS seed=7 ");
+        assertThat(body(runScenario(saved))).isEqualTo(body(sessionOutput));
+        assertThat(runScenario(saved)).contains("\nPASS seed=7 ");
         assertThat(session.status()).isEqualTo(ShellSession.Status.FAILED);
     }
 
     @Test
-    void rewindingAndGoingOnIsAsIfItHadNeverBeen() {
-        ShellSession detour = session(BASE);
-        typed(detour, "advance 3s", "kill n1", "advance 20s", "nats stream ls");
-        typed(detour, "rewind " + Durations.print(detour.time() - 2_000_000));
-        assertThat(detour.time()).isEqualTo(2_000_000);
+    void rewindLeavesNoTrace() {
+        ShellSession rewound = session(BASE);
+        execute(rewound, "advance 3s", "kill n1", "advance 20s", "nats stream ls");
+        execute(rewound, "rewind " + DurationFormat.format(rewound.time() - 2_000_000));
+        assertThat(rewound.time()).isEqualTo(2_000_000);
         assertThat(out).endsWith("it is 2s; 4 of 4 lines are taken back\n");
-        typed(detour, "kill n2", "advance 10s");
+        execute(rewound, "kill n2", "advance 10s");
         out.setLength(0);
-        typed(detour, "nats server report jetstream", "nats consumer report ORDERS");
-        String afterDetour = out.toString();
+        execute(rewound, "nats server report jetstream", "nats consumer report ORDERS");
+        String afterRewind = out.toString();
 
-        ShellSession straight = typed(session(BASE), "advance 2s", "kill n2", "advance 10s");
+        ShellSession direct = execute(session(BASE), "advance 2s", "kill n2", "advance 10s");
         out.setLength(0);
-        typed(straight, "nats server report jetstream", "nats consumer report ORDERS");
-        assertThat(afterDetour).isEqualTo(out.toString());
+        execute(direct, "nats server report jetstream", "nats consumer report ORDERS");
+        assertThat(afterRewind).isEqualTo(out.toString());
     }
 
     @Test
     void stepsAndUndoneLinesLeaveNoTrace() {
-        ShellSession session = typed(session(BASE), "partition n5", "heal F1", "advance 1s", "step 3");
+        ShellSession session = execute(session(BASE), "partition n5", "heal F1", "advance 1s", "step 3");
         long stepped = session.time();
         assertThat(stepped).isGreaterThan(1_000_000);
-        typed(session, "kill n1", "undo");
+        execute(session, "kill n1", "undo");
         assertThat(out)
-                .endsWith("taken back: kill n1; it is " + wavetank.sim.scenario.text.Durations.print(stepped) + "\n");
-        assertThat(session.status()).isEqualTo(ShellSession.Status.FINE);
-        typed(session, "save s.yaml");
+                .endsWith("taken back: kill n1; it is " + wavetank.sim.scenario.text.DurationFormat.format(stepped)
+                        + "\n");
+        assertThat(session.status()).isEqualTo(ShellSession.Status.OK);
+        execute(session, "save s.yaml");
         assertThat(files.get("s.yaml")).doesNotContain("kill");
     }
 
     @Test
-    void anotherSeedPlaysTheSameLines() {
-        ShellSession session =
-                typed(session(BASE), "kill leader of ORDERS", "until ORDERS has a leader", "seed 8", "seed", "history");
+    void changingTheSeedReplaysTheHistory() {
+        ShellSession session = execute(
+                session(BASE), "kill leader of ORDERS", "until ORDERS has a leader", "seed 8", "seed", "history");
         assertThat(out).contains("seed 8: everything has been played again", "seed 8\n", "kill leader of ORDERS\n");
-        typed(session, "save eight.yaml");
+        execute(session, "save eight.yaml");
         assertThat(files.get("eight.yaml")).contains("seed: 8");
     }
 
     @Test
-    void aSavedFileMayHaveBlanksInItsName() {
-        typed(session(BASE), "save 'my own.yaml'", "save my own.yaml");
+    void savedFileNameMayContainSpaces() {
+        execute(session(BASE), "save 'my own.yaml'", "save my own.yaml");
         assertThat(files).containsOnlyKeys("my own.yaml");
         assertThat(out).endsWith("saved: ./wavetank run 'my own.yaml'\n");
     }
 
     @Test
-    void theTimelineOfAFileWaitsUntilItIsPlayed() {
+    void timelineRunsOnlyOnPlay() {
         String withTimeline =
                 BASE + "timeline:\n  - {at: 5s, kill: n1}\n  - {after: 5s, start: n1}\n  - {when: ORDERS is current}\n";
         ShellSession session = session(withTimeline);
         assertThat(session.time()).isZero();
-        typed(session, "play 7s");
+        execute(session, "play 7s");
         assertThat(session.time()).isEqualTo(7_000_000);
         assertThat(out).contains("kill n1 (F1)").doesNotContain("start n1");
-        typed(session, "play");
+        execute(session, "play");
         assertThat(out).contains("── 12s start n1", "when ORDERS is current", "the timeline has been played\n");
     }
 
     @Test
-    void aWrongLineDoesNothingAndSaysWhatWouldBeRight() {
-        ShellSession session = typed(session(BASE), "advance 1s");
-        assertWrong(session, "kil n1", "typed:2:1: unknown action 'kil' (did you mean 'kill'?)");
-        assertWrong(session, "kill n9", "typed:3:6: unknown server 'n9' (known: n1, n2, n3, n4, n5)");
-        assertWrong(session, "rewind 2s", "typed:4:8: that is before t0: it is 1s now");
-        assertWrong(session, "rewind soon", "typed:5:8: bad duration 'soon'");
-        assertWrong(
+    void invalidLineIsRejectedWithoutEffect() {
+        ShellSession session = execute(session(BASE), "advance 1s");
+        assertRejected(session, "kil n1", "typed:2:1: unknown action 'kil' (did you mean 'kill'?)");
+        assertRejected(session, "kill n9", "typed:3:6: unknown server 'n9' (known: n1, n2, n3, n4, n5)");
+        assertRejected(session, "rewind 2s", "typed:4:8: that is before t0: it is 1s now");
+        assertRejected(session, "rewind soon", "typed:5:8: bad duration 'soon'");
+        assertRejected(
                 session, "explain leader ODERS", "typed:6:1: explain: unknown stream 'ODERS' (did you mean 'ORDERS'?)");
-        assertWrong(
+        assertRejected(
                 session,
                 "explain lag ORDERS n77",
                 "typed:7:1: explain: unknown server 'n77' (known: n1, n2, n3, n4, n5)");
-        assertWrong(session, "play", "typed:8:1: there is no timeline to play");
-        assertWrong(session, "save", "typed:9:5: 'save' needs a file");
-        assertWrong(session, "help nothing", "typed:10:6: there is no 'nothing'");
-        assertWrong(session, "undo 5", "typed:11:6: 'undo' stands alone");
-        assertWrong(session, "heal F1", "typed:12:6: there is no fault F1");
+        assertRejected(session, "play", "typed:8:1: there is no timeline to play");
+        assertRejected(session, "save", "typed:9:5: 'save' needs a file");
+        assertRejected(session, "help nothing", "typed:10:6: there is no 'nothing'");
+        assertRejected(session, "undo 5", "typed:11:6: 'undo' stands alone");
+        assertRejected(session, "heal F1", "typed:12:6: there is no fault F1");
         assertThat(session.time()).isEqualTo(1_000_000);
-        assertThat(session.status()).isEqualTo(ShellSession.Status.FINE);
-        assertThat(session.take("quit")).isFalse();
+        assertThat(session.status()).isEqualTo(ShellSession.Status.OK);
+        assertThat(session.execute("quit")).isFalse();
     }
 
-    private static void assertWrong(ShellSession session, String line, String message) {
-        assertThatThrownBy(() -> session.take(line))
+    private static void assertRejected(ShellSession session, String line, String message) {
+        assertThatThrownBy(() -> session.execute(line))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith(message);
     }
 
     @Test
-    void whatIsTriedOnACopyIsNotDone() {
+    void dryRunsDoNotChangeTheCluster() {
         ShellSession session = session(BASE);
         answers.add("y");
-        typed(session, "nats consumer rm ORDERS NEW", "kill one follower of ORDERS", "until meta has a leader");
-        typed(session, "explain peer-remove n1", "explain placement --replicas 5");
+        execute(session, "nats consumer rm ORDERS NEW", "kill one follower of ORDERS", "until meta has a leader");
+        execute(session, "explain peer-remove n1", "explain placement --replicas 5");
         assertThat(out).contains("Nothing has been changed.");
         out.setLength(0);
-        typed(session, "nats server report jetstream", "nats stream ls");
+        execute(session, "nats server report jetstream", "nats stream ls");
         assertThat(out).contains("n1").doesNotContain("EXPLAIN");
     }
 
     @Test
     void helpFitsATerminalOf100Columns() {
-        typed(session(BASE), "help", "help kill", "help explain", "help rewind");
+        execute(session(BASE), "help", "help kill", "help explain", "help rewind");
         assertThat(out.toString().lines().filter(line -> line.length() > 110)).isEmpty();
         assertThat(out).contains("kill leader of ORDERS", "rewind T", "peer-remove stream STREAM SERVER");
     }
 
     @Test
-    void completionKnowsWhatIsThere() {
+    void completesVerbsAndNames() {
         ShellSession session = session(BASE);
         assertThat(ShellSession.verbs()).contains("nats", "kill", "lame duck", "rewind", "explain", "quit");
         assertThat(session.completions("nats")).contains("stream", "consumer", "server");

@@ -23,218 +23,219 @@ public final class CommandLineParser<A> {
     private static final String NO_SUBCOMMAND =
             "a subcommand from the list below is required, use --help for full help including flags and arguments";
 
-    private final Command<A> root;
+    private final CliCommand<A> root;
     private final Function<String, String> environment;
     private final Predicate<String> fileExists;
-    private final HelpPage<A> helpPage;
+    private final HelpRenderer<A> helpRenderer;
 
     /**
      * @param root the program itself: its name, its flags ({@code help} and {@code version} among them), its commands
      * @param environment value of a variable, empty when unset
-     * @param fileExists for flags of {@link Kind#FILE}
+     * @param fileExists for flags of {@link ValueType#FILE}
      * @param width columns of a help page
      */
     public CommandLineParser(
-            Command<A> root, Function<String, String> environment, Predicate<String> fileExists, int width) {
+            CliCommand<A> root, Function<String, String> environment, Predicate<String> fileExists, int width) {
         this.root = root;
         this.environment = environment;
         this.fileExists = fileExists;
-        helpPage = new HelpPage<>(root, width);
+        helpRenderer = new HelpRenderer<>(root, width);
     }
 
-    public Outcome<A> parse(List<String> words) {
-        Walk<A> walk = new Walk<>(root, words);
-        boolean help = walk.has(HELP);
-        Optional<String> badDefault = help ? Optional.empty() : badDefault(walk);
-        if (badDefault.isPresent()) {
-            return new Outcome.Wrong<>(badDefault.get(), "");
+    public ParseResult<A> parse(List<String> words) {
+        ScannedCommandLine<A> line = new ScannedCommandLine<>(root, words);
+        boolean help = line.hasFlag(HELP);
+        Optional<String> environmentError = help ? Optional.empty() : findInvalidEnvironmentValue(line);
+        if (environmentError.isPresent()) {
+            return new ParseResult.Invalid<>(environmentError.get(), "");
         }
-        if (walk.has(VERSION)) {
-            return new Outcome.Version<>();
+        if (line.hasFlag(VERSION)) {
+            return new ParseResult.Version<>();
         }
-        if (isHelpCommand(walk)) {
-            return helpOn(walk);
+        if (isHelpCommand(line)) {
+            return helpForTopic(line);
         }
-        if (walk.complaint().isPresent()) {
-            return wrong(walk.complaint().get(), walk);
+        if (line.error().isPresent()) {
+            return usageError(line.error().get(), line);
         }
         if (help) {
-            return new Outcome.Help<>(helpPage.of(walk, true), walk.names());
+            return new ParseResult.Help<>(helpRenderer.render(line, true), line.commandNames());
         }
-        return checked(walk);
+        return validate(line);
     }
 
-    private Outcome<A> checked(Walk<A> walk) {
-        Optional<String> badValue = badValue(walk);
-        if (badValue.isPresent()) {
-            return new Outcome.Wrong<>(badValue.get(), "");
+    private ParseResult<A> validate(ScannedCommandLine<A> line) {
+        Optional<String> valueError = findInvalidValue(line);
+        if (valueError.isPresent()) {
+            return new ParseResult.Invalid<>(valueError.get(), "");
         }
-        Optional<String> repeated = repeated(walk);
+        Optional<String> repeated = findRepeatedFlag(line);
         if (repeated.isPresent()) {
-            return wrong("flag '" + repeated.get() + "' cannot be repeated", walk);
+            return usageError("flag '" + repeated.get() + "' cannot be repeated", line);
         }
-        if (walk.path().isEmpty()) {
-            return new Outcome.Help<>(helpPage.of(walk, false), walk.names());
+        if (line.path().isEmpty()) {
+            return new ParseResult.Help<>(helpRenderer.render(line, false), line.commandNames());
         }
-        if (!walk.command().commands().isEmpty()) {
-            return wrong(NO_SUBCOMMAND, walk);
+        if (!line.command().subcommands().isEmpty()) {
+            return usageError(NO_SUBCOMMAND, line);
         }
-        List<String> flags = walk.command().needed().stream()
-                .filter(name -> !walk.has(name))
+        List<String> flags = line.command().requiredFlags().stream()
+                .filter(name -> !line.hasFlag(name))
                 .map(name -> "--" + name)
                 .toList();
         if (!flags.isEmpty()) {
             String noun = flags.size() == 1 ? "required flag " : "required flags ";
-            return wrong(noun + String.join(", ", flags) + " not provided", walk);
+            return usageError(noun + String.join(", ", flags) + " not provided", line);
         }
-        Optional<Argument> missing = missing(walk);
+        Optional<PositionalArgument> missing = findMissingArgument(line);
         if (missing.isPresent()) {
-            return wrong("required argument '" + missing.get().name() + "' not provided", walk);
+            return usageError("required argument '" + missing.get().name() + "' not provided", line);
         }
-        A action = walk.command().action();
+        A action = line.command().action();
         if (action == null) {
-            throw new AssertionError("nothing runs " + walk.command().name());
+            throw new AssertionError("nothing runs " + line.command().name());
         }
-        return new Outcome.Run<>(action, values(walk), walk.names());
+        return new ParseResult.Run<>(action, collectValues(line), line.commandNames());
     }
 
-    private Outcome<A> wrong(String message, Walk<A> walk) {
-        return new Outcome.Wrong<>(message, helpPage.of(walk, false));
+    private ParseResult<A> usageError(String message, ScannedCommandLine<A> line) {
+        return new ParseResult.Invalid<>(message, helpRenderer.render(line, false));
     }
 
     /** What a command's wrong use is answered with; {@code path}: its names, from the outermost on. */
     public String usage(List<String> path) {
-        return helpPage.of(new Walk<>(root, path), false);
+        return helpRenderer.render(new ScannedCommandLine<>(root, path), false);
     }
 
-    private boolean isHelpCommand(Walk<A> walk) {
-        return walk.path().size() == 1 && walk.command().name().equals(HELP);
+    private boolean isHelpCommand(ScannedCommandLine<A> line) {
+        return line.path().size() == 1 && line.command().name().equals(HELP);
     }
 
     /** {@code help COMMAND…} is the page of that command. */
-    private Outcome<A> helpOn(Walk<A> walk) {
-        List<String> topic = walk.arguments().stream().map(Walk.Found::word).toList();
-        Walk<A> asked = new Walk<>(root, topic);
-        if (asked.complaint().isPresent()) {
-            return new Outcome.Wrong<>(asked.complaint().get(), "");
+    private ParseResult<A> helpForTopic(ScannedCommandLine<A> line) {
+        List<String> topic =
+                line.arguments().stream().map(ScannedCommandLine.Match::value).toList();
+        ScannedCommandLine<A> topicLine = new ScannedCommandLine<>(root, topic);
+        if (topicLine.error().isPresent()) {
+            return new ParseResult.Invalid<>(topicLine.error().get(), "");
         }
-        return new Outcome.Help<>(helpPage.of(asked, walk.has(HELP)), asked.names());
+        return new ParseResult.Help<>(helpRenderer.render(topicLine, line.hasFlag(HELP)), topicLine.commandNames());
     }
 
-    private Optional<String> badDefault(Walk<A> walk) {
-        for (Flag flag : walk.known()) {
-            String value = flag.variable().isEmpty() ? "" : environment.apply(flag.variable());
-            if (!walk.has(flag.name()) && !value.isEmpty()) {
-                Optional<String> complaint = complaint(flag.kind(), flag.choices(), value);
-                if (complaint.isPresent()) {
-                    return complaint;
+    private Optional<String> findInvalidEnvironmentValue(ScannedCommandLine<A> line) {
+        for (CliFlag flag : line.knownFlags()) {
+            String value = flag.envVar().isEmpty() ? "" : environment.apply(flag.envVar());
+            if (!line.hasFlag(flag.name()) && !value.isEmpty()) {
+                Optional<String> error = validateValue(flag.type(), flag.choices(), value);
+                if (error.isPresent()) {
+                    return error;
                 }
             }
         }
         return Optional.empty();
     }
 
-    private Optional<String> badValue(Walk<A> walk) {
-        for (Walk.Found<Flag> flag : walk.flags()) {
-            Optional<String> complaint =
-                    complaint(flag.what().kind(), flag.what().choices(), flag.word());
-            if (complaint.isPresent()) {
-                return complaint;
+    private Optional<String> findInvalidValue(ScannedCommandLine<A> line) {
+        for (ScannedCommandLine.Match<CliFlag> flag : line.flags()) {
+            Optional<String> error =
+                    validateValue(flag.spec().type(), flag.spec().choices(), flag.value());
+            if (error.isPresent()) {
+                return error;
             }
         }
-        for (Walk.Found<Argument> argument : walk.arguments()) {
-            Optional<String> complaint = complaint(argument.what().kind(), List.of(), argument.word());
-            if (complaint.isPresent()) {
-                return complaint;
+        for (ScannedCommandLine.Match<PositionalArgument> argument : line.arguments()) {
+            Optional<String> error = validateValue(argument.spec().type(), List.of(), argument.value());
+            if (error.isPresent()) {
+                return error;
             }
         }
         return Optional.empty();
     }
 
-    private Optional<String> complaint(Kind kind, List<String> choices, String word) {
+    private Optional<String> validateValue(ValueType type, List<String> choices, String value) {
         try {
-            return Optional.ofNullable(check(kind, choices, word));
-        } catch (GoNumbers.InvalidNumberException | GoDurations.InvalidDurationException e) {
+            return Optional.ofNullable(checkValue(type, choices, value));
+        } catch (GoStrconv.InvalidNumberException | FiskDurations.InvalidDurationException e) {
             return Optional.ofNullable(e.getMessage());
         }
     }
 
-    private @Nullable String check(Kind kind, List<String> choices, String word)
-            throws GoNumbers.InvalidNumberException, GoDurations.InvalidDurationException {
-        switch (kind) {
-            case TOGGLE, SWITCH, TEXT -> {}
-            case INT -> GoNumbers.viaFloat(word);
-            case INT64 -> GoNumbers.int64(word);
-            case UINT32 -> GoNumbers.uint32(word);
-            case UINT64 -> GoNumbers.uint64(word);
-            case DURATION -> GoDurations.parse(word);
+    private @Nullable String checkValue(ValueType type, List<String> choices, String value)
+            throws GoStrconv.InvalidNumberException, FiskDurations.InvalidDurationException {
+        switch (type) {
+            case BOOL, NEGATABLE_BOOL, STRING -> {}
+            case INT -> GoStrconv.parseIntViaFloat(value);
+            case INT64 -> GoStrconv.parseInt64(value);
+            case UINT32 -> GoStrconv.parseUint32(value);
+            case UINT64 -> GoStrconv.parseUint64(value);
+            case DURATION -> FiskDurations.parse(value);
             case CHOICE -> {
-                if (!choices.contains(word)) {
-                    return "enum value must be one of " + String.join(",", choices) + ", got '" + word + "'";
+                if (!choices.contains(value)) {
+                    return "enum value must be one of " + String.join(",", choices) + ", got '" + value + "'";
                 }
             }
-            case PAIR -> {
-                if (!word.contains("=") && !word.contains(":")) {
-                    return "expected KEY=VALUE got '" + word + "'";
+            case KEY_VALUE -> {
+                if (!value.contains("=") && !value.contains(":")) {
+                    return "expected KEY=VALUE got '" + value + "'";
                 }
             }
             case PATTERN -> {
                 try {
-                    Pattern.compile(word);
+                    Pattern.compile(value);
                 } catch (PatternSyntaxException e) {
-                    return "error parsing regexp: " + e.getDescription() + ": `" + word + "`";
+                    return "error parsing regexp: " + e.getDescription() + ": `" + value + "`";
                 }
             }
             case FILE -> {
-                if (!fileExists.test(word)) {
-                    return "path '" + word + "' does not exist";
+                if (!fileExists.test(value)) {
+                    return "path '" + value + "' does not exist";
                 }
             }
         }
         return null;
     }
 
-    private Optional<String> repeated(Walk<A> walk) {
+    private Optional<String> findRepeatedFlag(ScannedCommandLine<A> line) {
         List<String> seen = new ArrayList<>();
-        for (Walk.Found<Flag> flag : walk.flags()) {
-            if (seen.contains(flag.what().name()) && !flag.what().repeated()) {
-                return Optional.of(flag.what().name());
+        for (ScannedCommandLine.Match<CliFlag> flag : line.flags()) {
+            if (seen.contains(flag.spec().name()) && !flag.spec().repeatable()) {
+                return Optional.of(flag.spec().name());
             }
-            seen.add(flag.what().name());
+            seen.add(flag.spec().name());
         }
         return Optional.empty();
     }
 
-    private Optional<Argument> missing(Walk<A> walk) {
-        return walk.expected().stream()
-                .filter(Argument::required)
-                .filter(a -> walk.arguments().stream().noneMatch(f -> f.what().equals(a)))
+    private Optional<PositionalArgument> findMissingArgument(ScannedCommandLine<A> line) {
+        return line.expectedArguments().stream()
+                .filter(PositionalArgument::required)
+                .filter(a -> line.arguments().stream().noneMatch(f -> f.spec().equals(a)))
                 .findFirst();
     }
 
-    private Values values(Walk<A> walk) {
+    private ParsedArgs collectValues(ScannedCommandLine<A> line) {
         Map<String, List<String>> flags = new LinkedHashMap<>();
-        for (Flag flag : walk.known()) {
+        for (CliFlag flag : line.knownFlags()) {
             flags.put(flag.name(), defaults(flag));
         }
-        List<String> given = new ArrayList<>();
-        for (Walk.Found<Flag> flag : walk.flags()) {
-            String name = flag.what().name();
+        List<String> explicit = new ArrayList<>();
+        for (ScannedCommandLine.Match<CliFlag> flag : line.flags()) {
+            String name = flag.spec().name();
             List<String> all =
-                    given.contains(name) ? new ArrayList<>(flags.getOrDefault(name, List.of())) : new ArrayList<>();
-            all.add(flag.word());
+                    explicit.contains(name) ? new ArrayList<>(flags.getOrDefault(name, List.of())) : new ArrayList<>();
+            all.add(flag.value());
             flags.put(name, all);
-            given.add(name);
+            explicit.add(name);
         }
         Map<String, String> arguments = new LinkedHashMap<>();
-        for (Walk.Found<Argument> argument : walk.arguments()) {
-            arguments.merge(argument.what().name(), argument.word(), (a, b) -> a + " " + b);
+        for (ScannedCommandLine.Match<PositionalArgument> argument : line.arguments()) {
+            arguments.merge(argument.spec().name(), argument.value(), (a, b) -> a + " " + b);
         }
-        return new Values(flags, arguments, given);
+        return new ParsedArgs(flags, arguments, explicit);
     }
 
-    private List<String> defaults(Flag flag) {
-        String value = flag.variable().isEmpty() ? "" : environment.apply(flag.variable());
-        return value.isEmpty() ? flag.presets() : List.of(value);
+    private List<String> defaults(CliFlag flag) {
+        String value = flag.envVar().isEmpty() ? "" : environment.apply(flag.envVar());
+        return value.isEmpty() ? flag.defaults() : List.of(value);
     }
 }

@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.conf.ConfValue.Block;
 import wavetank.sim.scenario.conf.ConfValue.Field;
-import wavetank.sim.scenario.text.TextException;
+import wavetank.sim.scenario.text.SyntaxException;
 
 /**
- * Reads the configuration language of nats-server 2.14.5: {@code key value}, {@code key = value} or {@code key: value}, blocks, lists, comments, {@code include},
+ * Reads the configuration language of nats-server 2.14.5: {@code key value}, {@code key = value} or {@code key: value}, blocks, lists, comments, {@code parseInclude},
  * variables. What the server's parser takes (NATS {@code conf}), this one takes, with the same meaning; so {@code 10s} is a text and {@code 2m} is two million.
  */
 final class ConfParser {
-    private static final int DEEPEST = 100;
+    private static final int MAX_DEPTH = 100;
 
     /** Hashes of passwords may stand without quotes; they are no variables. */
-    private static final String BCRYPT = "2a$";
+    private static final String BCRYPT_PREFIX = "2a$";
 
     /** The key of a variable's value, which is read as the value of a key would be. */
-    private static final String VALUE = "value";
+    private static final String SYNTHETIC_KEY = "value";
 
     private static final Pattern REST_OF_LINE = Pattern.compile("[^\\r\\n]*");
     private static final Pattern TO_QUOTE = Pattern.compile("[^']*");
@@ -39,11 +39,11 @@ final class ConfParser {
 
     private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{2}");
 
-    private final Cursor cursor;
-    private final ConfWorld world;
+    private final ConfScanner cursor;
+    private final ConfEnvironment environment;
 
-    /** The files whose {@code include} has led here, this one last. */
-    private final List<String> including;
+    /** The files whose {@code parseInclude} has led here, this one last. */
+    private final List<String> includeChain;
 
     /** Variables of the environment that are being read. */
     private final List<String> resolving;
@@ -51,43 +51,45 @@ final class ConfParser {
     private final Deque<Map<String, Field>> scopes = new ArrayDeque<>();
     private int depth;
 
-    private ConfParser(String file, String text, ConfWorld world, List<String> including, List<String> resolving) {
-        this.cursor = new Cursor(file, text);
-        this.world = world;
-        this.including = including;
+    private ConfParser(
+            String file, String text, ConfEnvironment environment, List<String> includeChain, List<String> resolving) {
+        this.cursor = new ConfScanner(file, text);
+        this.environment = environment;
+        this.includeChain = includeChain;
         this.resolving = resolving;
     }
 
-    /** Reads a file. {@code from}: where a file names it, for the complaint when there is none; else that is a {@link TextException}. */
-    static Block file(String path, ConfWorld world, @Nullable Spot from) {
-        return file(path, world, from, List.of());
+    /** Reads a file. {@code includedAt}: where a file names it, for the complaint when there is none; else that is a {@link SyntaxException}. */
+    static Block parseFile(String path, ConfEnvironment environment, @Nullable ConfLocation includedAt) {
+        return parseFile(path, environment, includedAt, List.of());
     }
 
-    private static Block file(String path, ConfWorld world, @Nullable Spot from, List<String> outer) {
-        List<String> including = new ArrayList<>(outer);
-        including.add(path);
-        if (from != null && outer.contains(path)) {
-            throw from.wrong("'" + path + "' includes itself: " + String.join(" → ", including));
+    private static Block parseFile(
+            String path, ConfEnvironment environment, @Nullable ConfLocation includedAt, List<String> outerChain) {
+        List<String> includeChain = new ArrayList<>(outerChain);
+        includeChain.add(path);
+        if (includedAt != null && outerChain.contains(path)) {
+            throw includedAt.error("'" + path + "' includes itself: " + String.join(" → ", includeChain));
         }
         try {
-            return new ConfParser(path, world.read(path), world, including, new ArrayList<>()).read();
+            return new ConfParser(path, environment.read(path), environment, includeChain, new ArrayList<>()).parse();
         } catch (IOException e) {
             String problem = "'" + path + "' cannot be read (no such file, or no text in UTF-8)";
-            throw from == null ? new TextException(0, problem) : from.wrong(problem);
+            throw includedAt == null ? new SyntaxException(0, problem) : includedAt.error(problem);
         }
     }
 
-    private Block read() {
-        Spot start = cursor.spot();
+    private Block parse() {
+        ConfLocation start = cursor.location();
         Map<String, Field> fields = new LinkedHashMap<>();
         scopes.push(fields);
         skipSpaceAndComments();
         while (!cursor.isAtEnd()) {
-            if (cursor.take('{')) {
-                document();
+            if (cursor.consume('{')) {
+                parseBracedDocument();
             } else {
-                field(false);
-                endOfValue();
+                parseField(false);
+                expectEndOfValue();
             }
             skipSpaceAndComments();
         }
@@ -95,53 +97,53 @@ final class ConfParser {
     }
 
     /** A whole in braces, as JSON has it. The server misses no closing brace at the end of the file, on a line of its own or none. */
-    private void document() {
+    private void parseBracedDocument() {
         skipSpaceAndComments();
-        while (!cursor.isAtEnd() && !cursor.take('}')) {
-            if (cursor.take('{')) {
+        while (!cursor.isAtEnd() && !cursor.consume('}')) {
+            if (cursor.consume('{')) {
                 nested(() -> {
-                    document();
+                    parseBracedDocument();
                     return "";
                 });
             } else {
-                field(false);
+                parseField(false);
                 skipBlanks();
                 if (!atSeparator() && cursor.peek() != '}') {
                     throw unexpected("a line's end, a comma or a closing brace");
                 }
             }
-            takeSeparator();
+            skipSeparator();
         }
     }
 
     // ---- what lies between
 
     private void skipSpaceAndComments() {
-        while (Cursor.isSpace(cursor.peek()) || takeComment()) {
-            if (Cursor.isSpace(cursor.peek())) {
+        while (ConfScanner.isSpace(cursor.peek()) || skipComment()) {
+            if (ConfScanner.isSpace(cursor.peek())) {
                 cursor.next();
             }
         }
     }
 
     /** One comma or semicolon, if the next value is not on a line of its own anyway. */
-    private void takeSeparator() {
-        if (!takeComment() && !cursor.take(',')) {
-            cursor.take(';');
+    private void skipSeparator() {
+        if (!skipComment() && !cursor.consume(',')) {
+            cursor.consume(';');
         }
         skipSpaceAndComments();
     }
 
     private void skipBlanks() {
-        while (Cursor.isBlank(cursor.peek())) {
+        while (ConfScanner.isBlank(cursor.peek())) {
             cursor.next();
         }
     }
 
-    private boolean takeComment() {
+    private boolean skipComment() {
         boolean isComment = cursor.peek() == '#' || (cursor.peek() == '/' && cursor.peekSecond() == '/');
         if (isComment) {
-            cursor.take(REST_OF_LINE);
+            cursor.consume(REST_OF_LINE);
         }
         return isComment;
     }
@@ -150,11 +152,11 @@ final class ConfParser {
     private boolean atSeparator() {
         int c = cursor.peek();
         boolean comment = c == '#' || (c == '/' && cursor.peekSecond() == '/');
-        return comment || Cursor.isLineEnd(c) || c == ',' || c == ';';
+        return comment || ConfScanner.isLineEnd(c) || c == ',' || c == ';';
     }
 
     /** Behind a value that is not in a block; a brace too many does no harm there. */
-    private void endOfValue() {
+    private void expectEndOfValue() {
         skipBlanks();
         if (!atSeparator() && !cursor.isAtEnd() && cursor.peek() != '}') {
             throw unexpected("a line's end");
@@ -164,206 +166,207 @@ final class ConfParser {
         }
     }
 
-    private ScenarioException unexpected(String wanted) {
+    private ScenarioException unexpected(String expected) {
         int c = cursor.peek();
         String found = cursor.isAtEnd() ? "the file ends" : "'" + Character.toString(c) + "' stands";
-        return cursor.spot().wrong(found + " where " + wanted + " must come; a text with spaces needs quotes");
+        return cursor.location().error(found + " where " + expected + " must come; a text with spaces needs quotes");
     }
 
     // ---- keys
 
-    /** A key with its value, or an {@code include}, into the innermost block. */
-    private void field(boolean inBlock) {
-        Spot spot = cursor.spot();
-        if (Cursor.isKeySeparator(cursor.peek())) {
-            throw spot.wrong("a key is missing before '" + Character.toString(cursor.peek()) + "'");
+    /** A key with its value, or an {@code parseInclude}, into the innermost block. */
+    private void parseField(boolean inBlock) {
+        ConfLocation location = cursor.location();
+        if (ConfScanner.isKeySeparator(cursor.peek())) {
+            throw location.error("a key is missing before '" + Character.toString(cursor.peek()) + "'");
         }
         boolean quoted = cursor.peek() == '"' || cursor.peek() == '\'';
-        String name = quoted ? quotedText() : bareKey();
-        if (!quoted && name.toLowerCase(Locale.ROOT).equals("include") && Cursor.isSpace(cursor.peek())) {
-            include();
+        String name = quoted ? parseRawString() : parseUnquotedKey();
+        if (!quoted && name.toLowerCase(Locale.ROOT).equals("include") && ConfScanner.isSpace(cursor.peek())) {
+            parseInclude();
             return;
         }
-        while (Cursor.isSpace(cursor.peek())) {
+        while (ConfScanner.isSpace(cursor.peek())) {
             cursor.next();
         }
         if (name.equals("}") && cursor.isAtEnd()) {
             return;
         }
-        boolean separated = Cursor.isKeySeparator(cursor.peek());
+        boolean separated = ConfScanner.isKeySeparator(cursor.peek());
         if (separated) {
             cursor.next();
         }
-        while (separated && inBlock && Cursor.isSpace(cursor.peek())) {
+        while (separated && inBlock && ConfScanner.isSpace(cursor.peek())) {
             cursor.next();
         }
         skipBlanks();
         int c = cursor.peek();
-        if (cursor.isAtEnd() || Cursor.isLineEnd(c) || (inBlock && (c == ',' || c == '}'))) {
+        if (cursor.isAtEnd() || ConfScanner.isLineEnd(c) || (inBlock && (c == ',' || c == '}'))) {
             String hint = name.contains("{") ? " (a space is missing before {)" : "";
-            throw spot.wrong("'" + name + "' has no value" + hint);
+            throw location.error("'" + name + "' has no value" + hint);
         }
-        ConfValue value = value();
-        innermost().put(name, new Field(name, spot, value));
+        ConfValue value = parseValue();
+        currentScope().put(name, new Field(name, location, value));
     }
 
-    private Map<String, Field> innermost() {
+    private Map<String, Field> currentScope() {
         return scopes.getFirst();
     }
 
-    private String bareKey() {
+    private String parseUnquotedKey() {
         StringBuilder name = new StringBuilder();
-        while (!cursor.isAtEnd() && !Cursor.isSpace(cursor.peek()) && !Cursor.isKeySeparator(cursor.peek())) {
+        while (!cursor.isAtEnd() && !ConfScanner.isSpace(cursor.peek()) && !ConfScanner.isKeySeparator(cursor.peek())) {
             name.appendCodePoint(cursor.next());
         }
         return name.toString();
     }
 
     /** A text in quotes of either kind, taken as it stands. */
-    private String quotedText() {
-        Spot start = cursor.spot();
+    private String parseRawString() {
+        ConfLocation start = cursor.location();
         int quote = cursor.next();
-        String text = cursor.take(quote == '"' ? TO_DOUBLE_QUOTE : TO_QUOTE);
-        if (!cursor.take(quote)) {
-            throw start.wrong("the closing " + Character.toString(quote) + " is missing");
+        String text = cursor.consume(quote == '"' ? TO_DOUBLE_QUOTE : TO_QUOTE);
+        if (!cursor.consume(quote)) {
+            throw start.error("the closing " + Character.toString(quote) + " is missing");
         }
         return text;
     }
 
-    private void include() {
+    private void parseInclude() {
         skipBlanks();
-        Spot spot = cursor.spot();
+        ConfLocation location = cursor.location();
         int c = cursor.peek();
         boolean quoted = c == '"' || c == '\'';
-        boolean named = !cursor.isAtEnd() && !Cursor.isLineEnd(c) && "[{(-\\".indexOf(c) < 0 && !isDigit(c);
-        if (!named) {
-            throw spot.wrong(
+        boolean hasFileName = !cursor.isAtEnd() && !ConfScanner.isLineEnd(c) && "[{(-\\".indexOf(c) < 0 && !isDigit(c);
+        if (!hasFileName) {
+            throw location.error(
                     "the name of a file must come after include, such as ./accounts.conf; one that begins with a digit needs quotes");
         }
-        String path = quoted ? quotedText() : barePath();
-        Block included = file(ConfWorld.beside(cursor.file(), path), world, spot, including);
-        included.fields().forEach(innermost()::put);
+        String path = quoted ? parseRawString() : parseUnquotedPath();
+        Block included =
+                parseFile(ConfEnvironment.resolveSibling(cursor.file(), path), environment, location, includeChain);
+        included.fields().forEach(currentScope()::put);
     }
 
-    private String barePath() {
+    private String parseUnquotedPath() {
         StringBuilder path = new StringBuilder();
-        while (!endsBare(cursor.peek()) || cursor.peek() == ',' || cursor.peek() == ']') {
+        while (!endsUnquoted(cursor.peek()) || cursor.peek() == ',' || cursor.peek() == ']') {
             path.appendCodePoint(cursor.next());
         }
-        cursor.take('\'');
+        cursor.consume('\'');
         return path.toString();
     }
 
     // ---- values
 
-    private ConfValue value() {
+    private ConfValue parseValue() {
         skipBlanks();
-        Spot spot = cursor.spot();
+        ConfLocation location = cursor.location();
         int c = cursor.peek();
         if (c == '[') {
-            return nested(() -> items(spot));
+            return nested(() -> parseList(location));
         } else if (c == '{') {
-            return nested(() -> block(spot));
+            return nested(() -> parseBlock(location));
         } else if (c == '\'') {
-            return new ConfValue.Text(spot, quotedText());
+            return new ConfValue.StringValue(location, parseRawString());
         } else if (c == '"') {
-            return new ConfValue.Text(spot, escapedText());
+            return new ConfValue.StringValue(location, parseEscapedString());
         } else if (c == '(') {
-            return heredoc(spot);
+            return parseHeredoc(location);
         } else if (c == '-' || isDigit(c)) {
-            return Figures.read(cursor, spot, this::bareText);
+            return NumericLiteralParser.parse(cursor, location, this::parseUnquotedString);
         } else if (c == '.') {
-            throw spot.wrong("a value cannot begin with a point: 0.5, or a text in quotes");
+            throw location.error("a value cannot begin with a point: 0.5, or a text in quotes");
         }
-        return bare(spot);
+        return parseUnquotedValue(location);
     }
 
     private interface Reader<T> {
-        T read();
+        T parse();
     }
 
     private <T> T nested(Reader<T> reader) {
-        if (++depth > DEEPEST) {
-            throw cursor.spot().wrong("more than " + DEEPEST + " blocks and lists inside each other");
+        if (++depth > MAX_DEPTH) {
+            throw cursor.location().error("more than " + MAX_DEPTH + " blocks and lists inside each other");
         }
-        T read = reader.read();
+        T result = reader.parse();
         depth--;
-        return read;
+        return result;
     }
 
-    private ConfValue items(Spot spot) {
+    private ConfValue parseList(ConfLocation location) {
         cursor.next();
         List<ConfValue> values = new ArrayList<>();
         skipSpaceAndComments();
-        while (!cursor.take(']')) {
+        while (!cursor.consume(']')) {
             if (cursor.peek() == ',') {
-                throw cursor.spot().wrong("a value is missing before the comma (a line's end separates, too)");
+                throw cursor.location().error("a value is missing before the comma (a line's end separates, too)");
             }
-            values.add(value());
+            values.add(parseValue());
             skipBlanks();
             if (cursor.isAtEnd()) {
-                throw spot.wrong("the list has no closing ]");
+                throw location.error("the list has no closing ]");
             }
             if ((!atSeparator() || cursor.peek() == ';') && cursor.peek() != ']') {
                 throw unexpected("a comma or ]");
             }
-            takeSeparator();
+            skipSeparator();
         }
-        return new ConfValue.Items(spot, List.copyOf(values));
+        return new ConfValue.ListValue(location, List.copyOf(values));
     }
 
-    private ConfValue block(Spot spot) {
+    private ConfValue parseBlock(ConfLocation location) {
         cursor.next();
         Map<String, Field> fields = new LinkedHashMap<>();
         scopes.push(fields);
         skipSpaceAndComments();
-        while (!cursor.take('}')) {
+        while (!cursor.consume('}')) {
             if (cursor.peek() == ']') {
-                throw cursor.spot().wrong("a ] without [");
+                throw cursor.location().error("a ] without [");
             }
             if (!cursor.isAtEnd()) {
-                field(true);
+                parseField(true);
                 skipBlanks();
             }
             if (cursor.isAtEnd()) {
-                throw spot.wrong("the block has no closing }");
+                throw location.error("the block has no closing }");
             }
             if (!atSeparator() && cursor.peek() != '}') {
                 throw unexpected("a line's end, a comma or }");
             }
-            takeSeparator();
+            skipSeparator();
         }
         scopes.pop();
-        return new Block(spot, fields);
+        return new Block(location, fields);
     }
 
-    private ConfValue heredoc(Spot spot) {
-        String text = cursor.take(HEREDOC);
+    private ConfValue parseHeredoc(ConfLocation location) {
+        String text = cursor.consume(HEREDOC);
         if (text.isEmpty()) {
-            throw spot.wrong("the text in parentheses does not end: ) must have a line to itself");
+            throw location.error("the text in parentheses does not end: ) must have a line to itself");
         }
         cursor.next();
-        return new ConfValue.Text(spot, text.substring(1));
+        return new ConfValue.StringValue(location, text.substring(1));
     }
 
     // ---- texts
 
-    private String escapedText() {
-        Spot start = cursor.spot();
+    private String parseEscapedString() {
+        ConfLocation start = cursor.location();
         cursor.next();
         StringBuilder text = new StringBuilder();
-        while (!cursor.take('"')) {
+        while (!cursor.consume('"')) {
             if (cursor.isAtEnd()) {
-                throw start.wrong("the closing \" is missing");
+                throw start.error("the closing \" is missing");
             }
-            append(text);
+            appendChar(text);
         }
         return text.toString();
     }
 
     /** The next character, or what an escape stands for. */
-    private void append(StringBuilder text) {
-        Spot spot = cursor.spot();
+    private void appendChar(StringBuilder text) {
+        ConfLocation location = cursor.location();
         int c = cursor.next();
         if (c != '\\') {
             text.appendCodePoint(c);
@@ -376,22 +379,22 @@ final class ConfParser {
             case '"' -> text.append('"');
             case '\\' -> text.append('\\');
             case 'x' -> {
-                String hex = cursor.take(HEX);
+                String hex = cursor.consume(HEX);
                 if (hex.isEmpty()) {
-                    throw spot.wrong("two hexadecimal digits must come after \\x");
+                    throw location.error("two hexadecimal digits must come after \\x");
                 }
                 text.append((char) Integer.parseInt(hex, 16));
             }
             default ->
-                throw spot.wrong(
+                throw location.error(
                         "unknown escape (there are \\t \\n \\r \\\" \\\\ and \\x41; 'quotes' of this kind take all as it stands)");
         }
     }
 
-    private static boolean endsBare(int c) {
-        return c == Cursor.END
-                || Cursor.isLineEnd(c)
-                || Cursor.isBlank(c)
+    private static boolean endsUnquoted(int c) {
+        return c == ConfScanner.END
+                || ConfScanner.isLineEnd(c)
+                || ConfScanner.isBlank(c)
                 || c == ';'
                 || c == ','
                 || c == ']'
@@ -400,32 +403,34 @@ final class ConfParser {
     }
 
     /** The rest of a text without quotes, which a quote ends, too. */
-    private String bareText() {
+    private String parseUnquotedString() {
         StringBuilder text = new StringBuilder();
-        while (!endsBare(cursor.peek())) {
-            append(text);
+        while (!endsUnquoted(cursor.peek())) {
+            appendChar(text);
         }
-        cursor.take('\'');
+        cursor.consume('\'');
         return text.toString();
     }
 
-    private ConfValue bare(Spot spot) {
+    private ConfValue parseUnquotedValue(ConfLocation location) {
         StringBuilder text = new StringBuilder();
         boolean escaped = false;
-        while (!endsBare(cursor.peek())) {
+        while (!endsUnquoted(cursor.peek())) {
             escaped |= cursor.peek() == '\\';
-            append(text);
+            appendChar(text);
         }
-        boolean plain = !cursor.take('\'') && !escaped;
+        boolean plain = !cursor.consume('\'') && !escaped;
         String word = text.toString();
         if (plain && word.startsWith("$")) {
-            return variable(word.substring(1), spot);
+            return resolveVariable(word.substring(1), location);
         }
-        Optional<Boolean> truth = plain ? truth(word) : Optional.empty();
-        return truth.isPresent() ? new ConfValue.Truth(spot, truth.get()) : new ConfValue.Text(spot, word);
+        Optional<Boolean> flag = plain ? parseBoolean(word) : Optional.empty();
+        return flag.isPresent()
+                ? new ConfValue.BooleanValue(location, flag.get())
+                : new ConfValue.StringValue(location, word);
     }
 
-    private static Optional<Boolean> truth(String word) {
+    private static Optional<Boolean> parseBoolean(String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "true", "on", "yes" -> Optional.of(true);
             case "false", "off", "no" -> Optional.of(false);
@@ -440,33 +445,37 @@ final class ConfParser {
     // ---- variables
 
     /** What a key of this block or one around it says, else the environment. */
-    private ConfValue variable(String name, Spot spot) {
-        if (name.startsWith(BCRYPT)) {
-            return new ConfValue.Text(spot, "$" + name);
+    private ConfValue resolveVariable(String name, ConfLocation location) {
+        if (name.startsWith(BCRYPT_PREFIX)) {
+            return new ConfValue.StringValue(location, "$" + name);
         }
         for (Map<String, Field> scope : scopes) {
             Field field = scope.get(name);
             if (field != null) {
-                field.refer();
-                return field.value().at(spot);
+                field.markReferenced();
+                return field.value().withLocation(location);
             }
         }
         if (resolving.contains(name)) {
-            throw spot.wrong("the variable $" + name + " refers to itself");
+            throw location.error("the variable $" + name + " refers to itself");
         }
-        String value = world.variable(name)
-                .orElseThrow(() -> spot.wrong(
+        String value = environment
+                .variable(name)
+                .orElseThrow(() -> location.error(
                         "the variable $" + name + " is nowhere set: neither by a key above nor in the environment"));
         if (value.isEmpty()) {
-            return new ConfValue.Text(spot, value);
+            return new ConfValue.StringValue(location, value);
         }
         resolving.add(name);
         try {
-            Block read = new ConfParser("$" + name, VALUE + "=" + value, world, including, resolving).read();
+            Block result = new ConfParser("$" + name, SYNTHETIC_KEY + "=" + value, environment, includeChain, resolving)
+                    .parse();
             resolving.remove(name);
-            return Objects.requireNonNull(read.fields().get(VALUE)).value().at(spot);
+            return Objects.requireNonNull(result.fields().get(SYNTHETIC_KEY))
+                    .value()
+                    .withLocation(location);
         } catch (ScenarioException e) {
-            throw spot.wrong("the variable $" + name + " is set to '" + value + "': " + e.problem());
+            throw location.error("the variable $" + name + " is set to '" + value + "': " + e.problem());
         }
     }
 }

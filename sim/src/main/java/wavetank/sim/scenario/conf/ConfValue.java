@@ -5,96 +5,96 @@ import java.util.Map;
 
 /** A value of a server's configuration file, as the server's own parser sees it. */
 sealed interface ConfValue {
-    Spot spot();
+    ConfLocation location();
 
     /** What it is, in a message. */
-    String what();
+    String describe();
 
     /** The same value where a variable stands for it. */
-    ConfValue at(Spot other);
+    ConfValue withLocation(ConfLocation other);
 
-    record Text(Spot spot, String text) implements ConfValue {
+    record StringValue(ConfLocation location, String text) implements ConfValue {
         @Override
-        public String what() {
+        public String describe() {
             return "'" + text + "'";
         }
 
         @Override
-        public ConfValue at(Spot other) {
-            return new Text(other, text);
+        public ConfValue withLocation(ConfLocation other) {
+            return new StringValue(other, text);
         }
     }
 
-    /** {@code written}: as the file has it, {@code 1GB} for 1,073,741,824. */
-    record Whole(Spot spot, long number, String written) implements ConfValue {
+    /** {@code literal}: as the file has it, {@code 1GB} for 1,073,741,824. */
+    record IntegerValue(ConfLocation location, long number, String literal) implements ConfValue {
         @Override
-        public String what() {
-            return "the number " + written;
+        public String describe() {
+            return "the number " + literal;
         }
 
         @Override
-        public ConfValue at(Spot other) {
-            return new Whole(other, number, written);
+        public ConfValue withLocation(ConfLocation other) {
+            return new IntegerValue(other, number, literal);
         }
     }
 
-    record Decimal(Spot spot, double number) implements ConfValue {
+    record FloatValue(ConfLocation location, double number) implements ConfValue {
         @Override
-        public String what() {
+        public String describe() {
             return "the number " + number;
         }
 
         @Override
-        public ConfValue at(Spot other) {
-            return new Decimal(other, number);
+        public ConfValue withLocation(ConfLocation other) {
+            return new FloatValue(other, number);
         }
     }
 
-    record Truth(Spot spot, boolean holds) implements ConfValue {
+    record BooleanValue(ConfLocation location, boolean value) implements ConfValue {
         @Override
-        public String what() {
-            return holds ? "true" : "false";
+        public String describe() {
+            return value ? "true" : "false";
         }
 
         @Override
-        public ConfValue at(Spot other) {
-            return new Truth(other, holds);
+        public ConfValue withLocation(ConfLocation other) {
+            return new BooleanValue(other, value);
         }
     }
 
-    record Date(Spot spot, String text) implements ConfValue {
+    record DateValue(ConfLocation location, String text) implements ConfValue {
         @Override
-        public String what() {
+        public String describe() {
             return "the date " + text;
         }
 
         @Override
-        public ConfValue at(Spot other) {
-            return new Date(other, text);
+        public ConfValue withLocation(ConfLocation other) {
+            return new DateValue(other, text);
         }
     }
 
-    record Items(Spot spot, List<ConfValue> values) implements ConfValue {
+    record ListValue(ConfLocation location, List<ConfValue> values) implements ConfValue {
         @Override
-        public String what() {
+        public String describe() {
             return "a list";
         }
 
         @Override
-        public ConfValue at(Spot other) {
-            return new Items(other, values);
+        public ConfValue withLocation(ConfLocation other) {
+            return new ListValue(other, values);
         }
     }
 
     /** {@code fields}: by name, in order; of one that is there twice the last. */
-    record Block(Spot spot, Map<String, Field> fields) implements ConfValue {
+    record Block(ConfLocation location, Map<String, Field> fields) implements ConfValue {
         @Override
-        public String what() {
+        public String describe() {
             return "a block { }";
         }
 
         @Override
-        public ConfValue at(Spot other) {
+        public ConfValue withLocation(ConfLocation other) {
             return new Block(other, fields);
         }
     }
@@ -102,13 +102,13 @@ sealed interface ConfValue {
     /** A key and what it says. */
     final class Field {
         private final String name;
-        private final Spot spot;
+        private final ConfLocation location;
         private final ConfValue value;
         private boolean variable;
 
-        Field(String name, Spot spot, ConfValue value) {
+        Field(String name, ConfLocation location, ConfValue value) {
             this.name = name;
-            this.spot = spot;
+            this.location = location;
             this.value = value;
         }
 
@@ -117,8 +117,8 @@ sealed interface ConfValue {
         }
 
         /** Where the key stands. */
-        Spot spot() {
-            return spot;
+        ConfLocation location() {
+            return location;
         }
 
         ConfValue value() {
@@ -130,7 +130,7 @@ sealed interface ConfValue {
             return variable;
         }
 
-        void refer() {
+        void markReferenced() {
             variable = true;
         }
     }

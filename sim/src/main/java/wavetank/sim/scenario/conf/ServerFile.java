@@ -8,13 +8,13 @@ import wavetank.sim.scenario.Topology;
 /**
  * What the file of one server says.
  *
- * @param spot of its name
+ * @param location of its name
  * @param cluster absent: it stands alone
  * @param routes how many other servers, or itself too, the file leads to
  * @param gateways the clusters that it leads to, its own perhaps among them
  */
 record ServerFile(
-        Spot spot,
+        ConfLocation location,
         Topology.Server server,
         boolean hasJetStream,
         Optional<String> cluster,
@@ -22,10 +22,10 @@ record ServerFile(
         List<Gateway> gateways,
         Accounts accounts) {
     /** Addresses of servers of the own cluster. */
-    record Routes(Spot spot, int count) {}
+    record Routes(ConfLocation location, int count) {}
 
-    record Gateway(Spot spot, String cluster) {}
+    record Gateway(ConfLocation location, String cluster) {}
 
     /** {@code all}: the system account last, if it has users. */
-    record Accounts(Spot spot, List<AccountSpec> all) {}
+    record Accounts(ConfLocation location, List<AccountSpec> all) {}
 }

@@ -3,13 +3,13 @@ package wavetank.sim.scenario.file;
 import java.util.List;
 import java.util.Optional;
 import wavetank.sim.scenario.AccountSpec;
-import wavetank.sim.scenario.Foundation;
-import wavetank.sim.scenario.Place;
+import wavetank.sim.scenario.ClusterDefinition;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
-import wavetank.sim.scenario.yaml.Reading;
-import wavetank.sim.scenario.yaml.Value;
-import wavetank.sim.scenario.yaml.YamlFile;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.yaml.ParseContext;
+import wavetank.sim.scenario.yaml.YamlNode;
+import wavetank.sim.scenario.yaml.YamlReader;
 
 /** Reads scenario files. */
 public final class ScenarioReader {
@@ -30,50 +30,51 @@ public final class ScenarioReader {
      *
      * @throws ScenarioException at the first mistake, such as a server that is not among the others
      */
-    public static Scenario read(String fileName, String text, Optional<Foundation> others) {
-        Value root = YamlFile.read(fileName, text)
+    public static Scenario read(String fileName, String text, Optional<ClusterDefinition> override) {
+        YamlNode root = YamlReader.read(fileName, text)
                 .filter(value -> !value.isNull())
                 .orElseThrow(() -> new ScenarioException(
                         fileName,
-                        Place.NOWHERE,
+                        SourceLocation.UNKNOWN,
                         "the file is empty; a scenario has at least 'scenario' and 'servers'"));
         if (!root.isMap()) {
-            throw root.wrong("a scenario is a map with at least 'scenario' and 'servers', not " + root.kind());
+            throw root.error("a scenario is a map with at least 'scenario' and 'servers', not " + root.describeType());
         }
-        others.or(() -> root.find(ScenarioForm.SERVERS.name()).flatMap(TopologyForms::foundation))
-                .ifPresent(root.reading()::standOn);
-        lookAhead(root);
-        Scenario scenario = ScenarioForm.SCENARIO.read(root);
-        root.reading().finish(scenario);
+        override.or(() -> root.find(ScenarioSchema.SERVERS.name()).flatMap(TopologyParser::readConfFiles))
+                .ifPresent(root.context()::setClusterDefinition);
+        prescan(root);
+        Scenario scenario = ScenarioSchema.SCENARIO.parse(root);
+        root.context().runDeferredChecks(scenario);
         return scenario;
     }
 
     /** What earlier parts of a file must know of later ones; complaints wait until those parts are read. */
-    private static void lookAhead(Value root) {
-        Reading reading = root.reading();
-        reading.setFirstAccount(AccountSpec.APP);
-        root.find(ScenarioForm.ACCOUNTS.name()).ifPresent(accounts -> reading.setFirstAccount(firstName(accounts)));
-        reading.foundation()
-                .ifPresent(f -> reading.setFirstAccount(f.accounts().get(0).name()));
-        root.find(ScenarioForm.TIMELINE.name()).filter(Value::isList).ifPresent(timeline -> timeline.list()
-                .forEach(ScenarioReader::noteEntry));
+    private static void prescan(YamlNode root) {
+        ParseContext context = root.context();
+        context.setFirstAccount(AccountSpec.APP);
+        root.find(ScenarioSchema.ACCOUNTS.name())
+                .ifPresent(accounts -> context.setFirstAccount(firstAccountName(accounts)));
+        context.clusterDefinition()
+                .ifPresent(f -> context.setFirstAccount(f.accounts().get(0).name()));
+        root.find(ScenarioSchema.TIMELINE.name()).filter(YamlNode::isList).ifPresent(timeline -> timeline.list()
+                .forEach(ScenarioReader::registerEntry));
     }
 
-    private static String firstName(Value accounts) {
-        List<Value> all = accounts.isList() ? accounts.list() : List.of(accounts);
+    private static String firstAccountName(YamlNode accounts) {
+        List<YamlNode> all = accounts.isList() ? accounts.list() : List.of(accounts);
         return all.stream()
                 .map(account -> account.find("name").orElse(account))
-                .filter(Value::isScalar)
-                .map(Value::text)
+                .filter(YamlNode::isScalar)
+                .map(YamlNode::text)
                 .filter(name -> !name.equals(AccountSpec.SYSTEM))
                 .findFirst()
                 .orElse(AccountSpec.APP);
     }
 
-    private static void noteEntry(Value entry) {
-        entry.reading().entries().add(new Reading.Span(entry.place(), entry.end()));
+    private static void registerEntry(YamlNode entry) {
+        entry.context().entrySpans().add(new ParseContext.Span(entry.location(), entry.endLocation()));
         entry.find("as")
-                .filter(Value::isScalar)
-                .ifPresent(as -> entry.reading().labels().add(as.text()));
+                .filter(YamlNode::isScalar)
+                .ifPresent(as -> entry.context().labels().add(as.text()));
     }
 }

@@ -8,7 +8,7 @@ import tools.jackson.core.PrettyPrinter;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import wavetank.sim.scenario.yaml.Key;
-import wavetank.sim.scenario.yaml.Schema;
+import wavetank.sim.scenario.yaml.NodeSchema;
 
 /**
  * A JSON schema (draft 07) of the format for editors, made from the reader's own tables. It is more lenient than the reader: it knows
@@ -36,95 +36,95 @@ public final class SchemaWriter {
             }
         };
         try (JsonGenerator json = new JsonFactory().createGenerator(indented, text)) {
-            new SchemaWriter(json).whole();
+            new SchemaWriter(json).writeDocument();
         }
         return text.append('\n').toString();
     }
 
-    private void whole() {
+    private void writeDocument() {
         json.writeStartObject();
         json.writeStringProperty("$schema", "http://json-schema.org/draft-07/schema#");
         json.writeStringProperty("title", "wavetank scenario");
-        fields(ScenarioForm.SCENARIO.schema());
+        writeFields(ScenarioSchema.SCENARIO.schema());
         json.writeEndObject();
     }
 
-    private void object(Schema schema) {
+    private void writeObject(NodeSchema schema) {
         json.writeStartObject();
-        fields(schema);
+        writeFields(schema);
         json.writeEndObject();
     }
 
-    private void fields(Schema schema) {
-        if (schema instanceof Schema.Text text) {
-            text(text);
-        } else if (schema instanceof Schema.Whole whole) {
+    private void writeFields(NodeSchema schema) {
+        if (schema instanceof NodeSchema.Text text) {
+            writeText(text);
+        } else if (schema instanceof NodeSchema.IntegerRange integer) {
             json.writeStringProperty("type", "integer");
-            json.writeNumberProperty("minimum", whole.min());
-            json.writeNumberProperty("maximum", whole.max());
-        } else if (schema instanceof Schema.Decimal decimal) {
+            json.writeNumberProperty("minimum", integer.min());
+            json.writeNumberProperty("maximum", integer.max());
+        } else if (schema instanceof NodeSchema.DecimalRange decimal) {
             json.writeStringProperty("type", "number");
             json.writeNumberProperty("minimum", decimal.min());
             json.writeNumberProperty("maximum", decimal.max());
-        } else if (schema instanceof Schema.YesNo) {
-            strings("enum", List.of("yes", "no"), true);
-        } else if (schema instanceof Schema.Items items) {
+        } else if (schema instanceof NodeSchema.YesNo) {
+            writeStrings("enum", List.of("yes", "no"), true);
+        } else if (schema instanceof NodeSchema.ListOf items) {
             json.writeStringProperty("type", "array");
             json.writeName("items");
-            object(items.each());
-        } else if (schema instanceof Schema.Either either) {
+            writeObject(items.item());
+        } else if (schema instanceof NodeSchema.AnyOf either) {
             json.writeArrayPropertyStart("anyOf");
-            either.forms().forEach(this::object);
+            either.alternatives().forEach(this::writeObject);
             json.writeEndArray();
-        } else if (schema instanceof Schema.Map map) {
-            map(map);
+        } else if (schema instanceof NodeSchema.Map map) {
+            writeMap(map);
         }
     }
 
-    private void text(Schema.Text text) {
-        if (!text.words().isEmpty()) {
-            strings("enum", text.words(), false);
+    private void writeText(NodeSchema.Text text) {
+        if (!text.keywords().isEmpty()) {
+            writeStrings("enum", text.keywords(), false);
             return;
         }
         json.writeArrayPropertyStart("type");
         List.of("string", "number", "boolean").forEach(json::writeString);
         json.writeEndArray();
         if (!text.examples().isEmpty()) {
-            strings("examples", text.examples(), false);
+            writeStrings("examples", text.examples(), false);
         }
     }
 
-    /** {@code truths}: the two truth values of YAML besides. */
-    private void strings(String name, List<String> values, boolean truths) {
+    /** {@code includeBooleans}: the two truth values of YAML besides. */
+    private void writeStrings(String name, List<String> values, boolean includeBooleans) {
         json.writeArrayPropertyStart(name);
         values.forEach(json::writeString);
-        if (truths) {
+        if (includeBooleans) {
             json.writeBoolean(true);
             json.writeBoolean(false);
         }
         json.writeEndArray();
     }
 
-    private void map(Schema.Map map) {
+    private void writeMap(NodeSchema.Map map) {
         json.writeStringProperty("type", "object");
         json.writeObjectPropertyStart("properties");
         for (Key<?> key : map.keys()) {
             json.writeObjectPropertyStart(key.name());
-            json.writeStringProperty("description", key.about());
-            fields(key.form().schema());
+            json.writeStringProperty("description", key.description());
+            writeFields(key.parser().schema());
             json.writeEndObject();
         }
         json.writeEndObject();
-        map.free().ifPresent(free -> {
+        map.patternKeys().ifPresent(patternKeys -> {
             json.writeObjectPropertyStart("patternProperties");
-            json.writeName("^" + free.pattern() + "$");
-            object(free.form().schema());
+            json.writeName("^" + patternKeys.pattern() + "$");
+            writeObject(patternKeys.parser().schema());
             json.writeEndObject();
         });
         List<String> required =
                 map.keys().stream().filter(Key::required).map(Key::name).toList();
         if (!required.isEmpty()) {
-            strings("required", required, false);
+            writeStrings("required", required, false);
         }
         json.writeBooleanProperty("additionalProperties", false);
     }

@@ -12,7 +12,7 @@ public final class ShellWords {
     private final List<String> words = new ArrayList<>();
     private final StringBuilder word = new StringBuilder();
     private boolean inWord;
-    private int at;
+    private int position;
 
     private ShellWords(String text) {
         this.text = text;
@@ -20,78 +20,78 @@ public final class ShellWords {
 
     /** The words of a line; single quotes, double quotes and the backslash quote. */
     public static List<String> split(String line) {
-        return new ShellWords(line).words();
+        return new ShellWords(line).splitAll();
     }
 
     /** A word as it can be typed: in quotes if a shell would make anything else of it. */
-    public static String quoted(String word) {
+    public static String quote(String word) {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    private List<String> words() {
-        while (at < text.length()) {
-            char c = text.charAt(at);
+    private List<String> splitAll() {
+        while (position < text.length()) {
+            char c = text.charAt(position);
             if (Character.isWhitespace(c)) {
                 endWord();
-                at++;
+                position++;
             } else {
                 inWord = true;
-                piece(c);
+                readToken(c);
             }
         }
         endWord();
         return List.copyOf(words);
     }
 
-    private void piece(char c) {
-        if (text.startsWith("${", at)) {
-            take(closing('}', at + 2) + 1);
+    private void readToken(char c) {
+        if (text.startsWith("${", position)) {
+            appendUpTo(findClosing('}', position + 2) + 1);
         } else if (c == '\'') {
-            int end = closing('\'', at + 1);
-            word.append(text, at + 1, end);
-            at = end + 1;
+            int end = findClosing('\'', position + 1);
+            word.append(text, position + 1, end);
+            position = end + 1;
         } else if (c == '"') {
-            at++;
-            doubleQuoted();
-        } else if (c == '\\' && at + 1 < text.length()) {
-            word.append(text.charAt(at + 1));
-            at += 2;
+            position++;
+            readDoubleQuoted();
+        } else if (c == '\\' && position + 1 < text.length()) {
+            word.append(text.charAt(position + 1));
+            position += 2;
         } else {
-            take(at + 1);
+            appendUpTo(position + 1);
         }
     }
 
-    private void doubleQuoted() {
-        int start = at - 1;
-        while (at < text.length() && text.charAt(at) != '"') {
-            if (text.startsWith("${", at)) {
-                take(closing('}', at + 2) + 1);
-            } else if (text.charAt(at) == '\\'
-                    && at + 1 < text.length()
-                    && "\"\\$`".indexOf(text.charAt(at + 1)) >= 0) {
-                word.append(text.charAt(at + 1));
-                at += 2;
+    private void readDoubleQuoted() {
+        int start = position - 1;
+        while (position < text.length() && text.charAt(position) != '"') {
+            if (text.startsWith("${", position)) {
+                appendUpTo(findClosing('}', position + 2) + 1);
+            } else if (text.charAt(position) == '\\'
+                    && position + 1 < text.length()
+                    && "\"\\$`".indexOf(text.charAt(position + 1)) >= 0) {
+                word.append(text.charAt(position + 1));
+                position += 2;
             } else {
-                take(at + 1);
+                appendUpTo(position + 1);
             }
         }
-        if (at == text.length()) {
-            throw new TextException(start, "a \" is not closed");
+        if (position == text.length()) {
+            throw new SyntaxException(start, "a \" is not closed");
         }
-        at++;
+        position++;
     }
 
-    private int closing(char quote, int from) {
+    private int findClosing(char quote, int from) {
         int end = text.indexOf(quote, from);
         if (end < 0) {
-            throw new TextException(at, quote == '}' ? "a ${ is not closed" : "a ' is not closed");
+            throw new SyntaxException(position, quote == '}' ? "a ${ is not closed" : "a ' is not closed");
         }
         return end;
     }
 
-    private void take(int end) {
-        word.append(text, at, end);
-        at = end;
+    private void appendUpTo(int end) {
+        word.append(text, position, end);
+        position = end;
     }
 
     private void endWord() {

@@ -1,12 +1,12 @@
 package wavetank.sim.scenario.yaml;
 
-/** A key of a map. {@code about}: a sentence for editors. */
-public record Key<T>(String name, Form<T> form, boolean required, String about) {
-    public static <T> Key<T> optional(String name, Form<T> form, String about) {
-        return new Key<>(name, form, false, about);
+/** A key of a map. {@code description}: a sentence for editors. */
+public record Key<T>(String name, NodeParser<T> parser, boolean required, String description) {
+    public static <T> Key<T> optional(String name, NodeParser<T> parser, String description) {
+        return new Key<>(name, parser, false, description);
     }
 
-    public static <T> Key<T> required(String name, Form<T> form, String about) {
-        return new Key<>(name, form, true, about);
+    public static <T> Key<T> required(String name, NodeParser<T> parser, String description) {
+        return new Key<>(name, parser, true, description);
     }
 }

@@ -14,18 +14,19 @@ import wavetank.sim.scenario.ScenarioException;
 /** Whatever the text: servers, or one message with a place inside the file. */
 final class ConfFuzzTest {
     @Property(tries = 500)
-    void arbitraryTextIsReadOrRefused(@ForAll String text) {
-        readOrRefuse(text);
+    void arbitraryTextIsParsedOrRejected(@ForAll String text) {
+        assertParsedOrRejected(text);
     }
 
     @Property(tries = 1_000)
-    void changedFilesAreReadOrRefused(@ForAll("changed") String text) {
-        readOrRefuse(text);
+    void mutatedFilesAreParsedOrRejected(@ForAll("mutatedFiles") String text) {
+        assertParsedOrRejected(text);
     }
 
     @Provide
-    Arbitrary<String> changed() {
-        List<String> files = Verdicts.all().stream().map(Verdicts.Verdict::text).toList();
+    Arbitrary<String> mutatedFiles() {
+        List<String> files =
+                ConfSamples.all().stream().map(ConfSamples.Sample::text).toList();
         Arbitrary<String> piece = Arbitraries.oneOf(
                 Arbitraries.of(
                         "",
@@ -73,19 +74,19 @@ final class ConfFuzzTest {
                 });
     }
 
-    private static void readOrRefuse(String text) {
+    private static void assertParsedOrRejected(String text) {
         try {
-            assertThat(new Shelf()
-                            .with("fuzz.conf", text)
-                            .joinTwice("fuzz.conf")
+            assertThat(new InMemoryConfEnvironment()
+                            .withFile("fuzz.conf", text)
+                            .readAsTwoServers("fuzz.conf")
                             .topology()
                             .servers())
                     .isNotEmpty();
         } catch (ScenarioException e) {
             String[] lines = text.split("\n", -1);
-            assertThat(e.place().line()).isBetween(1, lines.length);
-            String line = lines[e.place().line() - 1];
-            assertThat(e.place().column()).isBetween(1, line.codePointCount(0, line.length()) + 1);
+            assertThat(e.location().line()).isBetween(1, lines.length);
+            String line = lines[e.location().line() - 1];
+            assertThat(e.location().column()).isBetween(1, line.codePointCount(0, line.length()) + 1);
             assertThat(e.problem()).isNotBlank();
         }
     }

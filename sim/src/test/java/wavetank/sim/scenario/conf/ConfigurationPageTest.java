@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import wavetank.sim.scenario.conf.Section.Fate;
+import wavetank.sim.scenario.conf.ConfSection.Support;
 
 /** The page on configuration files lists the keys of the table; {@code -Dgolden.rewrite=true} writes them there. */
 final class ConfigurationPageTest {
@@ -18,27 +18,27 @@ final class ConfigurationPageTest {
     void listsEveryKey() throws IOException {
         StringBuilder keys = new StringBuilder(
                 "| block | simulated | without effect here | named in a warning |\n|---|---|---|---|\n");
-        for (Section section : Sections.ALL) {
+        for (ConfSection section : ConfSchema.ALL) {
             keys.append("| ").append(section.name());
-            for (Fate fate : Fate.values()) {
-                keys.append(" | ").append(names(section, fate));
+            for (Support support : Support.values()) {
+                keys.append(" | ").append(names(section, support));
             }
             keys.append(" |\n");
         }
         String page = Files.readString(PAGE);
         int start = page.indexOf(START) + START.length();
-        String wanted = page.substring(0, start) + keys + page.substring(page.indexOf(END));
+        String expected = page.substring(0, start) + keys + page.substring(page.indexOf(END));
         if (Boolean.getBoolean("golden.rewrite")) {
-            Files.writeString(PAGE, wanted);
+            Files.writeString(PAGE, expected);
         }
-        assertThat(Files.readString(PAGE)).isEqualTo(wanted);
+        assertThat(Files.readString(PAGE)).isEqualTo(expected);
     }
 
-    private static String names(Section section, Fate fate) {
+    private static String names(ConfSection section, Support support) {
         return String.join(
                 ", ",
                 section.keys().stream()
-                        .filter(key -> key.fate() == fate)
+                        .filter(key -> key.support() == support)
                         .map(key -> "`" + key.name() + "`")
                         .toList());
     }

@@ -1,0 +1,88 @@
+package wavetank.bench;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.profile.GCProfiler;
+import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.openjdk.jmh.runner.options.VerboseMode;
+
+/** Runs benchmarks, each once: the median of their rates a second of processor time. */
+final class BenchmarkRunner {
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    /**
+     * What came of a benchmark.
+     *
+     * @param rate operations a second
+     * @param bytes allocated an operation
+     */
+    record Score(double rate, double bytes) {
+        /** Time of an operation, ns. */
+        double nanos() {
+            return NANOS_PER_SECOND / rate;
+        }
+    }
+
+    private final MeasurementPreset preset;
+    private final Map<String, Score> cache = new TreeMap<>();
+
+    BenchmarkRunner(MeasurementPreset preset) {
+        this.preset = preset;
+    }
+
+    Score measure(BenchmarkTarget.BenchmarkRef benchmark) throws RunnerException {
+        String key = benchmark.toString();
+        Score cached = cache.get(key);
+        if (cached != null) {
+            return cached;
+        }
+        Collection<RunResult> results = new Runner(options(benchmark).build()).run();
+        if (results.size() != 1) {
+            throw new IllegalStateException(results.size() + " results for " + benchmark);
+        }
+        Score score = measure(results.iterator().next());
+        cache.put(key, score);
+        return score;
+    }
+
+    private ChainedOptionsBuilder options(BenchmarkTarget.BenchmarkRef benchmark) {
+        ChainedOptionsBuilder options = new OptionsBuilder()
+                .include("^wavetank\\.bench\\." + Pattern.quote(benchmark.method()) + "$")
+                .addProfiler(CpuTimeProfiler.class)
+                .addProfiler(GCProfiler.class)
+                .verbosity(VerboseMode.SILENT)
+                .shouldFailOnError(true);
+        for (String parameter : benchmark.parameters()) {
+            int equals = parameter.indexOf('=');
+            options.param(parameter.substring(0, equals), parameter.substring(equals + 1));
+        }
+        preset.configure(options);
+        return options;
+    }
+
+    private static Score measure(RunResult result) {
+        Result<?> primary = result.getPrimaryResult();
+        boolean timed = result.getParams().getMode() == Mode.AverageTime;
+        double operations = timed
+                ? NANOS_PER_SECOND / primary.getStatistics().getPercentile(50)
+                : secondary(result, "cpu").getStatistics().getPercentile(50);
+        return new Score(operations, secondary(result, "gc.alloc.rate.norm").getScore());
+    }
+
+    private static Result<?> secondary(RunResult result, String label) {
+        for (String name : result.getSecondaryResults().keySet()) {
+            if (name.endsWith(label)) {
+                return result.getSecondaryResults().get(name);
+            }
+        }
+        throw new IllegalStateException("no " + label);
+    }
+}

@@ -1,0 +1,18 @@
+package wavetank.bench;
+
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.microraft.MicroRaftGroup;
+
+/** A benchmark of one group of MicroRaft that elects. */
+public abstract class MicroRaftBenchmark extends BenchmarkDefaults {
+    @Param({"3", "5", "7"})
+    public int peers = 3;
+
+    MicroRaftGroup group = new MicroRaftGroup(RaftSimulations.SEED, peers);
+
+    @Setup
+    public void setUp() {
+        group = new MicroRaftGroup(RaftSimulations.SEED, peers);
+    }
+}

@@ -1,0 +1,81 @@
+package wavetank.bench;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * How the time of a piece of work grows with one thing.
+ *
+ * @param operation what is timed
+ * @param parameter what grows
+ */
+record ScalingCurve(String operation, String parameter, List<Point> points) {
+    /**
+     * One measurement.
+     *
+     * @param x how much there is of what grows
+     * @param size pieces of work in an operation
+     */
+    record Point(long x, BenchmarkTarget.BenchmarkRef benchmark, double size) {}
+
+    /** All of them. */
+    static List<ScalingCurve> all() {
+        return List.of(
+                idleGroups("event of idle groups", "APART"),
+                idleGroups("the same, in order of time", "TOGETHER"),
+                curve("event of 100 idle groups", "servers", new long[] {3, 9, 27, 63}, x -> idle(x, 100, x, "APART")),
+                curve(
+                        "election",
+                        "peers",
+                        new long[] {3, 5, 7, 9},
+                        x -> new Point(
+                                x,
+                                BenchmarkTarget.BenchmarkRef.of("ElectionBench.leaderDisconnected", "peers=" + x),
+                                1)),
+                curve(
+                        "entry, one by one",
+                        "peers",
+                        new long[] {3, 5, 7, 9},
+                        x -> new Point(
+                                x, BenchmarkTarget.BenchmarkRef.of("ReplicationBench.oneByOne", "peers=" + x), 1)),
+                curve(
+                        "entry of a catch-up",
+                        "entries",
+                        new long[] {1_000, 10_000, 100_000, 1_000_000},
+                        x -> new Point(
+                                x,
+                                BenchmarkTarget.BenchmarkRef.of("CatchupBench.diskReplaced", "entries=" + x, "peers=3"),
+                                x)),
+                curve(
+                        "publish R3, one by one",
+                        "bytes of payload",
+                        new long[] {16, 1_024, 65_536, 1_048_576},
+                        x -> new Point(
+                                x,
+                                BenchmarkTarget.BenchmarkRef.of("PublishBench.oneByOne", "replicas=3", "payload=" + x),
+                                1)));
+    }
+
+    private static ScalingCurve idleGroups(String operation, String mode) {
+        return curve(operation, "groups", new long[] {10, 100, 1_000, 10_000}, x -> idle(x, x, 5, mode));
+    }
+
+    private static Point idle(long x, long groups, long servers, String mode) {
+        BenchmarkTarget.BenchmarkRef benchmark = BenchmarkTarget.BenchmarkRef.of(
+                "IdleBench.stretch", "groups=" + groups, "servers=" + servers, "seconds=60", "played=" + mode);
+        return new Point(
+                x, benchmark, (double) BenchmarkTarget.SECONDS_PER_MINUTE * BenchmarkTarget.IDLE_EVENTS * groups);
+    }
+
+    private interface PointFactory {
+        Point at(long x);
+    }
+
+    private static ScalingCurve curve(String operation, String parameter, long[] sizes, PointFactory factory) {
+        List<Point> points = new ArrayList<>();
+        for (long size : sizes) {
+            points.add(factory.at(size));
+        }
+        return new ScalingCurve(operation, parameter, List.copyOf(points));
+    }
+}

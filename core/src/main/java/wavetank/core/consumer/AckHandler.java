@@ -1,0 +1,79 @@
+package wavetank.core.consumer;
+
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.Outbox;
+
+/** Takes what clients say about the messages that they got, and confirms it to those who want to know (NATS {@code processAck}). */
+final class AckHandler {
+    private final ConsumerNode node;
+    private final PendingMessages pending;
+    private final Outbox outbox;
+
+    /** Who wants to know that an acknowledgment counts, by stream sequence; looked up only. */
+    private final Long2ObjectOpenHashMap<Inbox> awaitingCommit = new Long2ObjectOpenHashMap<>(1);
+
+    AckHandler(ConsumerNode node, PendingMessages pending, Outbox outbox) {
+        this.node = node;
+        this.pending = pending;
+        this.outbox = outbox;
+    }
+
+    /** {@code reply}: who wants to know that it counts. Returns whether messages may come now that could not before. */
+    boolean handle(Acknowledgment ack, Inbox reply, long now) {
+        boolean wasFull = pending.isFull();
+        switch (ack.kind()) {
+            case ACK -> acknowledge(ack, reply, now);
+            case NEXT -> acknowledge(ack, Inbox.NONE, now);
+            case TERM -> {
+                acknowledge(ack, reply, now);
+                node.onTerminated(ack);
+            }
+            case NAK -> {
+                boolean isPending = pending.nak(ack, now);
+                if (isPending) {
+                    node.onNak(ack);
+                }
+                confirm(reply);
+                return isPending;
+            }
+            case PROGRESS -> {
+                pending.markInProgress(ack.streamSeq(), now);
+                confirm(reply);
+            }
+            case UNKNOWN -> confirm(reply);
+        }
+        return wasFull;
+    }
+
+    private void acknowledge(Acknowledgment ack, Inbox reply, long now) {
+        PendingMessages.PendingMessage message = pending.find(ack.streamSeq());
+        if (node.isReplicated() && !reply.isNone()) {
+            awaitingCommit.put(ack.streamSeq(), reply);
+        }
+        PendingMessages.AckOutcome outcome = pending.acknowledge(ack.streamSeq(), ack.consumerSeq());
+        boolean isSubmitted = outcome == PendingMessages.AckOutcome.SUBMITTED;
+        if (isSubmitted && message != null && ack.kind() != AckKind.TERM) {
+            node.sampleAck(ack, now - message.since());
+        }
+        if (!isSubmitted) {
+            awaitingCommit.remove(ack.streamSeq());
+        }
+        if (outcome == PendingMessages.AckOutcome.DUPLICATE || isSubmitted && !node.isReplicated()) {
+            confirm(reply);
+        }
+    }
+
+    private void confirm(Inbox reply) {
+        outbox.reply(reply, new ApiResponse.Success(""));
+    }
+
+    /** A quorum knows of an acknowledgment. */
+    void onCommitted(long streamSeq) {
+        Inbox reply = awaitingCommit.remove(streamSeq);
+        if (reply != null) {
+            confirm(reply);
+        }
+    }
+}

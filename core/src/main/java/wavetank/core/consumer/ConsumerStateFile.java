@@ -1,0 +1,173 @@
+package wavetank.core.consumer;
+
+import it.unimi.dsi.fastutil.bytes.ByteArrayList;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.Micros;
+import wavetank.core.raft.FileCorruption;
+
+/**
+ * A damaged file with a consumer's state (NATS {@code o.dat}): 2 bytes that say what it is, then floors, deliveries and what is open as numbers of
+ * varying length, relative to the floors, and no checksum. So most damage is believed.
+ */
+public final class ConsumerStateFile {
+    private static final byte MAGIC = 22;
+    private static final byte VERSION = 2;
+    private static final int VARINT_BITS = 7;
+    private static final int CONTINUATION_BIT = 1 << VARINT_BITS;
+
+    private final byte[] original;
+    private final byte[] corrupted;
+
+    private ConsumerStateFile(byte[] original, byte[] corrupted) {
+        this.original = original;
+        this.corrupted = corrupted;
+    }
+
+    /** The file of a consumer that is so far, after that. */
+    public static ConsumerStateFile corrupt(ConsumerState state, FileCorruption corruption, DoubleSupplier random) {
+        byte[] file = encode(state.snapshot());
+        return new ConsumerStateFile(file, corruption.apply(file, random));
+    }
+
+    /** How far the consumer is for a server that reads the file now; null: it cannot be read. Nothing is damaged if {@code state} has been written since. */
+    public @Nullable ConsumerState read(ConsumerState state) {
+        if (!Arrays.equals(encode(state.snapshot()), original)) {
+            return state;
+        }
+        ConsumerSnapshot snapshot = decode(corrupted);
+        return snapshot == null ? null : ConsumerState.of(snapshot);
+    }
+
+    static byte[] encode(ConsumerSnapshot state) {
+        return encode(state, 0);
+    }
+
+    /** The file of a consumer that is so far. {@code epoch}: when its times begin, seconds since 1970. */
+    public static byte[] encode(ConsumerSnapshot state, long epoch) {
+        Writer file = new Writer();
+        file.bytes.add(MAGIC);
+        file.bytes.add(VERSION);
+        file.writeVarint(state.floorConsumer());
+        file.writeVarint(state.floorStream());
+        file.writeVarint(state.deliveredConsumer());
+        file.writeVarint(state.deliveredStream());
+        file.writeVarint(state.pending().size());
+        if (!state.pending().isEmpty()) {
+            file.writeSignedVarint(epoch);
+        }
+        for (Map.Entry<Long, ConsumerState.Pending> entry : state.pending().entrySet()) {
+            file.writeVarint(entry.getKey() - state.floorStream());
+            file.writeVarint(entry.getValue().consumerSeq() - state.floorConsumer());
+            file.writeSignedVarint(-entry.getValue().timeMicros() / Micros.SECOND);
+        }
+        file.writeVarint(state.redelivered().size());
+        for (Map.Entry<Long, Integer> entry : state.redelivered().entrySet()) {
+            file.writeVarint(entry.getKey() - state.floorStream());
+            file.writeVarint(entry.getValue());
+        }
+        return file.bytes.toByteArray();
+    }
+
+    /** Null: it cannot be read. */
+    static @Nullable ConsumerSnapshot decode(byte[] file) {
+        return decode(file, 0);
+    }
+
+    /** How far the consumer of that file is; null: it cannot be read. {@code epoch}: when its times are to begin, seconds since 1970. */
+    public static @Nullable ConsumerSnapshot decode(byte[] file, long epoch) {
+        return new Reader(file, epoch).read();
+    }
+
+    private static final class Writer {
+        final ByteArrayList bytes = new ByteArrayList();
+
+        void writeVarint(long value) {
+            long remaining = value;
+            while ((remaining & -CONTINUATION_BIT) != 0) {
+                bytes.add((byte) (remaining | CONTINUATION_BIT));
+                remaining >>>= VARINT_BITS;
+            }
+            bytes.add((byte) remaining);
+        }
+
+        /** Seconds, signed: the sign is the lowest bit. */
+        void writeSignedVarint(long seconds) {
+            writeVarint(seconds << 1 ^ seconds >> Long.SIZE - 1);
+        }
+    }
+
+    /** NATS {@code decodeConsumerState}. */
+    private static final class Reader {
+        private final byte[] bytes;
+        private final long epoch;
+        private int position = 2;
+
+        /** Whether a number was not there, or had no end. */
+        private boolean isTruncated;
+
+        Reader(byte[] bytes, long epoch) {
+            this.bytes = bytes;
+            this.epoch = epoch;
+        }
+
+        @Nullable
+        ConsumerSnapshot read() {
+            if (bytes.length < 2 || bytes[0] != MAGIC || bytes[1] != VERSION) {
+                return null;
+            }
+            long floorConsumer = readVarint();
+            long floorStream = readVarint();
+            long deliveredConsumer = readVarint();
+            long deliveredStream = readVarint();
+            if (isTruncated || (floorConsumer | floorStream | deliveredConsumer | deliveredStream) < 0) {
+                return null;
+            }
+            SortedMap<Long, ConsumerState.Pending> pending = new TreeMap<>();
+            long pendingCount = readVarint();
+            long base = pendingCount == 0 ? 0 : readSignedVarint() - epoch;
+            for (long i = 0; i != pendingCount; i++) {
+                long streamSeq = floorStream + readVarint();
+                long consumerSeq = floorConsumer + readVarint();
+                long seconds = base - readSignedVarint();
+                if (isTruncated || streamSeq <= 0) {
+                    return null;
+                }
+                pending.put(streamSeq, new ConsumerState.Pending(consumerSeq, seconds * Micros.SECOND));
+            }
+            SortedMap<Long, Integer> redelivered = new TreeMap<>();
+            long redeliveredCount = readVarint();
+            for (long i = 0; i != redeliveredCount && !isTruncated; i++) {
+                long streamSeq = readVarint();
+                long count = readVarint();
+                if (streamSeq > 0 && count > 0) {
+                    redelivered.put(floorStream + streamSeq, (int) Math.min(count, Integer.MAX_VALUE));
+                }
+            }
+            return new ConsumerSnapshot(
+                    deliveredConsumer, deliveredStream, floorConsumer, floorStream, pending, redelivered);
+        }
+
+        private long readVarint() {
+            long value = 0;
+            for (int shift = 0; shift < Long.SIZE && position < bytes.length; shift += VARINT_BITS) {
+                byte next = bytes[position++];
+                value |= (long) (next & CONTINUATION_BIT - 1) << shift;
+                if (next >= 0) {
+                    return value;
+                }
+            }
+            isTruncated = true;
+            return 0;
+        }
+
+        private long readSignedVarint() {
+            long value = readVarint();
+            return value >>> 1 ^ -(value & 1);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package wavetank.core.kernel;
+
+import java.math.BigDecimal;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Durations as the real servers write them into texts, and read them there. */
+public final class DurationStrings {
+    private static final long MICROSECOND = 1_000;
+    private static final long MILLISECOND = 1_000_000;
+    private static final long SECOND = 1_000_000_000;
+    private static final long MINUTE = 60;
+
+    /** What {@link #parse} gives for a text that is no duration. */
+    public static final long INVALID = -1;
+
+    private static final BigDecimal MAX_NANOS = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(ns|us|µs|ms|s|m|h)");
+
+    private DurationStrings() {}
+
+    /** Nanoseconds as Go's own {@code Duration.String} writes them: {@code 1.5s}, {@code 2m0s}, {@code 152.3ms}, {@code 0s}. */
+    public static String format(long nanos) {
+        if (nanos == 0) {
+            return "0s";
+        }
+        if (nanos == Long.MIN_VALUE) {
+            return "-2562047h47m16.854775808s";
+        }
+        if (nanos < 0) {
+            return "-" + format(-nanos);
+        }
+        if (nanos < MICROSECOND) {
+            return nanos + "ns";
+        }
+        if (nanos < MILLISECOND) {
+            return decimal(nanos, 3) + "µs";
+        }
+        if (nanos < SECOND) {
+            return decimal(nanos, 6) + "ms";
+        }
+        long minutes = nanos / SECOND / MINUTE;
+        String seconds = decimal(nanos - minutes * MINUTE * SECOND, 9) + "s";
+        if (minutes == 0) {
+            return seconds;
+        }
+        return minutes < 60 ? minutes + "m" + seconds : minutes / 60 + "h" + minutes % 60 + "m" + seconds;
+    }
+
+    /** Nanoseconds of what Go's {@code time.ParseDuration} takes, without a sign: {@code 1h30m}, {@code 1.5s}; or {@link #INVALID}. */
+    public static long parse(String text) {
+        Matcher part = PART.matcher(text);
+        BigDecimal nanos = BigDecimal.ZERO;
+        int end = 0;
+        while (part.find() && part.start() == end) {
+            nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit(part.group(2)))));
+            end = part.end();
+        }
+        return end == 0 || end < text.length() ? INVALID : nanos.min(MAX_NANOS).longValue();
+    }
+
+    private static long unit(String name) {
+        return switch (name) {
+            case "ns" -> 1;
+            case "us", "µs" -> MICROSECOND;
+            case "ms" -> MILLISECOND;
+            case "s" -> SECOND;
+            case "m" -> MINUTE * SECOND;
+            default -> 60 * MINUTE * SECOND;
+        };
+    }
+
+    private static String decimal(long value, int digits) {
+        return BigDecimal.valueOf(value, digits).stripTrailingZeros().toPlainString();
+    }
+}

@@ -1,0 +1,232 @@
+package wavetank.core.meta;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.AccountLimits;
+import wavetank.core.api.ApiError;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiTime;
+import wavetank.core.api.ClientInfo;
+import wavetank.core.api.ConsumerConfig;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.Retention;
+import wavetank.core.api.Storage;
+import wavetank.core.api.StreamConfig;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.StateSnapshot;
+
+/** What the meta leader proposes when a consumer is asked for, changed or deleted (NATS {@code jsClusteredConsumerRequest} …). */
+public final class ConsumerPlanner {
+    private final ClusterView clusterView;
+    private final GroupFactory groups;
+
+    public ConsumerPlanner(ClusterView clusterView) {
+        this.clusterView = clusterView;
+        this.groups = new GroupFactory(clusterView);
+    }
+
+    /** NATS {@code replicas}: an ephemeral of a limits stream has one, else the stream's number unless it says its own. */
+    public static int replicas(ConsumerConfig consumer, StreamConfig stream) {
+        int configured = consumer.numReplicas();
+        if (configured != 0 && configured <= stream.numReplicas()) {
+            return configured;
+        }
+        boolean single = !consumer.isDurable() && stream.retention() == Retention.LIMITS && configured == 0;
+        return single ? 1 : stream.numReplicas();
+    }
+
+    /** Whether a request must know the consumer's leader before it is decided: it changes the number of replicas. */
+    public boolean needsLeader(String account, ApiRequest.ConsumerCreate request) {
+        StreamAssignment stream = clusterView.inflight().stream(account, request.stream());
+        String name = request.config().effectiveName();
+        ConsumerAssignment existing = clusterView.inflight().consumer(account, request.stream(), name);
+        return stream != null
+                && existing != null
+                && replicas(existing.config(), stream.config()) != replicas(request.config(), stream.config());
+    }
+
+    /** A consumer is asked for or changed. {@code leader}: who leads it, {@link RaftView#NO_PEER} if that is unknown or there is none yet. */
+    public ApiResult<List<MetaEntry>> create(
+            ClientInfo client, ApiRequest.ConsumerCreate request, AccountLimits limits, int leader, Inbox reply) {
+        if (clusterView.isStandalone() && request.config().numReplicas() > 1) {
+            return ApiResult.failed(ApiErrors.STREAM_REPLICAS_NOT_SUPPORTED);
+        }
+        StreamAssignment stream = clusterView.inflight().stream(client.account(), request.stream());
+        if (stream == null) {
+            return ApiResult.failed(ApiErrors.STREAM_NOT_FOUND);
+        }
+        String name = request.config().effectiveName();
+        ConsumerAssignment existing =
+                name.isEmpty() ? null : clusterView.inflight().consumer(client.account(), request.stream(), name);
+        boolean isDurable = (existing == null ? request.config() : existing.config()).isDurable();
+        ConsumerConfig config =
+                ConsumerDefaults.apply(request.config(), isDurable, request.pedantic(), stream.config(), limits);
+        ApiError error = request.pedantic() ? PedanticValidator.consumerError(request.config(), stream.config()) : null;
+        if (error == null) {
+            error = ConsumerConfigValidator.validate(config, stream.config(), limits);
+        }
+        if (error != null) {
+            return ApiResult.failed(error);
+        }
+        boolean isWorkQueue =
+                stream.config().retention() == Retention.WORK_QUEUE && !config.direct() && !config.sourcing();
+        Collection<ConsumerAssignment> siblings = clusterView
+                .inflight()
+                .consumers(client.account(), request.stream())
+                .values();
+        boolean hasFilterOverlap = isWorkQueue && ConsumerConfigValidator.overlapsSibling(config, name, siblings);
+        if (existing != null) {
+            ApiError rejection = updateError(existing, config, request.action(), hasFilterOverlap);
+            return rejection == null
+                    ? update(
+                            existing.withConfig(keepingPause(existing.config(), config))
+                                    .withRequest(client, reply)
+                                    .withFilterOverlap(existing.hasFilterOverlap() && hasFilterOverlap),
+                            existing.config(),
+                            stream,
+                            leader)
+                    : ApiResult.failed(rejection);
+        }
+        if (request.action().equals("update")) {
+            return ApiResult.failed(ApiErrors.CONSUMER_DOES_NOT_EXIST);
+        }
+        int max = maxConsumers(stream.config(), limits);
+        if (max > 0 && siblings.size() >= max) {
+            return ApiResult.failed(ApiErrors.MAXIMUM_CONSUMERS_LIMIT);
+        }
+        Storage storage = config.memStorage() ? Storage.MEMORY : stream.config().storage();
+        ApiResult<GroupAssignment> group = groups.forConsumer(
+                stream.group(), clusterView.isStandalone() ? 1 : replicas(config, stream.config()), storage);
+        if (group instanceof ApiResult.Failed<GroupAssignment> failed) {
+            return ApiResult.failed(failed.error());
+        }
+        ApiError workQueue = isWorkQueue ? ConsumerConfigValidator.workQueueError(config, siblings) : null;
+        if (workQueue != null) {
+            return ApiResult.failed(workQueue);
+        }
+        String assigned = name.isEmpty() ? clusterView.randomId() : name;
+        ConsumerAssignment assignment = new ConsumerAssignment(
+                client,
+                clusterView.wallTime(),
+                assigned,
+                request.stream(),
+                config,
+                ((ApiResult.Ok<GroupAssignment>) group).value(),
+                reply,
+                hasFilterOverlap);
+        ApiError creationError = clusterView.isStandalone() ? assignment.creationError() : null;
+        return creationError == null
+                ? singleEntry(new MetaEntry.AssignConsumer(assignment))
+                : ApiResult.failed(creationError);
+    }
+
+    /** Why an existing consumer may not become that, or null. In a cluster, it may come to want the same as another of its work queue. */
+    private @Nullable ApiError updateError(
+            ConsumerAssignment existing, ConsumerConfig next, String action, boolean hasFilterOverlap) {
+        ConsumerConfig old = existing.config();
+        if (action.equals("create") && !old.equals(next)) {
+            return ApiErrors.CONSUMER_ALREADY_EXISTS;
+        }
+        if (hasFilterOverlap && clusterView.isStandalone()) {
+            return ApiErrors.CONSUMER_WQ_NOT_UNIQUE;
+        }
+        String target = old.deliverSubject();
+        boolean isBound = !target.isEmpty() && clusterView.hasInterest(existing.account(), target);
+        return ConsumerConfigValidator.updateError(old, next, isBound);
+    }
+
+    /** Only a request of its own changes a pause. The level of the API that it needs is forgotten, but not where there is no cluster [measured]. */
+    private ConsumerConfig keepingPause(ConsumerConfig old, ConsumerConfig next) {
+        ConsumerConfig.Builder builder = next.toBuilder();
+        builder.pauseUntil = old.pauseUntil();
+        return clusterView.isStandalone() ? ConsumerDefaults.withRequiredLevel(builder.build()) : builder.build();
+    }
+
+    /** The stream's limit, lowered by the account's; 0 or less = none. */
+    private static int maxConsumers(StreamConfig stream, AccountLimits limits) {
+        int configured = stream.maxConsumers();
+        boolean lowered = limits.maxConsumers() > 0 && limits.maxConsumers() < configured;
+        return configured <= 0 || lowered ? limits.maxConsumers() : configured;
+    }
+
+    private ApiResult<List<MetaEntry>> update(
+            ConsumerAssignment next, ConsumerConfig old, StreamAssignment stream, int leader) {
+        int before = replicas(old, stream.config());
+        int after = replicas(next.config(), stream.config());
+        if (after > before && stream.group().peers().size() < after) {
+            return ApiResult.failed(ApiErrors.CONSUMER_REPLICAS_EXCEED_STREAM);
+        }
+        GroupAssignment group = next.group();
+        if (after > before) {
+            group = scaledUp(group, stream.group().peers(), after, leader);
+        } else if (after < before) {
+            group = scaledDown(group, after, leader);
+        }
+        return singleEntry(new MetaEntry.AssignConsumer(next.withGroup(group)));
+    }
+
+    /** More peers, of those of the stream; the present ones stay first (section 8.3 of the spec). */
+    private GroupAssignment scaledUp(GroupAssignment group, List<Integer> streamPeers, int replicas, int leader) {
+        List<Integer> candidates = new ArrayList<>(streamPeers);
+        groups.shuffle(candidates.subList(0, replicas));
+        Set<Integer> peers = new LinkedHashSet<>(group.peers());
+        for (int peer : candidates) {
+            if (peers.size() < replicas) {
+                peers.add(peer);
+            }
+        }
+        GroupAssignment scaled =
+                group.withPeers(List.copyOf(peers)).withPreferred(leader).withScaleUp(true);
+        return group.isReplicated()
+                ? scaled
+                : scaled.withName(groups.newName("C", peers.size(), group.storage()))
+                        .withPreferred(group.peers().get(0));
+    }
+
+    private GroupAssignment scaledDown(GroupAssignment group, int replicas, int leader) {
+        GroupAssignment scaled = groups.shrink(group, leader, replicas);
+        return scaled.isReplicated() ? scaled : scaled.withName(groups.newName("C", 1, group.storage()));
+    }
+
+    /** A consumer has come back from a backup of its stream, so far as {@code state} says (NATS {@code createGroupForConsumer}). */
+    public ApiResult<List<MetaEntry>> restore(
+            StreamAssignment stream, String name, ConsumerConfig config, Instant created, StateSnapshot state) {
+        Storage storage = config.memStorage() ? Storage.MEMORY : stream.config().storage();
+        int replicas = clusterView.isStandalone() ? 1 : replicas(config, stream.config());
+        ApiResult<GroupAssignment> group = groups.forConsumer(stream.group(), replicas, storage);
+        return group instanceof ApiResult.Ok<GroupAssignment> ok
+                ? singleEntry(new MetaEntry.AssignConsumer(new ConsumerAssignment(
+                        stream.client(), created, name, stream.name(), config, ok.value(), Inbox.NONE, false, state)))
+                : ApiResult.failed(((ApiResult.Failed<GroupAssignment>) group).error());
+    }
+
+    /** A consumer is deleted. */
+    public ApiResult<List<MetaEntry>> delete(ClientInfo client, String stream, String consumer, Inbox reply) {
+        if (clusterView.applied().stream(client.account(), stream) == null) {
+            return ApiResult.failed(ApiErrors.STREAM_NOT_FOUND);
+        }
+        ConsumerAssignment found = clusterView.applied().consumer(client.account(), stream, consumer);
+        if (found == null) {
+            return ApiResult.failed(ApiErrors.CONSUMER_NOT_FOUND);
+        }
+        return singleEntry(new MetaEntry.RemoveConsumer(
+                client, stream, consumer, found.group().name(), reply));
+    }
+
+    private static ApiResult<List<MetaEntry>> singleEntry(MetaEntry entry) {
+        return new ApiResult.Ok<>(List.of(entry));
+    }
+
+    /** That configuration, paused until then; the zero time ends a pause. */
+    public static ConsumerConfig withPauseUntil(ConsumerConfig config, Instant until) {
+        ConsumerConfig.Builder builder = config.toBuilder();
+        builder.pauseUntil = ApiTime.isZero(until) ? null : until;
+        return ConsumerDefaults.withRequiredLevel(builder.build());
+    }
+}

@@ -1,0 +1,116 @@
+package wavetank.core.meta;
+
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiError;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ConsumerConfig;
+import wavetank.core.api.Republish;
+import wavetank.core.api.StreamConfig;
+
+/**
+ * Who asks with {@code "pedantic": true} wants to hear of what would be put right in silence: values that give way to a default, and what one setting makes of
+ * another.
+ */
+final class PedanticValidator {
+    /** The first thing that is said; what comes later is not heard. */
+    private static final class FirstError {
+        @Nullable
+        ApiError first;
+
+        void accept(ApiError error) {
+            first = first == null ? error : first;
+        }
+
+        void atLeast(long minimum, long value, String name) {
+            if (value < minimum) {
+                String requirement = minimum == 0 ? " must not be negative" : " must be set to " + minimum;
+                accept(ApiErrors.pedantic(name + requirement));
+            }
+        }
+    }
+
+    private PedanticValidator() {}
+
+    static @Nullable ApiError limitsError(StreamConfig config) {
+        FirstError errors = new FirstError();
+        errors.atLeast(-1, config.maxMsgs(), "max_msgs");
+        errors.atLeast(-1, config.maxMsgsPerSubject(), "max_msgs_per_subject");
+        errors.atLeast(-1, config.maxBytes(), "max_bytes");
+        errors.atLeast(-1, config.maxMsgSize(), "max_msg_size");
+        errors.atLeast(-1, config.maxConsumers(), "max_consumers");
+        return errors.first;
+    }
+
+    static @Nullable ApiError windowError(StreamConfig config) {
+        boolean isUnset = config.duplicateWindowNanos() == 0
+                && config.mirror() == null
+                && config.sources().isEmpty();
+        return isUnset && config.maxAgeNanos() > 0 && config.maxAgeNanos() < StreamConfigValidator.DEFAULT_WINDOW_NANOS
+                ? ApiErrors.pedantic("duplicate window cannot be bigger than max age")
+                : null;
+    }
+
+    /** For streams whose deletions leave markers. */
+    static @Nullable ApiError markerError(StreamConfig config) {
+        if (!config.allowMsgTtl()) {
+            return ApiErrors.streamInvalidConfig("subject delete marker cannot be set if message TTLs are disabled");
+        }
+        return config.allowRollup()
+                ? null
+                : ApiErrors.streamInvalidConfig("subject delete marker cannot be set if roll-ups are disabled");
+    }
+
+    /** For streams with scheduled messages. */
+    static @Nullable ApiError scheduleError(StreamConfig config) {
+        return config.allowRollup()
+                ? null
+                : ApiErrors.streamInvalidConfig("message scheduling cannot be set if roll-ups are disabled");
+    }
+
+    static @Nullable ApiError republishError(StreamConfig config) {
+        Republish republish = config.republish();
+        if (republish == null) {
+            return null;
+        }
+        if (republish.src().isEmpty()) {
+            return ApiErrors.pedantic("republish source can not be empty");
+        }
+        return StreamConfigValidator.isImplicitRepublish(republish, config)
+                ? ApiErrors.pedantic("implicit republish based on subject transform")
+                : null;
+    }
+
+    /** {@code upstream}: of the mirror that {@code config} is. */
+    static @Nullable ApiError mirrorError(StreamConfig config, StreamConfig upstream) {
+        return config.mirrorDirect() == upstream.allowDirect()
+                ? null
+                : ApiErrors.pedantic("origin stream has direct get set, mirror has it disabled");
+    }
+
+    static @Nullable ApiError consumerError(ConsumerConfig config, StreamConfig stream) {
+        FirstError errors = new FirstError();
+        errors.atLeast(-1, config.maxDeliver(), "max_deliver");
+        errors.atLeast(0, config.maxWaiting(), "max_waiting");
+        errors.atLeast(-1, config.maxAckPending(), "max_ack_pending");
+        errors.atLeast(0, config.maxRequestBatch(), "max_batch");
+        errors.atLeast(0, config.maxRequestExpiresNanos(), "max_expires");
+        errors.atLeast(0, config.maxRequestMaxBytes(), "max_bytes");
+        errors.atLeast(0, config.idleHeartbeatNanos(), "idle_heartbeat");
+        errors.atLeast(0, config.inactiveThresholdNanos(), "inactive_threshold");
+        errors.atLeast(0, config.priorityTimeoutNanos(), "priority_timeout");
+        if (!config.backoffNanos().isEmpty() && config.backoffNanos().get(0) != config.ackWaitNanos()) {
+            errors.accept(ApiErrors.pedantic("first backoff value has to equal batch AckWait"));
+        }
+        if (config.maxAckPending() == 0 && stream.consumerLimits().maxAckPending() > 0) {
+            errors.accept(mustBeSet("max_ack_pending"));
+        }
+        if (config.inactiveThresholdNanos() == 0 && stream.consumerLimits().inactiveThresholdNanos() > 0) {
+            errors.accept(mustBeSet("inactive_threshold"));
+        }
+        return errors.first;
+    }
+
+    private static ApiError mustBeSet(String name) {
+        return ApiErrors.pedantic(name + " must be set if it's configured in stream limits");
+    }
+}

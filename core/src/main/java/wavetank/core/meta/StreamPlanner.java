@@ -1,0 +1,404 @@
+package wavetank.core.meta;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.AccountLimits;
+import wavetank.core.api.ApiError;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ClientInfo;
+import wavetank.core.api.ConsumerConfig;
+import wavetank.core.api.ConsumerLimits;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.Placement;
+import wavetank.core.api.Retention;
+import wavetank.core.api.StreamConfig;
+import wavetank.core.api.StreamSource;
+import wavetank.core.placement.PlacementResult;
+import wavetank.core.raft.RaftView;
+
+/** What the meta leader proposes when a stream is asked for, changed or deleted (NATS {@code jsClusteredStreamRequest} …). */
+public final class StreamPlanner {
+    /** Metadata key of the API level that a configuration needs. */
+    public static final String REQUIRED_LEVEL = "_nats.req.level";
+
+    private final ClusterView clusterView;
+    private final GroupFactory groups;
+
+    public StreamPlanner(ClusterView clusterView) {
+        this.clusterView = clusterView;
+        this.groups = new GroupFactory(clusterView);
+    }
+
+    /** A stream is asked for. One of that name and configuration is proposed again as it is. */
+    public ApiResult<List<MetaEntry>> create(
+            ClientInfo client, ApiRequest.StreamCreate request, AccountLimits limits, Inbox reply) {
+        ApiResult<StreamConfig> checked =
+                validateAndComplete(request.config(), request.pedantic(), client.account(), limits);
+        if (checked instanceof ApiResult.Failed<StreamConfig> failed) {
+            return ApiResult.failed(failed.error());
+        }
+        StreamConfig config = ((ApiResult.Ok<StreamConfig>) checked).value();
+        if (clusterView.isStandalone() && config.numReplicas() > 1) {
+            return ApiResult.failed(ApiErrors.STREAM_REPLICAS_NOT_SUPPORTED);
+        }
+        StreamAssignment existing = clusterView.inflight().stream(client.account(), config.name());
+        if (existing != null) {
+            return existing.config().equals(config)
+                    ? singleEntry(new MetaEntry.AssignStream(existing.withRequest(client, reply)))
+                    : ApiResult.failed(ApiErrors.STREAM_NAME_EXISTS);
+        }
+        if (clusterView.inflight().overlaps(client.account(), config)) {
+            return ApiResult.failed(ApiErrors.STREAM_SUBJECT_OVERLAP);
+        }
+        return place(client, config, limits, reply, false);
+    }
+
+    /** A stream is to come back from a backup. In a cluster nobody minds whether another one has its subjects [measured]. */
+    public ApiResult<List<MetaEntry>> restore(
+            ClientInfo client, StreamConfig requested, AccountLimits limits, Inbox reply) {
+        ApiResult<StreamConfig> checked = validateAndComplete(requested, false, client.account(), limits);
+        if (checked instanceof ApiResult.Failed<StreamConfig> failed) {
+            return ApiResult.failed(failed.error());
+        }
+        StreamConfig config = ((ApiResult.Ok<StreamConfig>) checked).value();
+        ApiError error = ApiResult.firstError(
+                () -> clusterView.isStandalone() && config.numReplicas() > 1
+                        ? ApiErrors.STREAM_REPLICAS_NOT_SUPPORTED
+                        : null,
+                () -> clusterView.inflight().stream(client.account(), config.name()) == null
+                        ? null
+                        : ApiErrors.STREAM_NAME_EXISTS_RESTORE_FAILED,
+                () -> clusterView.isStandalone() && clusterView.inflight().overlaps(client.account(), config)
+                        ? ApiErrors.STREAM_SUBJECT_OVERLAP
+                        : null);
+        return error == null ? place(client, config, limits, reply, true) : ApiResult.failed(error);
+    }
+
+    private ApiResult<List<MetaEntry>> place(
+            ClientInfo client, StreamConfig config, AccountLimits limits, Inbox reply, boolean isRestored) {
+        ApiError overLimit = AccountLimitValidator.capacityError(
+                config,
+                limits,
+                () -> clusterView.inflight().streams(client.account()).values());
+        if (overLimit != null) {
+            return ApiResult.failed(overLimit);
+        }
+        ApiResult<GroupAssignment> group =
+                groups.forStream(clusterView.isStandalone() ? withoutPlacement(config) : config, client);
+        if (group instanceof ApiResult.Failed<GroupAssignment> failed) {
+            return ApiResult.failed(failed.error());
+        }
+        ApiError creationError = ApiResult.firstError(
+                () -> clusterView.isStandalone() ? null : StreamConfigValidator.counterError(config),
+                () -> SourceConfigValidator.filtersError(config));
+        if (creationError != null) {
+            return ApiResult.failed(creationError);
+        }
+        GroupAssignment placed = ((ApiResult.Ok<GroupAssignment>) group).value();
+        String sync = "$JSC.SYNC." + clusterView.randomId();
+        return singleEntry(new MetaEntry.AssignStream(
+                new StreamAssignment(client, clusterView.wallTime(), config, placed, sync, reply, isRestored)));
+    }
+
+    private static StreamConfig withoutPlacement(StreamConfig config) {
+        StreamConfig.Builder builder = config.toBuilder();
+        builder.placement = null;
+        return builder.build();
+    }
+
+    /** What a stream is to be, with what the server adds, or why it cannot be. */
+    private ApiResult<StreamConfig> validateAndComplete(
+            StreamConfig requested, boolean pedantic, String account, AccountLimits limits) {
+        ApiResult<StreamConfig> checked =
+                StreamConfigValidator.validate(requested, pedantic, name -> findConfig(account, name), limits);
+        return checked instanceof ApiResult.Ok<StreamConfig> ok
+                ? new ApiResult.Ok<>(withRequiredLevel(withMirrorSettings(ok.value(), account)))
+                : checked;
+    }
+
+    private @Nullable StreamConfig findConfig(String account, String name) {
+        StreamAssignment stream = clusterView.inflight().stream(account, name);
+        return stream == null ? null : stream.config();
+    }
+
+    /**
+     * A mirror gives out messages in its origin's name if the origin does so itself, whatever was asked for [measured]. In a cluster it has no window for duplicates
+     * (NATS {@code fixCfgMirrorWithDedupWindow}).
+     */
+    private StreamConfig withMirrorSettings(StreamConfig config, String account) {
+        StreamSource mirror = config.mirror();
+        if (mirror == null) {
+            return config;
+        }
+        StreamConfig.Builder builder = config.toBuilder();
+        builder.duplicateWindowNanos = clusterView.isStandalone() ? config.duplicateWindowNanos() : 0;
+        StreamConfig upstream = mirror.external() == null ? findConfig(account, mirror.name()) : null;
+        builder.mirrorDirect = upstream == null ? config.mirrorDirect() : upstream.allowDirect();
+        return builder.build();
+    }
+
+    /** Adds what every stored configuration says: the API level that it needs. */
+    private static StreamConfig withRequiredLevel(StreamConfig config) {
+        StreamConfig.Builder builder = config.toBuilder();
+        SortedMap<String, String> metadata = new TreeMap<>(config.metadata());
+        metadata.put(REQUIRED_LEVEL, Integer.toString(requiredLevel(config)));
+        metadata.remove("_nats.ver");
+        metadata.remove("_nats.level");
+        builder.metadata = metadata;
+        return builder.build();
+    }
+
+    private static int requiredLevel(StreamConfig config) {
+        if (config.allowBatched()) {
+            return 4;
+        }
+        if (config.allowAtomic()
+                || config.allowMsgCounter()
+                || config.allowMsgSchedules()
+                || config.persistMode().equals(StreamConfigValidator.ASYNC)) {
+            return 2;
+        }
+        return config.allowMsgTtl() || config.subjectDeleteMarkerTtlNanos() > 0 ? 1 : 0;
+    }
+
+    /** A stream is deleted. */
+    public ApiResult<List<MetaEntry>> delete(ClientInfo client, String stream, Inbox reply) {
+        return clusterView.inflight().stream(client.account(), stream) == null
+                ? ApiResult.failed(ApiErrors.STREAM_NOT_FOUND)
+                : singleEntry(new MetaEntry.RemoveStream(client, stream, reply));
+    }
+
+    /** Whether an update must know the stream's leader before it is decided: it takes replicas away. */
+    public boolean needsLeader(String account, StreamConfig next) {
+        StreamAssignment current = clusterView.inflight().stream(account, next.name());
+        return current != null && next.numReplicas() < current.config().numReplicas();
+    }
+
+    /** What a stream is to become, or why none can be that, whether it is there or not. */
+    public ApiResult<StreamConfig> validateUpdate(
+            String account, ApiRequest.StreamUpdate request, AccountLimits limits) {
+        return validateAndComplete(request.config(), request.pedantic(), account, limits);
+    }
+
+    /** A stream is changed to what {@link #validateUpdate} has found fine. {@code leader}: who leads it, {@link RaftView#NO_PEER} if that is unknown. */
+    public ApiResult<List<MetaEntry>> update(
+            ClientInfo client, StreamConfig config, AccountLimits limits, int leader, Inbox reply) {
+        StreamAssignment current = clusterView.inflight().stream(client.account(), config.name());
+        if (current == null) {
+            return ApiResult.failed(ApiErrors.STREAM_NOT_FOUND);
+        }
+        ApiError error = ApiResult.firstError(
+                () -> StreamConfigValidator.counterError(config),
+                () -> StreamConfigValidator.updateError(current.config(), config),
+                () -> AccountLimitValidator.capacityError(
+                        config,
+                        limits,
+                        () -> clusterView.inflight().streams(client.account()).values()),
+                () -> AccountLimitValidator.growthError(
+                        current.config(), config, clusterView.reservableBytes(config.storage())),
+                () -> clusterView.inflight().overlaps(client.account(), config)
+                        ? ApiErrors.STREAM_SUBJECT_OVERLAP
+                        : null,
+                () -> consumersError(current.config().consumerLimits(), config, client.account()));
+        if (error != null) {
+            return ApiResult.failed(error);
+        }
+        boolean scale = !clusterView.isStandalone() && current.config().numReplicas() != config.numReplicas();
+        boolean move = !clusterView.isStandalone() && isMove(current.config().placement(), config.placement());
+        int surplus = current.group().peers().size() - current.config().numReplicas();
+        if (move && surplus != 0 || scale && surplus > 0 && clusterView.usesLogReconfiguration()) {
+            return ApiResult.failed(ApiErrors.moveInProgress(
+                    "total peers: " + current.group().peers().size()));
+        }
+        if (move && scale) {
+            return ApiResult.failed(ApiErrors.STREAM_MOVE_AND_SCALE);
+        }
+        StreamAssignment next = current.withConfig(config.sealed() ? StreamConfigValidator.sealed(config) : config)
+                .withRequest(client, reply);
+        if (move) {
+            return move(next, client);
+        }
+        if (scale) {
+            return config.numReplicas() > current.config().numReplicas() ? scaleUp(next) : scaleDown(next, leader);
+        }
+        return singleEntry(new MetaEntry.UpdateStream(
+                next.withGroup(next.group().withPreferred(RaftView.NO_PEER).withScaleUp(false))));
+    }
+
+    /** Consumers must stay within the limits that their stream puts on them anew. */
+    private @Nullable ApiError consumersError(ConsumerLimits before, StreamConfig config, String account) {
+        if (config.consumerLimits().equals(before)) {
+            return null;
+        }
+        List<String> violating = new ArrayList<>();
+        for (ConsumerAssignment consumer :
+                clusterView.inflight().consumers(account, config.name()).values()) {
+            if (ConsumerConfigValidator.limitError(consumer.config(), config, AccountLimits.UNLIMITED) != null) {
+                violating.add(consumer.name());
+            }
+        }
+        return violating.isEmpty()
+                ? null
+                : ApiErrors.streamUpdate("change to limits violates consumers: " + String.join(", ", violating));
+    }
+
+    private static boolean isMove(@Nullable Placement old, @Nullable Placement next) {
+        return next != null && !Objects.equals(old, next);
+    }
+
+    private ApiResult<List<MetaEntry>> scaleUp(StreamAssignment next) {
+        GroupAssignment group = next.group();
+        PlacementResult result =
+                groups.select(next.config(), group.cluster(), next.config().numReplicas(), group.peers(), 0, List.of());
+        if (result instanceof PlacementResult.Rejected failed) {
+            return ApiResult.failed(ApiErrors.noPeers(failed.error().description()));
+        }
+        List<Integer> peers = ((PlacementResult.Placed) result).peers();
+        GroupAssignment scaled = group.withPeers(peers).withScaleUp(true).withPreferred(RaftView.NO_PEER);
+        if (!group.isReplicated()) {
+            scaled = scaled.withName(groups.newName("S", peers.size(), group.storage()))
+                    .withPreferred(group.peers().get(0));
+        }
+        return withConsumers(next.withGroup(scaled), group);
+    }
+
+    private ApiResult<List<MetaEntry>> scaleDown(StreamAssignment next, int leader) {
+        GroupAssignment group = next.group();
+        int replicas = next.config().numReplicas();
+        GroupAssignment scaled = groups.shrink(group, leader, replicas);
+        if (replicas == 1) {
+            scaled = scaled.withName(groups.newName("S", 1, group.storage()))
+                    .withPreferred(scaled.peers().get(0));
+        }
+        return withConsumers(next.withGroup(scaled), group);
+    }
+
+    /** A placement elsewhere: first more peers, the new ones last; the stream's leader does the rest (NATS 9.3, 9.4 of the spec). */
+    private ApiResult<List<MetaEntry>> move(StreamAssignment next, ClientInfo client) {
+        ApiResult<GroupAssignment> target = groups.forStream(next.config(), client);
+        if (target instanceof ApiResult.Failed<GroupAssignment> failed) {
+            return ApiResult.failed(failed.error());
+        }
+        List<Integer> targetPeers =
+                ((ApiResult.Ok<GroupAssignment>) target).value().peers();
+        List<Integer> peers = new ArrayList<>();
+        for (int peer : next.group().peers()) {
+            if (!targetPeers.contains(peer)) {
+                peers.add(peer);
+            }
+        }
+        peers.addAll(targetPeers);
+        return planMove(next, peers);
+    }
+
+    /** The stream on these peers, of which the last are where it goes; its consumers follow. With no more peers than replicas it is there already. */
+    ApiResult<List<MetaEntry>> planMove(StreamAssignment next, List<Integer> peers) {
+        int replicas = next.config().numReplicas();
+        List<Integer> targetPeers = peers.subList(peers.size() - replicas, peers.size());
+        GroupAssignment group = next.group();
+        GroupAssignment moving = group.withPeers(peers)
+                .withScaleUp(false)
+                .withPreferred(
+                        group.isReplicated() ? RaftView.NO_PEER : group.peers().get(0));
+        List<MetaEntry> entries = new ArrayList<>();
+        entries.add(new MetaEntry.UpdateStream(next.withGroup(moving)));
+        for (ConsumerAssignment consumer :
+                clusterView.inflight().consumers(next.account(), next.name()).values()) {
+            entries.add(new MetaEntry.AssignConsumer(
+                    planMove(consumer, next.config(), targetPeers, peers.size() > replicas)));
+        }
+        return new ApiResult.Ok<>(List.copyOf(entries));
+    }
+
+    /**
+     * A consumer of a stream that moves to {@code targetPeers}: its peers that stay behind, then as many of the goal as it has replicas, of those that it
+     * has already as many as possible. Its leader shrinks the group to the goal. Of a move that is called off, only the goal.
+     */
+    private ConsumerAssignment planMove(
+            ConsumerAssignment consumer, StreamConfig stream, List<Integer> targetPeers, boolean isMoving) {
+        GroupAssignment group = consumer.group();
+        List<Integer> target = new ArrayList<>(targetPeers);
+        groups.shuffle(target);
+        List<Integer> peers = new ArrayList<>();
+        for (int peer : group.peers()) {
+            if (target.remove((Integer) peer)) {
+                target.add(peer);
+            } else if (isMoving) {
+                peers.add(peer);
+            }
+        }
+        int replicas = ConsumerPlanner.replicas(consumer.config(), stream);
+        peers.addAll(target.subList(target.size() - replicas, target.size()));
+        int preferred = group.isReplicated() ? group.preferred() : group.peers().get(0);
+        GroupAssignment moving =
+                group.withPeers(peers).withPreferred(peers.contains(preferred) ? preferred : RaftView.NO_PEER);
+        return consumer.withGroup(moving.withScaleUp(false)).withRequest(consumer.client(), Inbox.NONE);
+    }
+
+    /** The stream's entry, and those of its consumers whose peers change with it. */
+    private ApiResult<List<MetaEntry>> withConsumers(StreamAssignment next, GroupAssignment before) {
+        List<MetaEntry> entries = new ArrayList<>();
+        entries.add(new MetaEntry.UpdateStream(next));
+        for (ConsumerAssignment consumer :
+                clusterView.inflight().consumers(next.account(), next.name()).values()) {
+            GroupAssignment group = consumerGroup(consumer, next, before);
+            if (group != null) {
+                entries.add(new MetaEntry.AssignConsumer(
+                        consumer.withConfig(rescaled(consumer, group)).withGroup(group)));
+            }
+        }
+        return new ApiResult.Ok<>(List.copyOf(entries));
+    }
+
+    private @Nullable GroupAssignment consumerGroup(
+            ConsumerAssignment consumer, StreamAssignment next, GroupAssignment before) {
+        List<Integer> streamPeers = next.group().peers();
+        GroupAssignment current = consumer.group();
+        boolean automatic = consumer.config().numReplicas() == 0
+                && (consumer.config().isDurable() || !consumer.config().name().isEmpty());
+        boolean follows = automatic
+                || current.peers().size() > streamPeers.size()
+                || next.config().retention() != Retention.LIMITS;
+        if (follows) {
+            boolean grows = streamPeers.size() > before.peers().size();
+            GroupAssignment group = current.withPeers(streamPeers)
+                    .withPreferred(
+                            !current.isReplicated() && grows ? current.peers().get(0) : RaftView.NO_PEER)
+                    .withScaleUp(!current.isReplicated() && grows);
+            return renameIfNeeded(group, current);
+        }
+        if (streamPeers.containsAll(current.peers())) {
+            return null;
+        }
+        List<Integer> candidates = new ArrayList<>(streamPeers);
+        groups.shuffle(candidates);
+        List<Integer> peers = candidates.subList(0, Math.min(current.peers().size(), candidates.size()));
+        return renameIfNeeded(current.withPeers(peers).withPreferred(RaftView.NO_PEER), current);
+    }
+
+    /** A group that had, or gets, one peer takes a new name. */
+    private GroupAssignment renameIfNeeded(GroupAssignment group, GroupAssignment before) {
+        boolean single = !group.isReplicated() || !before.isReplicated();
+        return single && group.isReplicated() != before.isReplicated()
+                ? group.withName(groups.newName("C", group.peers().size(), group.storage()))
+                : group;
+    }
+
+    private static ConsumerConfig rescaled(ConsumerAssignment consumer, GroupAssignment group) {
+        if (consumer.config().numReplicas() == 0) {
+            return consumer.config();
+        }
+        ConsumerConfig.Builder builder = consumer.config().toBuilder();
+        builder.numReplicas = group.peers().size();
+        return builder.build();
+    }
+
+    private static ApiResult<List<MetaEntry>> singleEntry(MetaEntry entry) {
+        return new ApiResult.Ok<>(List.of(entry));
+    }
+}

@@ -1,0 +1,215 @@
+package wavetank.core.stream;
+
+import java.time.Instant;
+import java.util.List;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiTime;
+import wavetank.core.api.Delivery;
+import wavetank.core.api.Headers;
+import wavetank.core.api.Payload;
+import wavetank.core.api.Storage;
+import wavetank.core.kernel.WallClock;
+
+/**
+ * Answers requests for messages with the messages themselves, from any replica (NATS {@code getDirectRequest}, {@code getDirectMulti}; section 13.5
+ * of the spec).
+ */
+public final class DirectGetHandler {
+    /** NATS {@code maxAllowedResponses}. */
+    private static final int MAX_SUBJECTS = 1_024;
+
+    /** NATS {@code MAX_PENDING_SIZE}, for those who set no limit. */
+    private static final int DEFAULT_MAX_BYTES = 64 << 20;
+
+    private static final int BAD_REQUEST = 408;
+    private static final int NOT_FOUND = 404;
+    private static final int TOO_MANY_RESULTS = 413;
+    private static final int END_OF_BATCH = 204;
+
+    /** Where the answer's messages go. */
+    public interface ResponseSink {
+        void send(Delivery message);
+    }
+
+    private final String stream;
+    private final StreamStore store;
+    private final WallClock clock;
+    private final MessageSearch search;
+    private final ResponseSink sink;
+
+    public DirectGetHandler(String stream, StreamStore store, WallClock clock, ResponseSink sink) {
+        this.stream = stream;
+        this.store = store;
+        this.clock = clock;
+        this.search = new MessageSearch(store, clock);
+        this.sink = sink;
+    }
+
+    /** A request with a body. */
+    public void handle(ApiRequest request) {
+        if (request instanceof ApiRequest.Malformed) {
+            sendStatus(BAD_REQUEST, "Malformed Request");
+        } else if (!(request instanceof ApiRequest.MessageGet get) || isEmptyRequest(get)) {
+            sendStatus(BAD_REQUEST, "Empty Request");
+        } else if (hasConflictingOptions(get)) {
+            sendStatus(BAD_REQUEST, "Bad Request");
+        } else if (!get.multi().lastForSubjects().isEmpty()) {
+            sendLastPerSubject(get);
+        } else if (get.multi().batch() != 0) {
+            sendBatch(get);
+        } else {
+            sendSingle(get);
+        }
+    }
+
+    /** A request for the last message of the subject that it names. */
+    public void handle(String subject, ApiRequest request) {
+        if (request instanceof ApiRequest.Malformed) {
+            sendStatus(BAD_REQUEST, "Malformed Request");
+        } else if (request instanceof ApiRequest.MessageGet get
+                && (!isEmptyRequest(get) || !get.multi().equals(ApiRequest.MultiGet.NONE))) {
+            sendStatus(BAD_REQUEST, "Bad Request");
+        } else {
+            boolean withoutHeaders = request instanceof ApiRequest.MessageGet get && get.withoutHeaders();
+            sendSingle(new ApiRequest.MessageGet(0, subject, "", null, withoutHeaders, ApiRequest.MultiGet.NONE));
+        }
+    }
+
+    private static boolean isEmptyRequest(ApiRequest.MessageGet get) {
+        return get.seq() == 0
+                && get.lastBySubject().isEmpty()
+                && get.nextBySubject().isEmpty()
+                && get.multi().lastForSubjects().isEmpty()
+                && get.startTime() == null;
+    }
+
+    private static boolean hasConflictingOptions(ApiRequest.MessageGet get) {
+        ApiRequest.MultiGet multi = get.multi();
+        boolean wantsLast = !get.lastBySubject().isEmpty();
+        boolean wantsNext = !get.nextBySubject().isEmpty();
+        return get.seq() > 0 && (wantsLast || get.startTime() != null)
+                || wantsLast && (get.startTime() != null || wantsNext || multi.batch() > 0)
+                || (wantsLast || wantsNext) && !multi.lastForSubjects().isEmpty()
+                || multi.upToSeq() > 0 && multi.upToTime() != null;
+    }
+
+    // ---- the three kinds of answers
+
+    private void sendSingle(ApiRequest.MessageGet get) {
+        StoredMessage message = search.find(get);
+        if (message == null) {
+            sendStatus(NOT_FOUND, "Message Not Found");
+        } else {
+            send(message, get.withoutHeaders() ? Headers.NONE : headersWithMetadata(message));
+        }
+    }
+
+    /** Who asks for less than none hears only how many there are; without headers nobody counts what is sent. */
+    private void sendBatch(ApiRequest.MessageGet get) {
+        List<String> filters = get.nextBySubject().isEmpty() ? List.of() : List.of(get.nextBySubject());
+        long seq = search.startSeq(get);
+        long pending = store.pending(seq, filters);
+        long last = 0;
+        int bytes = 0;
+        for (int i = 0; i < get.multi().batch() && (i == 0 || bytes < maxBytes(get)); i++) {
+            StoredMessage message = store.next(seq, filters);
+            if (message == null) {
+                if (i == 0) {
+                    sendStatus(NOT_FOUND, "Message Not Found");
+                    return;
+                }
+                break;
+            }
+            send(message, get.withoutHeaders() ? Headers.NONE : headersWithCounts(message, --pending, last));
+            last = message.seq();
+            seq = last + 1;
+            bytes += size(message);
+        }
+        sendEndOfBatch(pending, last, "");
+    }
+
+    private void sendLastPerSubject(ApiRequest.MessageGet get) {
+        ApiRequest.MultiGet multi = get.multi();
+        Instant time = multi.upToTime();
+        long upTo = time == null ? multi.upToSeq() : search.firstSeqSince(time) - 1;
+        boolean isPastEndOfFileStore = upTo > store.lastSeq() && store.config().storage() == Storage.FILE;
+        if (isPastEndOfFileStore || time != null && upTo < store.firstSeq()) {
+            sendStatus(NOT_FOUND, "No Results");
+            return;
+        }
+        upTo = upTo == 0 ? store.lastSeq() : upTo;
+        List<Long> sequences = MessageSearch.lastSeqPerSubject(store, multi.lastForSubjects(), upTo);
+        if (sequences.isEmpty() || sequences.size() > MAX_SUBJECTS) {
+            sendStatus(
+                    sequences.isEmpty() ? NOT_FOUND : TOO_MANY_RESULTS,
+                    sequences.isEmpty() ? "No Results" : "Too Many Results");
+            return;
+        }
+        long pending = sequences.size();
+        long last = 0;
+        int bytes = 0;
+        int sent = 0;
+        for (long seq : sequences) {
+            StoredMessage message = store.get(seq);
+            boolean isLimitReached = multi.batch() > 0 && sent >= multi.batch() || sent > 0 && bytes >= maxBytes(get);
+            if (isLimitReached) {
+                break;
+            }
+            pending--;
+            if (message != null && seq >= get.seq()) {
+                send(message, headersWithCounts(message, pending, last));
+                last = seq;
+                bytes += size(message);
+                sent++;
+            }
+        }
+        sendEndOfBatch(pending, last, Long.toString(upTo));
+    }
+
+    private static int maxBytes(ApiRequest.MessageGet get) {
+        return get.multi().maxBytes() != 0 ? get.multi().maxBytes() : DEFAULT_MAX_BYTES;
+    }
+
+    private static int size(StoredMessage message) {
+        return message.subject().length()
+                + message.headers().size()
+                + message.payload().size();
+    }
+
+    // ---- what is sent
+
+    private Headers headersWithMetadata(StoredMessage message) {
+        return message.headers()
+                .with("Nats-Stream", stream)
+                .with("Nats-Subject", message.subject())
+                .with("Nats-Sequence", Long.toString(message.seq()))
+                .with("Nats-Time-Stamp", ApiTime.format(clock.instant(message.timeMicros())));
+    }
+
+    private Headers headersWithCounts(StoredMessage message, long pending, long last) {
+        return withCounts(headersWithMetadata(message), pending, last);
+    }
+
+    private static Headers withCounts(Headers headers, long pending, long last) {
+        return headers.with("Nats-Num-Pending", Long.toString(Math.max(0, pending)))
+                .with("Nats-Last-Sequence", Long.toString(last));
+    }
+
+    private void sendEndOfBatch(long pending, long last, String upTo) {
+        Delivery end = Delivery.status(stream, "", END_OF_BATCH, "EOB");
+        Headers headers = withCounts(end.headers(), pending, last);
+        send(upTo.isEmpty() ? headers : headers.with("Nats-UpTo-Sequence", upTo), Payload.EMPTY);
+    }
+
+    private void sendStatus(int code, String text) {
+        sink.send(Delivery.status(stream, "", code, text));
+    }
+
+    private void send(StoredMessage message, Headers headers) {
+        send(headers, message.payload());
+    }
+
+    private void send(Headers headers, Payload payload) {
+        sink.send(new Delivery(stream, "", "", "", headers, payload, 0, 0, 0));
+    }
+}

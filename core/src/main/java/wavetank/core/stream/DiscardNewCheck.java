@@ -1,0 +1,66 @@
+package wavetank.core.stream;
+
+import wavetank.core.api.Discard;
+import wavetank.core.api.Headers;
+import wavetank.core.api.StreamConfig;
+
+/** Whether a stream that refuses what it has no room for (discard new) has room for one more message. */
+final class DiscardNewCheck {
+    private static final String MAX_MESSAGES_ERROR = "maximum messages exceeded";
+    private static final String MAX_BYTES_ERROR = "maximum bytes exceeded";
+    private static final String MAX_PER_SUBJECT_ERROR = "maximum messages per subject exceeded";
+
+    private final StreamStore store;
+
+    DiscardNewCheck(StreamStore store) {
+        this.store = store;
+    }
+
+    /** With replicas: why not, or empty. Those {@code proposed} it count, as do those of its own {@code batch}. */
+    String check(StreamConfig config, PublishRequest publish, InflightMessages proposed, InflightMessages batch) {
+        if (config.discard() != Discard.NEW) {
+            return "";
+        }
+        long messages = store.messages() + proposed.messages() + batch.messages() + 1;
+        long bytes = store.bytes() + proposed.bytes() + batch.bytes() + size(config, publish);
+        if (config.maxMsgs() > 0 && messages > config.maxMsgs()) {
+            return MAX_MESSAGES_ERROR;
+        }
+        if (config.maxBytes() > 0 && bytes > config.maxBytes()) {
+            return MAX_BYTES_ERROR;
+        }
+        String subject = publish.subject();
+        int inflight = proposed.countFor(subject) + batch.countFor(subject);
+        return config.discardNewPerSubject() && isSubjectFull(config, subject, publish.headers(), inflight)
+                ? MAX_PER_SUBJECT_ERROR
+                : "";
+    }
+
+    /** Alone: why not, or empty. A message may take the place of an older one of its subject. */
+    String checkUnreplicated(StreamConfig config, PublishRequest publish) {
+        if (config.discard() != Discard.NEW) {
+            return "";
+        }
+        boolean replaces = isSubjectFull(config, publish.subject(), Headers.NONE, 0);
+        if (config.discardNewPerSubject() && isSubjectFull(config, publish.subject(), publish.headers(), 0)) {
+            return MAX_PER_SUBJECT_ERROR;
+        }
+        if (config.maxMsgs() > 0 && store.messages() >= config.maxMsgs() && !replaces) {
+            return MAX_MESSAGES_ERROR;
+        }
+        int size = size(config, publish);
+        boolean fits = config.maxBytes() <= 0 || store.bytes() + size <= config.maxBytes();
+        return fits || (replaces && store.firstMessageSize(publish.subject()) >= size) ? "" : MAX_BYTES_ERROR;
+    }
+
+    /** What rolls its subject up makes room for itself. */
+    private boolean isSubjectFull(StreamConfig config, String subject, Headers headers, int inflight) {
+        return config.maxMsgsPerSubject() > 0
+                && PublishValidator.rollup(headers).isEmpty()
+                && store.messageCount(subject) + inflight + 1 > config.maxMsgsPerSubject();
+    }
+
+    private static int size(StreamConfig config, PublishRequest publish) {
+        return StoredMessage.size(config.storage(), publish.subject(), publish.headers(), publish.payload());
+    }
+}

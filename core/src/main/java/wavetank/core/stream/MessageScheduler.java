@@ -1,0 +1,278 @@
+package wavetank.core.stream;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiError;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ApiTime;
+import wavetank.core.api.Headers;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.ServerContext;
+import wavetank.core.api.StreamConfig;
+import wavetank.core.api.Subjects;
+import wavetank.core.kernel.Micros;
+
+/**
+ * Messages that wait in a stream to be published under another subject (NATS {@code MsgScheduling}). Every replica knows when; what a leader publishes
+ * tells all of them the next time.
+ */
+final class MessageScheduler {
+    static final String PATTERN = "Nats-Schedule";
+    private static final String TARGET = "Nats-Schedule-Target";
+    private static final String SOURCE = "Nats-Schedule-Source";
+    private static final String TIME_ZONE = "Nats-Schedule-Time-Zone";
+    private static final String TTL = "Nats-Schedule-TTL";
+    private static final String ROLL_UP = "Nats-Schedule-Rollup";
+
+    /** On what is published: the subject of the message that waited, and when it is published again. */
+    private static final String SCHEDULER = "Nats-Scheduler";
+
+    private static final String NEXT = "Nats-Schedule-Next";
+    private static final String PURGE = "purge";
+
+    private static final long MIN_DELAY = Micros.SECOND / 4;
+
+    private final ServerContext env;
+    private final StreamStore store;
+    private final Consumer<PublishRequest> publisher;
+
+    /** Virtual time by subject, µs. */
+    private final SortedMap<String, Long> due = new TreeMap<>();
+
+    /** Of these, what this replica has published in vain or without having heard of it yet; the next leader tries again (NATS {@code clearInflight}). */
+    private final SortedSet<String> inflight = new TreeSet<>();
+
+    /** When the alarm comes that counts, or never. */
+    private long timerAt = Micros.NEVER;
+
+    /** {@code publisher} publishes if this is the leader. */
+    MessageScheduler(ServerContext env, StreamStore store, Consumer<PublishRequest> publisher) {
+        this.env = env;
+        this.store = store;
+        this.publisher = publisher;
+        for (long seq = store.firstSeq(); isEnabled() && seq <= store.lastSeq(); seq++) {
+            StoredMessage message = store.get(seq);
+            if (message != null) {
+                onStored(message);
+            }
+        }
+    }
+
+    private boolean isEnabled() {
+        return store.config().allowMsgSchedules();
+    }
+
+    void stop() {
+        due.clear();
+    }
+
+    // ---- what may wait
+
+    static @Nullable ApiError validate(StreamConfig config, PublishRequest publish) {
+        Headers headers = publish.headers();
+        boolean hasInvalidZone = headers.has(TIME_ZONE) && !SchedulePattern.isTimeZone(headers.get(TIME_ZONE));
+        if (headers.get(PATTERN).isEmpty() && !hasInvalidZone) {
+            return null;
+        }
+        if (!config.allowMsgSchedules()) {
+            return ApiErrors.MESSAGE_SCHEDULES_DISABLED;
+        }
+        if (hasInvalidZone) {
+            return ApiErrors.MESSAGE_SCHEDULES_TIME_ZONE_INVALID;
+        }
+        if (next(headers, Instant.EPOCH).isEmpty()) {
+            return ApiErrors.MESSAGE_SCHEDULES_PATTERN_INVALID;
+        }
+        long ttl = MessageTtl.parse(headers, TTL);
+        if (ttl == MessageTtl.INVALID) {
+            return ApiErrors.MESSAGE_SCHEDULES_TTL_INVALID;
+        }
+        if (!isAllowedRollup(headers.get(ROLL_UP))) {
+            return ApiErrors.MESSAGE_SCHEDULES_ROLLUP_INVALID;
+        }
+        if (ttl != MessageTtl.UNSET && !config.allowMsgTtl()) {
+            return ApiErrors.MESSAGE_TTL_DISABLED;
+        }
+        String target = headers.get(TARGET);
+        if (!isOtherStreamSubject(config, target, publish.subject())) {
+            return ApiErrors.MESSAGE_SCHEDULES_TARGET_INVALID;
+        }
+        String source = headers.get(SOURCE);
+        if (!source.isEmpty() && (source.equals(target) || !isOtherStreamSubject(config, source, publish.subject()))) {
+            return ApiErrors.MESSAGE_SCHEDULES_SOURCE_INVALID;
+        }
+        return isAllowedRollup(PublishValidator.rollup(headers)) ? null : ApiErrors.MESSAGE_SCHEDULES_ROLLUP_INVALID;
+    }
+
+    private static boolean isAllowedRollup(String rollup) {
+        return rollup.isEmpty() || rollup.equals("sub");
+    }
+
+    /** Clients may speak in a scheduler's name only to end what waits: in the store, under way to it, or in the same batch. */
+    static @Nullable ApiError validateCancellation(
+            StreamConfig config,
+            PublishRequest publish,
+            StreamStore store,
+            InflightMessages inflight,
+            InflightMessages batch) {
+        String next = publish.headers().get(NEXT);
+        String scheduler = publish.headers().get(SCHEDULER);
+        if (next.isEmpty() && scheduler.isEmpty()) {
+            return null;
+        }
+        if (!next.equals(PURGE) || scheduler.equals(publish.subject()) || !Subjects.isLiteral(scheduler)) {
+            return ApiErrors.MESSAGE_SCHEDULES_SCHEDULER_INVALID;
+        }
+        if (!config.allowMsgSchedules()) {
+            return ApiErrors.MESSAGE_SCHEDULES_DISABLED;
+        }
+        boolean isScheduled;
+        if (batch.countFor(scheduler) > 0) {
+            isScheduled = batch.hasSchedule(scheduler);
+        } else if (inflight.countFor(scheduler) > 0) {
+            isScheduled = inflight.hasSchedule(scheduler);
+        } else {
+            StoredMessage last = store.get(store.lastSeqOf(scheduler));
+            isScheduled = last == null || hasSchedule(last.headers());
+        }
+        return isScheduled ? null : ApiErrors.MESSAGE_SCHEDULES_SCHEDULER_INVALID;
+    }
+
+    /** Whether a message waits to be published under another subject. */
+    static boolean hasSchedule(Headers headers) {
+        return !headers.get(PATTERN).isEmpty();
+    }
+
+    private static Optional<Instant> next(Headers scheduleHeaders, Instant from) {
+        return SchedulePattern.next(scheduleHeaders.get(PATTERN), scheduleHeaders.get(TIME_ZONE), from);
+    }
+
+    /** Whether it is another subject of the stream. */
+    private static boolean isOtherStreamSubject(StreamConfig config, String subject, String ownSubject) {
+        return !subject.equals(ownSubject)
+                && Subjects.isLiteral(subject)
+                && Subjects.matchesAny(config.subjects(), subject);
+    }
+
+    /** One that waits takes the place of others of its subject. */
+    static PublishRequest withImplicitRollup(PublishRequest publish) {
+        Headers headers = publish.headers();
+        boolean isScheduled = !headers.get(PATTERN).isEmpty()
+                && headers.get(PublishValidator.ROLLUP).isEmpty();
+        return isScheduled
+                ? publish.withContent(headers.with(PublishValidator.ROLLUP, "sub"), publish.payload())
+                : publish;
+    }
+
+    // ---- what waits
+
+    /** Gives the subject of another message that is to go with it, one that waited, and is done; empty: there is none. */
+    String onStored(StoredMessage message) {
+        if (!isEnabled()) {
+            return "";
+        }
+        String pattern = message.headers().get(PATTERN);
+        String next = message.headers().get(NEXT);
+        String scheduler = message.headers().get(SCHEDULER);
+        boolean isFinished = next.equals(PURGE);
+        boolean isChanged = unschedule(isFinished ? scheduler : message.subject());
+        if (!pattern.isEmpty()) {
+            Instant since = env.clock().at(message.timeMicros() - env.clock().skewMicros());
+            next(message.headers(), since).ifPresent(time -> due.put(message.subject(), toVirtualTime(time)));
+            isChanged = true;
+        } else if (!next.isEmpty() && !isFinished && due.containsKey(scheduler)) {
+            due.put(scheduler, toVirtualTime(Instant.parse(next)));
+            inflight.remove(scheduler);
+            isChanged = true;
+        }
+        if (isChanged) {
+            arm();
+        }
+        return isFinished ? scheduler : "";
+    }
+
+    private boolean unschedule(String subject) {
+        inflight.remove(subject);
+        return due.remove(subject) != null;
+    }
+
+    /** The stream has another leader, or none. */
+    void onLeadershipChange() {
+        inflight.clear();
+        arm();
+    }
+
+    private long toVirtualTime(Instant time) {
+        return env.clock().virtualTimeOf(time);
+    }
+
+    private void arm() {
+        long first = Micros.NEVER;
+        for (Map.Entry<String, Long> entry : due.entrySet()) {
+            first = inflight.contains(entry.getKey()) ? first : Math.min(first, entry.getValue());
+        }
+        long delay = Math.max(MIN_DELAY, first - env.now());
+        if (first < Micros.NEVER && env.now() + delay < timerAt) { // what comes later puts nothing off
+            long at = env.now() + delay;
+            timerAt = at;
+            env.scheduler().schedule(delay, () -> onTimer(at));
+        }
+    }
+
+    private void onTimer(long at) {
+        if (at != timerAt) {
+            return;
+        }
+        timerAt = Micros.NEVER;
+        for (String subject : due.keySet().toArray(new String[0])) {
+            StoredMessage message = store.get(store.lastSeqOf(subject));
+            if (message == null) {
+                unschedule(subject);
+            } else if (due.getOrDefault(subject, Micros.NEVER) <= env.now() && inflight.add(subject)) {
+                publisher.accept(buildPublish(message));
+            }
+        }
+        arm();
+    }
+
+    /** The next time after the one that is due; what was missed meanwhile is not made up for. */
+    private Optional<Instant> nextOccurrence(StoredMessage scheduled) {
+        Instant now = env.clock().at(env.now());
+        Instant last = env.clock().at(due.getOrDefault(scheduled.subject(), env.now()));
+        return next(scheduled.headers(), last)
+                .filter(time -> !time.isBefore(now))
+                .or(() -> next(scheduled.headers(), now));
+    }
+
+    /** The content may be another message's: the last one of {@link #SOURCE}. */
+    private PublishRequest buildPublish(StoredMessage scheduled) {
+        Headers scheduleHeaders = scheduled.headers();
+        String pattern = scheduleHeaders.get(PATTERN);
+        String source = scheduleHeaders.get(SOURCE);
+        StoredMessage last = source.isEmpty() ? null : store.get(store.lastSeqOf(source));
+        StoredMessage content = last == null ? scheduled : last;
+        Headers headers = Headers.NONE;
+        for (Headers.Header header : content.headers().fields()) {
+            if (!header.name().matches("Nats-(Schedule.*|Expected-.*|Msg-Id|TTL|Rollup)")) {
+                headers = headers.with(header.name(), header.value());
+            }
+        }
+        Optional<Instant> next = SchedulePattern.isOneShot(pattern) ? Optional.empty() : nextOccurrence(scheduled);
+        headers = headers.with(SCHEDULER, scheduled.subject())
+                .with(NEXT, next.map(ApiTime::format).orElse(PURGE));
+        if (!scheduleHeaders.get(TTL).isEmpty()) {
+            headers = headers.with(MessageTtl.HEADER, scheduleHeaders.get(TTL));
+        }
+        if (!scheduleHeaders.get(ROLL_UP).isEmpty()) {
+            headers = headers.with(PublishValidator.ROLLUP, scheduleHeaders.get(ROLL_UP));
+        }
+        return new PublishRequest(scheduleHeaders.get(TARGET), headers, content.payload(), Inbox.NONE);
+    }
+}

@@ -1,0 +1,142 @@
+package wavetank.core.stream;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiError;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.ServerContext;
+import wavetank.core.api.StreamConfig;
+
+/** Tells those who follow a message what the stream makes of it: the leader that has taken it does, when it is applied (NATS {@code mset.mt}). */
+final class PublishTracer {
+    // Errors by their numbers.
+    private static final int TOO_LARGE = 10054;
+    private static final int NOT_MATCH = 10060;
+    private static final int WRONG_ID = 10070;
+    private static final int WRONG_SEQUENCE = 10071;
+    private static final int STORE_FAILED = 10077;
+    private static final int HEADER_TOO_LARGE = 10097;
+    private static final int ROLLUP_FAILED = 10111;
+    private static final int DUPLICATE = 10158;
+    private static final int WRONG_SUBJECT_SEQUENCE = 10164;
+    private static final int TTL_DISABLED = 10166;
+
+    private static final String DUPLICATE_TEXT = "msgid is duplicate";
+    private static final String TOO_LARGE_TEXT = "maximum payload exceeded";
+
+    private final ServerContext env;
+    private final String account;
+    private final PublishValidator validator;
+
+    /** Taken, and not applied yet, by the sequence before them. */
+    private final SortedMap<Long, PublishTrace> inflight = new TreeMap<>();
+
+    PublishTracer(ServerContext env, String account, PublishValidator validator) {
+        this.env = env;
+        this.account = account;
+        this.validator = validator;
+    }
+
+    /** A message that is only traced gets as far as the store, and is looked at as if there were no replicas; it is answered only if it is not taken. */
+    void traceOnly(StreamConfig config, PublishRequest publish, Inbox reply, long lastSeq, boolean isRetained) {
+        ApiResponse response = validator.validateUnreplicated(config, publish, lastSeq, false);
+        PublishTrace trace = publish.trace();
+        if (response != null) {
+            env.outbox().reply(reply, response);
+            onNotProposed(config, publish, response, true);
+        } else if (trace != null) {
+            trace.onResult(config.name(), publish.subject(), isRetained, "");
+        }
+    }
+
+    void onProposed(PublishRequest publish, StreamOp.Message op) {
+        PublishTrace trace = publish.trace();
+        if (trace != null) {
+            inflight.put(op.lseq(), trace);
+        }
+    }
+
+    /** Another leads, or nobody: whoever follows a message that is still under way hears no more of it. */
+    void clear() {
+        inflight.clear();
+    }
+
+    void onStored(StreamConfig config, StreamOp.Message op, boolean isRetained) {
+        PublishTrace trace = inflight.isEmpty() ? null : inflight.remove(op.lseq());
+        if (trace != null) {
+            trace.onResult(config.name(), op.subject(), isRetained, "");
+        }
+    }
+
+    /** Refused when it was applied: the last message has another id. */
+    void onRejectedAtApply(StreamConfig config, StreamOp.Message op, String lastId) {
+        PublishTrace trace = inflight.isEmpty() ? null : inflight.remove(op.lseq());
+        if (trace != null) {
+            trace.onResult(
+                    config.name(),
+                    "",
+                    true,
+                    idMismatch(op.headers().get(PublishValidator.EXPECTED_LAST_MSG_ID), lastId));
+        }
+    }
+
+    /** Answered instead of being taken. {@code isUnreplicated}: as a stream without replicas does it. */
+    void onNotProposed(StreamConfig config, PublishRequest publish, ApiResponse response, boolean isUnreplicated) {
+        PublishTrace trace = publish.trace();
+        if (trace != null) {
+            ApiError error = response instanceof ApiResponse.PubFailed failed ? failed.error() : null;
+            boolean reachedStore = isUnreplicated && error != null && isStoreError(error);
+            trace.onResult(
+                    config.name(),
+                    reachedStore ? publish.subject() : "",
+                    true,
+                    errorText(config, publish, error, isUnreplicated));
+        }
+    }
+
+    private static boolean isStoreError(ApiError error) {
+        return error.errCode() == STORE_FAILED || error.equals(ApiErrors.MESSAGE_TTL_INVALID);
+    }
+
+    /** Servers have other words for those who follow a message than for its publisher; {@code null}: it is stored already. */
+    private String errorText(
+            StreamConfig config, PublishRequest publish, @Nullable ApiError error, boolean isUnreplicated) {
+        if (error == null) {
+            return DUPLICATE_TEXT;
+        }
+        String name = "'" + account + " > " + config.name() + "'";
+        return switch (error.errCode()) {
+            case NOT_MATCH, STORE_FAILED, ROLLUP_FAILED -> error.description();
+            case TTL_DISABLED -> "message TTL disabled";
+            case DUPLICATE -> DUPLICATE_TEXT;
+            case WRONG_SEQUENCE -> sequenceMismatch(publish, errorDetail(error));
+            case WRONG_SUBJECT_SEQUENCE -> "last sequence by subject mismatch";
+            case WRONG_ID ->
+                idMismatch(publish.headers().get(PublishValidator.EXPECTED_LAST_MSG_ID), errorDetail(error));
+            case TOO_LARGE -> isUnreplicated ? TOO_LARGE_TEXT : "JetStream message size exceeds limits for " + name;
+            case HEADER_TOO_LARGE ->
+                isUnreplicated ? TOO_LARGE_TEXT : "JetStream header size exceeds limits for " + name;
+            default -> error.toString();
+        };
+    }
+
+    /** What a description ends with: {@code wrong last sequence: 7}. */
+    private static String errorDetail(ApiError error) {
+        return error.description().substring(error.description().indexOf(": ") + 2);
+    }
+
+    private static String sequenceMismatch(PublishRequest publish, String last) {
+        String expectedSubjectSeq = publish.headers().get(PublishValidator.EXPECTED_LAST_SUBJECT_SEQUENCE);
+        return expectedSubjectSeq.isEmpty()
+                ? "last sequence mismatch: " + publish.headers().get(PublishValidator.EXPECTED_LAST_SEQUENCE) + " vs "
+                        + last
+                : "last sequence by subject mismatch: " + expectedSubjectSeq + " vs " + last;
+    }
+
+    private static String idMismatch(String expected, String last) {
+        return "last msgid mismatch: \"" + expected + "\" vs \"" + last + "\"";
+    }
+}

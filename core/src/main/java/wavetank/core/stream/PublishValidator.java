@@ -1,0 +1,326 @@
+package wavetank.core.stream;
+
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiError;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Headers;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.ServerContext;
+import wavetank.core.api.Storage;
+import wavetank.core.api.StreamConfig;
+
+/**
+ * What a leader looks at before it takes a message, in the real server's order. That is another one where there are replicas (NATS {@code processClusteredInboundMsg},
+ * {@code checkMsgHeadersPreClusteredProposal}), for what is under way counts there, than where there are none ({@code processJetStreamMsg}).
+ */
+final class PublishValidator {
+    static final String MSG_ID = "Nats-Msg-Id";
+    static final String EXPECTED_STREAM = "Nats-Expected-Stream";
+    static final String EXPECTED_LAST_SEQUENCE = "Nats-Expected-Last-Sequence";
+    static final String EXPECTED_LAST_MSG_ID = "Nats-Expected-Last-Msg-Id";
+    static final String EXPECTED_LAST_SUBJECT_SEQUENCE = "Nats-Expected-Last-Subject-Sequence";
+    static final String EXPECTED_LAST_SUBJECT_SEQUENCE_SUBJECT = "Nats-Expected-Last-Subject-Sequence-Subject";
+    static final String ROLLUP = "Nats-Rollup";
+
+    private static final int MAX_HEADERS = 64 << 10;
+
+    /** Nothing is under way, or no batch. Never changed. */
+    private static final InflightMessages NO_INFLIGHT = new InflightMessages();
+
+    private final ServerContext env;
+    private final StreamStore store;
+    private final DuplicateWindow duplicates;
+    private final CounterHandler counters;
+    private final DiscardNewCheck discardNew;
+
+    /** Proposed and not yet applied. */
+    private InflightMessages inflight = NO_INFLIGHT;
+
+    PublishValidator(ServerContext env, StreamStore store, DuplicateWindow duplicates, CounterHandler counters) {
+        this.env = env;
+        this.store = store;
+        this.duplicates = duplicates;
+        this.counters = counters;
+        this.discardNew = new DiscardNewCheck(store);
+    }
+
+    // ---- the order
+
+    /**
+     * What a client's message is answered instead of being taken, or null: it is refused, or stored already.
+     *
+     * @param lastSeq the sequence before the one that it would get
+     */
+    @Nullable
+    ApiResponse validate(StreamConfig config, PublishRequest publish, long lastSeq) {
+        ApiError error = checkMessage(config, publish);
+        long duplicateSeq = error == null ? findDuplicate(publish) : 0;
+        if (error == null && duplicateSeq == 0) {
+            error = checkAgainstState(config, publish, lastSeq, NO_INFLIGHT);
+        }
+        return validate(config, error, duplicateSeq);
+    }
+
+    /** As {@link #validate}, of a stream without replicas. {@code isRetained}: whether the message would be, or only take a sequence. */
+    @Nullable
+    ApiResponse validateUnreplicated(StreamConfig config, PublishRequest publish, long lastSeq, boolean isRetained) {
+        ApiError error = checkBeforeDedupe(config, publish, lastSeq);
+        long duplicateSeq = error == null ? findDuplicate(publish) : 0;
+        if (error == null && duplicateSeq == 0) {
+            error = checkAfterDedupe(config, publish);
+        }
+        if (error == null && duplicateSeq == 0 && isRetained) {
+            error = checkStorable(config, publish);
+        }
+        return validate(config, error, duplicateSeq);
+    }
+
+    private static @Nullable ApiResponse validate(StreamConfig config, @Nullable ApiError error, long duplicateSeq) {
+        if (error != null) {
+            return new ApiResponse.PubFailed(config.name(), error);
+        }
+        return duplicateSeq > 0 ? new ApiResponse.PubAck(config.name(), "", duplicateSeq, true) : null;
+    }
+
+    /** Why a batch is refused, or null: what any of its messages is refused for, all are. */
+    @Nullable
+    ApiError validateBatch(StreamConfig config, List<PublishRequest> messages, long lastSeq) {
+        InflightMessages batch = new InflightMessages();
+        for (PublishRequest publish : messages) {
+            ApiError error = publish.headers().get(EXPECTED_LAST_MSG_ID).isEmpty()
+                    ? checkMessage(config, publish)
+                    : ApiErrors.atomicPublishUnsupportedHeader(EXPECTED_LAST_MSG_ID);
+            if (error == null && (batch.hasId(publish.headers().get(MSG_ID)) || findDuplicate(publish) > 0)) {
+                error = ApiErrors.ATOMIC_PUBLISH_DUPLICATE;
+            }
+            if (error == null) {
+                error = checkAgainstState(config, publish, lastSeq + batch.messages(), batch);
+            }
+            if (error != null) {
+                return error;
+            }
+            batch.add(publish.subject(), publish.headers(), size(config, publish));
+        }
+        return null;
+    }
+
+    /** Why a source's message is refused, or null: what its publisher expected was of the source. */
+    @Nullable
+    ApiError validateSourced(StreamConfig config, PublishRequest publish) {
+        ApiError error = checkSealedAndSize(config, publish);
+        error = error == null ? counters.validateTotal(config, publish) : error;
+        return error == null ? checkDiscardNew(config, publish, NO_INFLIGHT) : error;
+    }
+
+    /** Whether a mirror without replicas has no room for a message; one with replicas takes them all. */
+    boolean exceedsLimits(StreamConfig config, StoredMessage message) {
+        PublishRequest publish =
+                new PublishRequest(message.subject(), message.headers(), message.payload(), Inbox.NONE);
+        return checkSealedAndSize(config, publish) != null
+                || !discardNew.checkUnreplicated(config, publish).isEmpty();
+    }
+
+    /** What is wrong with a message as such. */
+    private static @Nullable ApiError checkMessage(StreamConfig config, PublishRequest publish) {
+        ApiError error = checkSealedAndSize(config, publish);
+        error = error == null ? CounterHandler.validateHeaders(config, publish) : error;
+        error = error == null ? checkExpectedStream(config, publish) : error;
+        return error == null ? checkTtl(config, publish) : error;
+    }
+
+    /** What speaks against it after all that is stored and under way. */
+    private @Nullable ApiError checkAgainstState(
+            StreamConfig config, PublishRequest publish, long lastSeq, InflightMessages batch) {
+        ApiError error =
+                inflight.hasId(publish.headers().get(MSG_ID)) ? ApiErrors.STREAM_DUPLICATE_MESSAGE_CONFLICT : null;
+        error = error == null ? counters.validateTotal(config, publish) : error;
+        error = error == null ? checkExpectedSequence(publish, lastSeq, batch) : error;
+        error = error == null ? checkExpectedSubjectSequence(publish, batch) : error;
+        error = error == null ? checkSchedule(config, publish, batch) : error;
+        error = error == null ? checkRollup(config, publish, batch) : error;
+        return error == null ? checkDiscardNew(config, publish, batch) : error;
+    }
+
+    private @Nullable ApiError checkBeforeDedupe(StreamConfig config, PublishRequest publish, long lastSeq) {
+        ApiError error = config.sealed() ? ApiErrors.STREAM_SEALED : CounterHandler.validateHeaders(config, publish);
+        error = error == null ? checkExpectedStream(config, publish) : error;
+        if (error == null && MessageTtl.parse(publish.headers()) != MessageTtl.INVALID) {
+            error = checkTtl(config, publish);
+        }
+        error = error == null ? checkExpectedSubjectSequence(publish, NO_INFLIGHT) : error;
+        error = error == null ? checkExpectedSequence(publish, lastSeq, NO_INFLIGHT) : error;
+        return error == null ? checkSchedule(config, publish, NO_INFLIGHT) : error;
+    }
+
+    private @Nullable ApiError checkAfterDedupe(StreamConfig config, PublishRequest publish) {
+        ApiError error = checkExpectedLastId(publish.headers());
+        error = error == null ? checkRollup(config, publish, NO_INFLIGHT) : error;
+        error = error == null ? counters.validateTotal(config, publish) : error;
+        return error == null ? checkSealedAndSize(config, publish) : error;
+    }
+
+    /** What only a message that is kept is refused for. */
+    private @Nullable ApiError checkStorable(StreamConfig config, PublishRequest publish) {
+        return MessageTtl.parse(publish.headers()) == MessageTtl.INVALID
+                ? ApiErrors.MESSAGE_TTL_INVALID
+                : storeFailed(discardNew.checkUnreplicated(config, publish));
+    }
+
+    // ---- one thing after the other
+
+    /** The sequence under which a message of its id was stored within the window, or 0. */
+    long findDuplicate(PublishRequest publish) {
+        String id = publish.headers().get(MSG_ID);
+        return id.isEmpty() ? 0 : duplicates.findSequence(id, env.wallMicros());
+    }
+
+    /** What is wrong with a message of any batch as soon as it comes, too. */
+    static @Nullable ApiError checkSealedAndSize(StreamConfig config, PublishRequest publish) {
+        if (config.sealed()) {
+            return ApiErrors.STREAM_SEALED;
+        }
+        int headers = publish.headers().size();
+        if (config.maxMsgSize() >= 0 && headers + publish.payload().size() > config.maxMsgSize()) {
+            return ApiErrors.STREAM_MESSAGE_EXCEEDS_MAXIMUM;
+        }
+        return headers > MAX_HEADERS ? ApiErrors.STREAM_HEADER_EXCEEDS_MAXIMUM : null;
+    }
+
+    private static @Nullable ApiError checkExpectedStream(StreamConfig config, PublishRequest publish) {
+        String expected = publish.headers().get(EXPECTED_STREAM);
+        return expected.isEmpty() || expected.equals(config.name()) ? null : ApiErrors.STREAM_NOT_MATCH;
+    }
+
+    private static @Nullable ApiError checkTtl(StreamConfig config, PublishRequest publish) {
+        long ttl = MessageTtl.parse(publish.headers());
+        if (ttl == MessageTtl.UNSET) {
+            return null;
+        }
+        if (!config.allowMsgTtl()) {
+            return ApiErrors.MESSAGE_TTL_DISABLED;
+        }
+        return ttl == MessageTtl.INVALID ? ApiErrors.MESSAGE_TTL_INVALID : null;
+    }
+
+    /** Of a batch, only the first message may say where it begins. */
+    private static @Nullable ApiError checkExpectedSequence(
+            PublishRequest publish, long lastSeq, InflightMessages batch) {
+        String expected = publish.headers().get(EXPECTED_LAST_SEQUENCE);
+        if (expected.isEmpty()) {
+            return null;
+        }
+        if (parse(expected) != lastSeq) {
+            return ApiErrors.wrongLastSequence(lastSeq);
+        }
+        return batch.messages() > 0 ? ApiErrors.STREAM_WRONG_LAST_SEQUENCE : null;
+    }
+
+    private @Nullable ApiError checkExpectedSubjectSequence(PublishRequest publish, InflightMessages batch) {
+        String expected = publish.headers().get(EXPECTED_LAST_SUBJECT_SEQUENCE);
+        if (expected.isEmpty()) {
+            boolean isMissing = !publish.headers()
+                    .get(EXPECTED_LAST_SUBJECT_SEQUENCE_SUBJECT)
+                    .isEmpty();
+            return isMissing ? ApiErrors.STREAM_EXPECTED_LAST_SUBJECT_SEQUENCE_INVALID : null;
+        }
+        String subject = expectedSubject(publish.subject(), publish.headers());
+        if (batch.countFor(subject) > 0 || inflight.countFor(subject) > 0 || inflight.hasExpectationOn(subject)) {
+            return ApiErrors.STREAM_WRONG_LAST_SEQUENCE;
+        }
+        long last = new MessageSearch(store, env.clock()).lastSeq(List.of(subject));
+        return parse(expected) == last ? null : ApiErrors.wrongLastSequence(last);
+    }
+
+    /** The subject whose last sequence a message relies on; empty: it does not. */
+    static String expectedSubject(String subject, Headers headers) {
+        String headerSubject = headers.get(EXPECTED_LAST_SUBJECT_SEQUENCE_SUBJECT);
+        String effectiveSubject = headerSubject.isEmpty() ? subject : headerSubject;
+        return headers.get(EXPECTED_LAST_SUBJECT_SEQUENCE).isEmpty() ? "" : effectiveSubject;
+    }
+
+    private @Nullable ApiError checkSchedule(StreamConfig config, PublishRequest publish, InflightMessages batch) {
+        ApiError error = MessageScheduler.validate(config, publish);
+        return error == null ? MessageScheduler.validateCancellation(config, publish, store, inflight, batch) : error;
+    }
+
+    /** Within a batch, what came before would go at once. */
+    private static @Nullable ApiError checkRollup(StreamConfig config, PublishRequest publish, InflightMessages batch) {
+        String rollup = rollup(publish.headers());
+        if (rollup.isEmpty()) {
+            return null;
+        }
+        if (!config.allowRollup() || config.denyPurge()) {
+            return ApiErrors.rollupFailed("rollup not permitted");
+        }
+        return switch (rollup) {
+            case "sub" ->
+                batch.countFor(publish.subject()) == 0 ? null : ApiErrors.rollupFailed("batch rollup sub invalid");
+            case "all" -> batch.messages() == 0 ? null : ApiErrors.rollupFailed("batch rollup all invalid");
+            default -> ApiErrors.rollupFailed("rollup value invalid: \"" + rollup + "\"");
+        };
+    }
+
+    /** {@code sub}, {@code all}, or what it says instead; empty: nothing. */
+    static String rollup(Headers headers) {
+        return headers.get(ROLLUP).toLowerCase(Locale.ROOT);
+    }
+
+    private @Nullable ApiError checkDiscardNew(StreamConfig config, PublishRequest publish, InflightMessages batch) {
+        return storeFailed(discardNew.check(config, publish, inflight, batch));
+    }
+
+    private static @Nullable ApiError storeFailed(String reason) {
+        return reason.isEmpty() ? null : ApiErrors.storeFailed(reason);
+    }
+
+    /** Where there are replicas, each looks for itself when the message is committed: nobody knows the last id before. */
+    @Nullable
+    ApiError checkExpectedLastId(Headers headers) {
+        String expected = headers.get(EXPECTED_LAST_MSG_ID);
+        return expected.isEmpty() || expected.equals(duplicates.lastMessageId())
+                ? null
+                : ApiErrors.wrongLastMsgId(duplicates.lastMessageId());
+    }
+
+    /** A store in memory just finds nothing; one of files also says on which side of the stream it has looked. */
+    ApiError missingMessageError(StreamConfig config, long seq) {
+        if (config.storage() == Storage.FILE && seq > store.lastSeq()) {
+            return ApiErrors.messageDeleteFailed("stream store EOF");
+        }
+        if (config.storage() == Storage.FILE && seq < Math.max(1, store.firstSeq())) {
+            return ApiErrors.messageDeleteFailed("no message found");
+        }
+        return ApiErrors.sequenceNotFound(seq);
+    }
+
+    private static long parse(String number) {
+        try {
+            return Long.parseLong(number);
+        } catch (NumberFormatException e) {
+            return -1;
+        }
+    }
+
+    // ---- what is under way
+
+    void onProposed(StreamConfig config, StreamOp.Message op) {
+        inflight = inflight == NO_INFLIGHT ? new InflightMessages() : inflight;
+        inflight.add(op.subject(), op.headers(), op.message().size(config.storage()));
+    }
+
+    void onApplied(StreamConfig config, StreamOp.Message op) {
+        inflight.remove(op.subject(), op.headers(), op.message().size(config.storage()));
+    }
+
+    private static int size(StreamConfig config, PublishRequest publish) {
+        return StoredMessage.size(config.storage(), publish.subject(), publish.headers(), publish.payload());
+    }
+
+    void clearInflight() {
+        inflight = NO_INFLIGHT;
+        counters.clearInflight();
+    }
+}

@@ -1,0 +1,78 @@
+package wavetank.core.stream;
+
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.ServerContext;
+
+/** What takes messages out of a replica's store because its group has decided so: purges, deletions, roll-ups. */
+final class RemovalHandler {
+    private static final String DELETE_RESPONSE_TYPE = "stream_msg_delete_response";
+
+    private final ServerContext env;
+    private final StreamNode stream;
+    private final StreamStore store;
+    private final StreamListener listener;
+    private final PublishValidator validator;
+
+    RemovalHandler(ServerContext env, StreamNode stream, StreamListener listener, PublishValidator validator) {
+        this.env = env;
+        this.stream = stream;
+        this.store = stream.store();
+        this.listener = listener;
+        this.validator = validator;
+    }
+
+    void apply(StreamOp.Purge op) {
+        long below = op.seq() > 0 ? op.seq() : op.upTo() + 1;
+        boolean isUnfiltered = op.filter().isEmpty() && op.keep() == 0;
+        PurgeResult purged = PurgeResult.EMPTY;
+        if (!isUnfiltered) {
+            purged = store.purge(op.filter(), below, op.keep());
+        } else if (below > 1 || stream.memberOrNull() == null && op.seq() == 0) {
+            // replicas take all there is of nothing for all below 1: they do nothing
+            purged = new PurgeResult(store.compact(below), null);
+        }
+        notifyPurged(op.filter(), purged);
+        if (stream.isResponder()) {
+            env.outbox().reply(op.reply(), new ApiResponse.Purged(purged.count()));
+        }
+    }
+
+    void apply(StreamOp.DeleteMessage op) {
+        boolean removed = store.remove(op.seq());
+        listener.onRemoved(stream);
+        if (stream.isResponder()) {
+            env.outbox()
+                    .reply(
+                            op.reply(),
+                            removed ? new ApiResponse.Success(DELETE_RESPONSE_TYPE) : deleteFailure(op.seq()));
+        }
+    }
+
+    /** What is said of a message that there is not. */
+    ApiResponse deleteFailure(long seq) {
+        return new ApiResponse.Failed(DELETE_RESPONSE_TYPE, validator.missingMessageError(stream.config(), seq), null);
+    }
+
+    /** The message of that sequence may take the place of all before it, or of those of its subject. */
+    void rollUp(StreamOp.Message op, long seq) {
+        boolean isAllowed = stream.config().allowRollup() && stream.config().mirror() == null;
+        String mode = isAllowed ? PublishValidator.rollup(op.headers()) : "";
+        if (!mode.isEmpty()) {
+            String subjects = mode.equals("all") ? "" : op.subject();
+            notifyPurged(subjects, store.purge(subjects, seq, 0));
+        }
+    }
+
+    /** Of that subject, nothing before {@code seq} is needed any more. */
+    void purgeSubject(String subject, long seq) {
+        PurgeResult purged = store.purge(subject, seq, 0);
+        if (purged.count() > 0) {
+            notifyPurged(subject, purged);
+        }
+    }
+
+    private void notifyPurged(String subjects, PurgeResult purged) {
+        listener.onRemoved(stream);
+        listener.onPurged(stream, subjects, purged);
+    }
+}

@@ -1,0 +1,80 @@
+package wavetank.core.stream;
+
+import static wavetank.core.kernel.Micros.MINUTE;
+
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ServerContext;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.SnapshotResult;
+
+/** When a replica gives its group a snapshot: now and then, when the log is large, and when a new leader needs one (section 13.4 of the spec). */
+final class StreamSnapshotPolicy {
+    private static final long PERIOD = 2 * MINUTE;
+    private static final long JITTER = MINUTE;
+    private static final long MAX_ENTRIES = 65_536;
+    private static final long MAX_LOG_BYTES = 8 << 20;
+
+    private final ServerContext env;
+    private final StreamNode stream;
+    private @Nullable StreamSnapshot lastSnapshot;
+    private SnapshotRetryState retries = new SnapshotRetryState(PERIOD);
+
+    /** The one tick that counts; others have been replaced. */
+    private long timerGeneration;
+
+    StreamSnapshotPolicy(ServerContext env, StreamNode stream) {
+        this.env = env;
+        this.stream = stream;
+    }
+
+    /** The stream has become part of that group. */
+    void start(RaftMember raft) {
+        long phase = env.random()
+                .below(JITTER, RandomStream.TICKER, env.server(), raft.group().hashCode(), env.now());
+        retries = new SnapshotRetryState(PERIOD + phase);
+        arm(raft);
+    }
+
+    /** After a failure only the timer asks again. */
+    void takeIfLarge(RaftMember raft) {
+        long entries = raft.view().applied() - raft.view().snapshotIndex();
+        boolean isLarge = entries >= MAX_ENTRIES || raft.view().logBytes() > MAX_LOG_BYTES;
+        if (isLarge && !retries.isTimerOnly()) {
+            take(raft);
+        }
+    }
+
+    void takeIfNeeded(RaftMember raft) {
+        if (raft.needsSnapshot() && !retries.isTimerOnly()) {
+            take(raft);
+        }
+    }
+
+    private void arm(RaftMember raft) {
+        long generation = ++timerGeneration;
+        env.scheduler().schedule(retries.period(), () -> onTick(raft, generation));
+    }
+
+    private void onTick(RaftMember raft, long generation) {
+        if (stream.isApplyingFor(raft) && generation == timerGeneration) {
+            arm(raft);
+            take(raft);
+        }
+    }
+
+    private void take(RaftMember raft) {
+        StreamSnapshot state = stream.store().snapshot(stream.clfs());
+        if (state.equals(lastSnapshot) && !raft.needsSnapshot() || stream.isCatchingUp()) {
+            return;
+        }
+        stream.store().flush();
+        SnapshotResult result = raft.snapshot(state, retries.mustForce());
+        if (result == SnapshotResult.DONE) {
+            lastSnapshot = state;
+        }
+        if (retries.onResult(result)) {
+            arm(raft);
+        }
+    }
+}

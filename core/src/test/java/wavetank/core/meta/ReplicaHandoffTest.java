@@ -1,0 +1,117 @@
+package wavetank.core.meta;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import wavetank.core.api.ClientInfo;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.Storage;
+import wavetank.core.api.StreamConfig;
+
+/** In the textbook no replica is given up before the log of its group has let it go. */
+class ReplicaHandoffTest {
+    private static final ClientInfo CLIENT = new ClientInfo("APP", "app", "C1", List.of());
+
+    private final MetaState state = new MetaState();
+
+    private static GroupAssignment group(String name, Integer... peers) {
+        return new GroupAssignment(name, List.of(peers), Storage.FILE, "C1");
+    }
+
+    private static StreamAssignment stream(GroupAssignment group) {
+        StreamConfig.Builder config = StreamConfig.builder();
+        config.name = "ORDERS";
+        return new StreamAssignment(CLIENT, Instant.EPOCH, config.build(), group, "$JSC.SYNC.x", Inbox.NONE);
+    }
+
+    /** That group is what the next entry makes of the stream's; returns what comes of it. */
+    private GroupAssignment assign(GroupAssignment next) {
+        return apply(new MetaEntry.UpdateStream(stream(next)));
+    }
+
+    private GroupAssignment apply(MetaEntry entry) {
+        if (ReplicaHandoff.resolve(state, entry) instanceof MetaEntry.UpdateStream update) {
+            state.put(update.assignment());
+        }
+        StreamAssignment current = state.stream("APP", "ORDERS");
+        assert current != null;
+        return current.group();
+    }
+
+    private static MetaEntry completeHandoff(GroupAssignment known) {
+        return new MetaEntry.CompleteHandoff("APP", "ORDERS", "", known, known);
+    }
+
+    @Test
+    void removedPeerKeepsReplicaUntilHandoffCompletes() {
+        assertThat(assign(group("S", 0, 1, 2)).leaving()).isEmpty();
+        GroupAssignment next = assign(group("S", 0, 3, 4));
+        assertThat(next.peers()).containsExactly(0, 3, 4);
+        assertThat(next.leaving()).containsExactly(1, 2);
+        assertThat(next.hasReplicaOn(1)).isTrue();
+        assertThat(next.bootstrapPeers()).as("whom a newcomer must ask").isEqualTo(0b11111);
+        assertThat(apply(completeHandoff(next)).hasReplicaOn(1)).isFalse();
+    }
+
+    @Test
+    void leavingPeerCanBeAssignedAgain() {
+        assign(group("S", 0, 1, 2));
+        assign(group("S", 0, 3, 4));
+        assertThat(assign(group("S", 0, 1, 3)).leaving()).containsExactly(4, 2);
+    }
+
+    @Test
+    void staleHandoffCompletionIsIgnored() {
+        assign(group("S", 0, 1, 2, 3, 4));
+        GroupAssignment known = assign(group("S", 0, 1, 2));
+        assign(group("S", 0, 1, 3));
+        assertThat(apply(completeHandoff(known)).leaving()).containsExactly(2, 4);
+    }
+
+    @Test
+    void groupScaledToOnePeerStaysReplicatedUntilHandoffCompletes() {
+        assign(group("S-R3F-a", 0, 1, 2));
+        GroupAssignment last = assign(group("S-R1F-b", 0));
+        assertThat(last.name()).isEqualTo("S-R3F-a");
+        assertThat(last.isReplicated()).isTrue();
+        assertThat(apply(completeHandoff(last)).isReplicated()).isFalse();
+    }
+
+    /** Two new peers with nothing could else elect each other. */
+    @Test
+    void soleReplicaBootstrapsScaledUpGroup() {
+        assign(group("S-R1F-a", 2));
+        GroupAssignment grown = assign(group("S-R3F-b", 2, 0, 1));
+        assertThat(grown.bootstrapPeers()).isEqualTo(0b100);
+        assertThat(assign(group("S-R3F-b", 2, 0, 3)).bootstrapPeers()).isEqualTo(0b100);
+        GroupAssignment last = assign(group("S-R3F-b", 2, 0, 1));
+        assertThat(apply(completeHandoff(last)).bootstrapPeers()).isEqualTo(0b111);
+    }
+
+    @Test
+    void soleReplicaIsKeptUntilNewPeersHaveItsData() {
+        assign(group("S-R1F-a", 2));
+        GroupAssignment next = assign(group("S-R1F-a", 0));
+        assertThat(next.bootstrapPeers()).isEqualTo(0b100);
+        assertThat(next.leaving()).containsExactly(2);
+        assertThat(next.name()).as("a name that no server has a log of").isEqualTo("S-R1F-a.2");
+        assertThat(assign(next.withPeers(List.of(0))).name()).isEqualTo("S-R1F-a.2");
+        assertThat(apply(completeHandoff(next)).isReplicated()).isFalse();
+        assertThat(assign(group("S-R1F-a.2", 1)).name()).isEqualTo("S-R1F-a.3");
+    }
+
+    @Test
+    void completedMoveReleasesOldPeersUnlessStreamWasReassigned() {
+        assign(group("S", 0, 1, 2));
+        GroupAssignment moving = assign(group("S", 0, 1, 2, 3, 4));
+        MetaEntry arrived =
+                new MetaEntry.CompleteHandoff("APP", "ORDERS", "", moving, moving.withPeers(List.of(2, 3, 4)));
+        GroupAssignment atTarget = apply(arrived);
+        assertThat(atTarget.peers()).containsExactly(2, 3, 4);
+        assertThat(atTarget.leaving()).containsExactly(0, 1);
+        assign(group("S", 0, 1, 2));
+        assertThat(apply(arrived).peers()).containsExactly(0, 1, 2);
+    }
+}

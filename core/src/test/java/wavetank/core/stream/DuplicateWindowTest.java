@@ -1,0 +1,37 @@
+package wavetank.core.stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import wavetank.core.api.StreamConfig;
+
+/** How long message ids are remembered: two minutes here. */
+final class DuplicateWindowTest {
+    private final DuplicateWindow duplicates = new DuplicateWindow();
+
+    @BeforeEach
+    void configureTwoMinuteWindow() {
+        StreamConfig.Builder config = StreamConfig.builder();
+        config.duplicateWindowNanos = 120_000_000_000L;
+        duplicates.update(config.build());
+    }
+
+    @Test
+    void evictsIdAfterWindow() {
+        duplicates.record("a", 1, 0);
+        assertThat(duplicates.findSequence("a", 120 * SECOND)).isEqualTo(1);
+        assertThat(duplicates.findSequence("a", 121 * SECOND)).isZero();
+    }
+
+    /** Followers are asked nothing: an id may come again there before anybody has looked for old ones. */
+    @Test
+    void repeatedIdDoesNotBlockEvictionOfOlderIds() {
+        duplicates.record("a", 1, 0);
+        duplicates.record("b", 2, SECOND);
+        duplicates.record("a", 3, 130 * SECOND);
+        assertThat(duplicates.findSequence("b", 131 * SECOND)).isZero();
+        assertThat(duplicates.findSequence("a", 131 * SECOND)).isEqualTo(3);
+    }
+}

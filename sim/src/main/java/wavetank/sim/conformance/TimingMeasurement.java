@@ -1,0 +1,246 @@
+package wavetank.sim.conformance;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+/**
+ * One thing that is timed.
+ *
+ * @param name what it is called on the command line
+ * @param title what begins and what ends the time
+ * @param servers of the one cluster that it is done to
+ * @param machine how busy the machine of the real samples was
+ * @param seedDivisor how many times fewer seeds than asked for are run: long runs
+ * @param note what one must know of the real samples, or empty
+ */
+public record TimingMeasurement(
+        String name,
+        String title,
+        int servers,
+        MachineLoad machine,
+        int seedDivisor,
+        SampleSource real,
+        Trial trial,
+        String note) {
+    /** Where the real samples are: files, column, and the value of the first column of the rows that count (empty: all). */
+    record SampleSource(List<String> files, String column, String rowKey) {}
+
+    /** Does it to a settled cluster. */
+    interface Trial {
+        /** The times that it took, µs; more than one where one follows the other on the same cluster. */
+        long[] times(TimingFixture fixture);
+    }
+
+    /** A trial of one time, µs. */
+    private interface SingleTrial {
+        long time(TimingFixture fixture);
+    }
+
+    private static final String REMOVALS = "f-stream-peer-remove-T5";
+    private static final String ADVISORY = "to_advisory_timestamp_ms";
+
+    /** How often one follower after the other is started on one cluster: as in the first real series. */
+    private static final int RESTARTS = 30;
+
+    private static final Map<String, String> NOTES = Map.ofEntries(
+            Map.entry(
+                    "f-0",
+                    "two humps, 1 to 1.5 s and 2 to 2.5 s; in the later one real 15 of 30, of other samples 8 of 16 in quiet moments and 31 of 180 at load 2 to 11; here 2 of 5"),
+            Map.entry(
+                    "f-100k",
+                    "real n is 10; the leader's log is made to hold what their four rounds say it held; six others, with less in it, took 8.1 to 9.5 s"),
+            Map.entry("g", "real: 30 and, at load 4 to 11, 60 other samples"),
+            Map.entry(
+                    "g2",
+                    "real: 25 and, at load 2 to 7, 60 other samples; the thirty of a cluster hang together, the median settles from 500 seeds on"),
+            Map.entry("f-0any", "real: other samples, n 60 on a quiet machine, 27 of them later than 2 s"),
+            Map.entry("d-T3q", "real: other samples, n 120"),
+            Map.entry("e-T3q", "real: other samples, n 120"),
+            Map.entry("e-T5q", "real: other samples, n 120"));
+
+    /** All that can be measured, in the order of the real record. */
+    public static final List<TimingMeasurement> ALL = List.of(
+            untilAdvisory(
+                    "a-T3",
+                    "stream leader killed, new leader",
+                    3,
+                    "a-kill-stream-leader-T3",
+                    TimingTrials::killStreamLeader),
+            untilAdvisory(
+                    "a-T5",
+                    "stream leader killed, new leader",
+                    5,
+                    "a-kill-stream-leader-T5",
+                    TimingTrials::killStreamLeader),
+            untilAdvisory(
+                    "b-T3", "meta leader killed, new leader", 3, "b-kill-meta-leader-T3", TimingTrials::killMetaLeader),
+            untilAdvisory(
+                    "b-T5", "meta leader killed, new leader", 5, "b-kill-meta-leader-T5", TimingTrials::killMetaLeader),
+            untilAdvisory(
+                            "c-T3",
+                            "stream step-down, new leader",
+                            3,
+                            "c-stream-step-down-T3",
+                            TimingTrials::stepDownStream)
+                    .withMachine(MachineLoad.BUSY),
+            untilAdvisory(
+                            "c-T5",
+                            "stream step-down, new leader",
+                            5,
+                            "c-stream-step-down-T5",
+                            TimingTrials::stepDownStream)
+                    .withMachine(MachineLoad.BUSY),
+            untilAdvisory("d-T3", "meta step-down, new leader", 3, "d-meta-step-down-T3", TimingTrials::stepDownMeta)
+                    .withMachine(MachineLoad.BUSY),
+            untilAdvisory(
+                            "d-T3q",
+                            "meta step-down, new leader",
+                            3,
+                            "d-meta-step-down-quiet-T3",
+                            TimingTrials::stepDownMeta)
+                    .withMachine(MachineLoad.QUIET),
+            untilAdvisory("d-T5", "meta step-down, new leader", 5, "d-meta-step-down-T5", TimingTrials::stepDownMeta)
+                    .withMachine(MachineLoad.BUSY),
+            untilAdvisory(
+                            "e-T3",
+                            "consumer step-down, new leader",
+                            3,
+                            "e-consumer-step-down-T3",
+                            TimingTrials::stepDownConsumer)
+                    .withMachine(MachineLoad.BUSIEST),
+            untilAdvisory(
+                            "e-T3q",
+                            "consumer step-down, new leader",
+                            3,
+                            "e-consumer-step-down-quiet-T3",
+                            TimingTrials::stepDownConsumer)
+                    .withMachine(MachineLoad.QUIET),
+            untilAdvisory(
+                            "e-T5",
+                            "consumer step-down, new leader",
+                            5,
+                            "e-consumer-step-down-T5",
+                            TimingTrials::stepDownConsumer)
+                    .withMachine(MachineLoad.BUSY),
+            untilAdvisory(
+                            "e-T5q",
+                            "consumer step-down, new leader",
+                            5,
+                            "e-consumer-step-down-quiet-T5",
+                            TimingTrials::stepDownConsumer)
+                    .withMachine(MachineLoad.QUIET),
+            peerRemove(
+                    "f-0", 0, 1, REMOVALS, "f-stream-peer-remove-loaded-T5", "f-stream-peer-remove-quiet-moments-T5"),
+            new TimingMeasurement(
+                    "f-0any",
+                    "the same, asked for at any time",
+                    5,
+                    MachineLoad.ANY,
+                    1,
+                    new SampleSource(List.of("f-stream-peer-remove-any-time-T5"), "replacement_current_ms", "0"),
+                    single(TimingTrials::peerRemoveAtAnyTime),
+                    note("f-0any")),
+            peerRemove("f-10k", 10_000, 10, REMOVALS),
+            peerRemove("f-100k", 100_000, 100, REMOVALS),
+            followerRestart("g", 0, "g-follower-restart-after-missing-T3", "g-follower-restart-after-missing-other-T3"),
+            followerRestart(
+                    "g2",
+                    50,
+                    "g2-follower-restart-while-publishing-T3",
+                    "g2-follower-restart-while-publishing-other-T3"),
+            quorum(
+                    "k",
+                    "both followers killed, leader gone",
+                    "k-leader-loses-quorum-T3",
+                    "quorum_lost_advisory_ms",
+                    TimingTrials::loseQuorum),
+            quorum(
+                    "l",
+                    "both followers back, stream leader",
+                    "l-quorum-returns-T3",
+                    "both_followers_started_to_stream_leader_ms",
+                    TimingTrials::regainQuorum),
+            quorum(
+                    "l-meta",
+                    "both followers back, meta leader",
+                    "l-quorum-returns-T3",
+                    "to_meta_leader_ms",
+                    TimingTrials::regainMetaQuorum));
+
+    private static Trial single(SingleTrial trial) {
+        return fixture -> new long[] {trial.time(fixture)};
+    }
+
+    private static TimingMeasurement untilAdvisory(
+            String name, String title, int servers, String file, SingleTrial trial) {
+        SampleSource real = new SampleSource(List.of(file), ADVISORY, "");
+        return new TimingMeasurement(name, title, servers, MachineLoad.ANY, 1, real, single(trial), note(name));
+    }
+
+    private TimingMeasurement withMachine(MachineLoad other) {
+        return new TimingMeasurement(name, title, servers, other, seedDivisor, real, trial, note);
+    }
+
+    /** {@code files}: of the real samples; those of other numbers of messages in them do not count. */
+    private static TimingMeasurement peerRemove(String name, int messages, int seedDivisor, String... files) {
+        return new TimingMeasurement(
+                name,
+                "peer-remove, " + messages + " messages, current",
+                5,
+                MachineLoad.ANY,
+                seedDivisor,
+                new SampleSource(List.of(files), "replacement_current_ms", String.valueOf(messages)),
+                single(fixture -> TimingTrials.peerRemove(fixture, messages)),
+                note(name));
+    }
+
+    private static TimingMeasurement followerRestart(String name, int perSecond, String... files) {
+        return new TimingMeasurement(
+                name,
+                "restart, 10000 missed" + (perSecond > 0 ? ", " + perSecond + "/s" : "") + ", current",
+                3,
+                MachineLoad.ANY,
+                50,
+                new SampleSource(List.of(files), "current_ms", "10000"),
+                fixture -> TimingTrials.restartLaggingFollowers(fixture, RESTARTS, 10_000, perSecond),
+                note(name));
+    }
+
+    private static TimingMeasurement quorum(String name, String title, String file, String column, SingleTrial trial) {
+        return new TimingMeasurement(
+                name,
+                title,
+                3,
+                MachineLoad.ANY,
+                1,
+                new SampleSource(List.of(file), column, ""),
+                single(trial),
+                note(name));
+    }
+
+    private static String note(String name) {
+        return NOTES.getOrDefault(name, "");
+    }
+
+    /** How many seeds it runs of so many. */
+    public int runCount(int seeds) {
+        return Math.max(1, seeds / seedDivisor);
+    }
+
+    /** Its times with that seed, ms; as many with each seed. */
+    public double[] times(long seed) {
+        return LongStream.of(trial.times(TimingFixture.of(servers, machine, seed)))
+                .mapToDouble(TimingFixture::toMillis)
+                .toArray();
+    }
+
+    Quantiles realSamples() {
+        return RealSamples.read(real.files(), real.column(), real.rowKey());
+    }
+
+    /** What its times, ms, are beside the real ones. */
+    public TimingComparison compare(double[] times) {
+        return new TimingComparison(this, new Quantiles(times), realSamples());
+    }
+}

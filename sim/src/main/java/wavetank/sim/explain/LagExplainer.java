@@ -1,0 +1,201 @@
+package wavetank.sim.explain;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.Micros;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.Numbers;
+
+/** Why a replica is not current, as its leader sees it and as it is. */
+final class LagExplainer {
+    /** jetstream_cluster.go: a replica that is silent for longer is not current. */
+    private static final long STALE_AFTER = 10 * Micros.SECOND;
+
+    private final ExplainContext context;
+    private final List<List<String>> rows = new ArrayList<>();
+    private final Map<String, Object> facts = new LinkedHashMap<>();
+
+    LagExplainer(ExplainContext context) {
+        this.context = context;
+    }
+
+    Explanation explain(GroupRef group, SimServer peer) {
+        if (!context.peers(group).contains(peer)) {
+            List<String> names =
+                    context.peers(group).stream().map(SimServer::name).toList();
+            throw new InvalidQuestionException(peer.name() + " holds no replica of " + group.text() + " (its peers: "
+                    + TextLayout.joinOrNone(names) + ")");
+        }
+        facts.put("question", "lag");
+        facts.put("group", group.text());
+        facts.put("server", peer.name());
+        facts.put("at_us", context.sinceStart(context.cluster().now()));
+        SimServer leader = context.leader(group).orElse(null);
+        RaftView followerView = context.view(peer, group);
+        RaftView leaderView = leader == null ? null : context.view(leader, group);
+        String verdict = verdict(group, peer, leader, leaderView);
+        facts.put("verdict", verdict);
+        List<String> lines = new ArrayList<>();
+        lines.addAll(TextLayout.wrap(group.text() + " on " + peer.name() + ": " + verdict, 2));
+        addRow("server", QuorumExplainer.stateName(peer));
+        if (leader != null && leaderView != null && leader != peer) {
+            addContactRow(leaderView, peer);
+            addPositionRow(leaderView, peer);
+        }
+        if (followerView != null) {
+            addLogRows(followerView);
+        }
+        addCatchupRows(group, peer, leader);
+        if (leader != null && leader != peer) {
+            addLinkRow(leader, peer);
+        }
+        List<String> disk = context.diskFaults(peer);
+        facts.put("disk", disk);
+        addRow("disk", disk.isEmpty() ? "no fault" : String.join(", ", disk));
+        for (List<String> row : rows) {
+            lines.addAll(TextLayout.wrap(String.format(Locale.ROOT, "  %-10s", row.get(0)) + row.get(1), 12));
+        }
+        return new Explanation(lines, facts);
+    }
+
+    private void addRow(String label, String text) {
+        rows.add(List.of(label, text));
+    }
+
+    /** The rules of a report's row (NATS {@code clusterInfo}, {@code Peers}), in their order. */
+    private String verdict(GroupRef group, SimServer peer, @Nullable SimServer leader, @Nullable RaftView leaderView) {
+        if (leader == null) {
+            return "nobody leads, so nobody says what is current";
+        }
+        if (leader == peer) {
+            return "current: it leads";
+        }
+        ServerInspector insight = leader.insightOrNull();
+        if (leaderView == null || insight == null) {
+            return "current: there is one replica only";
+        }
+        String offline = insight.considersOffline(peer.index()) ? "offline and " : "";
+        long sinceContact = context.cluster().now() - leaderView.lastContact(peer.index());
+        if (pendingCatchupMessages(group, peer, leader) > 0) {
+            return offline + "outdated: the leader sends it messages of a catch-up";
+        }
+        if (leaderView.lag(peer.index()) > 0) {
+            return offline + "outdated: it lacks what is committed (raft.go Peers)";
+        }
+        if (leaderView.lastContact(peer.index()) < 0 || sinceContact > STALE_AFTER) {
+            return offline + "outdated: nothing was heard of it for more than 10 s (clusterInfo)";
+        }
+        return offline + "current: it has all that is committed and was heard within 10 s";
+    }
+
+    private void addContactRow(RaftView leaderView, SimServer peer) {
+        long lastContact = leaderView.lastContact(peer.index());
+        long ago = context.cluster().now() - lastContact;
+        facts.put("last_heard_us", lastContact < 0 ? -1 : context.sinceStart(lastContact));
+        addRow(
+                "contact",
+                lastContact < 0
+                        ? "the leader has never heard it"
+                        : "last heard " + TextLayout.formatClock(context.sinceStart(lastContact)) + ", "
+                                + DurationFormat.formatSeconds(ago) + " ago");
+    }
+
+    private void addPositionRow(RaftView leaderView, SimServer peer) {
+        facts.put("leader_commit", leaderView.commit());
+        facts.put("leader_last_index", leaderView.lastIndex());
+        facts.put("acknowledged_index", leaderView.replicated(peer.index()));
+        facts.put("lag", leaderView.lag(peer.index()));
+        addRow(
+                "position",
+                "acknowledged entry " + Numbers.formatGrouped(leaderView.replicated(peer.index())) + " of "
+                        + Numbers.formatGrouped(leaderView.commit()) + " committed (last "
+                        + Numbers.formatGrouped(leaderView.lastIndex()) + "): lags by "
+                        + Numbers.formatGrouped(leaderView.lag(peer.index())));
+    }
+
+    private void addLogRows(RaftView followerView) {
+        facts.put("own_last_index", followerView.lastIndex());
+        facts.put("own_commit", followerView.commit());
+        facts.put("own_applied", followerView.applied());
+        facts.put("catching_up", followerView.isCatchingUp());
+        addRow(
+                "its log",
+                "ends at " + followerView.lastTerm() + ":" + followerView.lastIndex() + ", committed "
+                        + Numbers.formatGrouped(followerView.commit()) + ", applied "
+                        + Numbers.formatGrouped(followerView.applied()) + ", snapshot "
+                        + Numbers.formatGrouped(followerView.snapshotIndex())
+                        + (followerView.isPaused() ? ", applying is paused" : "")
+                        + (followerView.isObserver() ? ", observer" : ""));
+        if (followerView.isCatchingUp()) {
+            addRow("catch-up", "of the log, in progress (bursts of 2 MiB, each acknowledged before the next)");
+        }
+    }
+
+    private void addCatchupRows(GroupRef group, SimServer peer, @Nullable SimServer leader) {
+        long missing = leader == null ? 0 : pendingCatchupMessages(group, peer, leader);
+        facts.put("catchup_messages", missing);
+        if (missing > 0) {
+            addRow(
+                    "catch-up",
+                    "of the stream, in progress: " + Numbers.formatGrouped(missing) + " messages still to send");
+        }
+        if (group instanceof GroupRef.Stream stream && leader != null && leader != peer) {
+            StreamNode followerReplica = replica(peer, stream);
+            StreamNode leaderReplica = replica(leader, stream);
+            if (followerReplica != null && leaderReplica != null) {
+                long messages = leaderReplica.store().messages()
+                        - followerReplica.store().messages();
+                facts.put("messages_behind", messages);
+                addRow(
+                        "messages",
+                        Numbers.formatGrouped(followerReplica.store().messages()) + " of "
+                                + Numbers.formatGrouped(leaderReplica.store().messages()) + " that the leader has");
+            }
+        }
+    }
+
+    private @Nullable StreamNode replica(SimServer server, GroupRef.Stream stream) {
+        ServerInspector insight = server.insightOrNull();
+        return insight == null ? null : insight.stream(context.account(stream.name()), stream.name());
+    }
+
+    private long pendingCatchupMessages(GroupRef group, SimServer peer, SimServer leader) {
+        StreamNode node = group instanceof GroupRef.Stream stream ? replica(leader, stream) : null;
+        return node == null ? 0 : node.catchupLag(peer.index());
+    }
+
+    private void addLinkRow(SimServer leader, SimServer peer) {
+        String forward = describeLink(leader, peer);
+        String backward = describeLink(peer, leader);
+        facts.put("link_to", forward);
+        facts.put("link_from", backward);
+        addRow(
+                "link",
+                forward.equals(backward)
+                        ? leader.name() + " <-> " + peer.name() + " " + forward
+                        : leader.name() + " -> " + peer.name() + " " + forward + ", back " + backward);
+    }
+
+    private String describeLink(SimServer from, SimServer to) {
+        List<String> parts = new ArrayList<>();
+        parts.add(linkState(from, to));
+        parts.addAll(context.linkFaults(from, to));
+        return String.join(", ", parts);
+    }
+
+    private String linkState(SimServer from, SimServer to) {
+        if (context.cluster().isBlocked(from, to)) {
+            return "cut";
+        }
+        return context.cluster().isConnected(from, to) ? "open" : "not connected";
+    }
+}

@@ -1,0 +1,155 @@
+package wavetank.sim.explain;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.core.raft.RaftView;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.explain.ElectionRecorder.Election;
+import wavetank.sim.explain.ElectionRecorder.ElectionStep;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.text.DurationFormat;
+
+/** How the leader of a group came to lead, or why there is none. */
+final class LeaderExplainer {
+    private static final Pattern PEER = Pattern.compile("#(\\d+)");
+    private static final Pattern LAST_CONTACT = Pattern.compile("(\\d+)@(\\d+)");
+
+    private final ExplainContext context;
+    private final List<String> lines = new ArrayList<>();
+    private final Map<String, Object> facts = new LinkedHashMap<>();
+
+    LeaderExplainer(ExplainContext context) {
+        this.context = context;
+    }
+
+    /** {@code words}: as the group was typed. */
+    Explanation explain(GroupRef group, List<String> words) {
+        facts.put("question", "leader");
+        facts.put("group", group.text());
+        facts.put("asked", String.join(" ", words));
+        facts.put("at_us", context.sinceStart(context.cluster().now()));
+        String raft = context.raftGroup(group);
+        Optional<ElectionRecorder> recorder = context.elections();
+        SimServer leader = context.leader(group).orElse(null);
+        facts.put("leader", leader == null ? "" : leader.name());
+        if (context.peers(group).size() == 1 && !(group instanceof GroupRef.Meta)) {
+            explainSingleReplica(group);
+        } else if (leader == null) {
+            Optional<Election> ongoing = recorder.flatMap(w -> w.ongoingElection(raft));
+            lines.add(TextLayout.justify(
+                            group.text() + ": nobody leads" + raftGroupSuffix(raft, group),
+                            ongoing.filter(o -> o.lostAt() >= 0)
+                                    .map(o -> "leaderless for "
+                                            + DurationFormat.formatSeconds(
+                                                    context.cluster().now() - o.lostAt()))
+                                    .orElse(""))
+                    .stripTrailing());
+            ongoing.ifPresent(this::addSteps);
+            QuorumExplainer.QuorumStatus status = QuorumExplainer.statusOf(context, group);
+            if (status.isLost()) {
+                lines.add("  no quorum: " + status.connected().size() + " of the " + status.quorum()
+                        + " that it takes (explain quorum " + group.text() + ")");
+            }
+        } else {
+            explainLeader(group, raft, leader, recorder.flatMap(w -> w.lastElection(raft)));
+        }
+        return new Explanation(lines, facts);
+    }
+
+    private void explainSingleReplica(GroupRef group) {
+        SimServer only = context.peers(group).get(0);
+        lines.add(group.text() + ": " + only.name() + " holds the only replica (R1), so there is no election: it leads"
+                + (context.leader(group).isPresent()
+                        ? ""
+                        : " as soon as it runs again (it is " + QuorumExplainer.stateName(only) + ")"));
+    }
+
+    private static String raftGroupSuffix(String raft, GroupRef group) {
+        return group instanceof GroupRef.Meta || raft.isEmpty() ? "" : " (" + raft + ")";
+    }
+
+    private void explainLeader(GroupRef group, String raft, SimServer leader, Optional<Election> found) {
+        if (found.isEmpty() || found.get().leader() != leader.index()) {
+            lines.add(group.text() + ": " + leader.name() + " leads" + raftGroupSuffix(raft, group));
+            return;
+        }
+        Election election = found.get();
+        String leaderless = election.lostAt() < 0
+                ? ""
+                : "leaderless for " + DurationFormat.formatSeconds(election.announcedAt() - election.lostAt());
+        facts.put("term", election.term());
+        facts.put("since_us", context.sinceStart(election.announcedAt()));
+        facts.put("leaderless_us", election.lostAt() < 0 ? -1 : election.announcedAt() - election.lostAt());
+        lines.add(TextLayout.justify(
+                        group.text() + ": " + leader.name() + " leads since " + formatClock(election.announcedAt())
+                                + ", term " + election.term() + raftGroupSuffix(raft, group),
+                        leaderless)
+                .stripTrailing());
+        addSteps(election);
+        lines.add("  " + formatClock(election.announcedAt()) + "  " + leader.name()
+                + " has processed that entry: the layer above leads");
+        facts.put("votes_of", context.peers(group).stream().map(SimServer::name).toList());
+    }
+
+    private void addSteps(Election election) {
+        List<Object> stepFacts = new ArrayList<>();
+        for (ElectionStep step : election.steps()) {
+            String text = describe(step, election);
+            lines.addAll(TextLayout.wrap("  " + formatClock(step.time()) + "  " + text, 16));
+            Map<String, Object> fact = new LinkedHashMap<>();
+            fact.put("at_us", context.sinceStart(step.time()));
+            fact.put("server", name(step.server()));
+            fact.put("text", text);
+            stepFacts.add(fact);
+        }
+        facts.put("steps", stepFacts);
+    }
+
+    /** A step in words: what comes after a bar are details in numbers. */
+    private String describe(ElectionStep step, Election election) {
+        String[] parts = step.description().split("\\|", 2);
+        String description =
+                name(step.server()) + " " + PEER.matcher(parts[0]).replaceAll(m -> name(Integer.parseInt(m.group(1))));
+        if (step.server() == election.previousLeader() && step.time() == election.lostAt()) {
+            return description + "; it led" + describeLastContacts(parts.length > 1 ? parts[1] : "");
+        }
+        if (parts[0].startsWith("votes ")) {
+            return description + " (asked by " + name(Integer.parseInt(parts[1])) + "; raft.go processVoteRequest)";
+        }
+        return parts[0].startsWith("stands") ? description + describeDelay(step, election) : description;
+    }
+
+    private String describeDelay(ElectionStep step, Election election) {
+        if (election.previousLeader() == RaftView.NO_PEER || election.lostAt() < 0) {
+            return "";
+        }
+        return String.format(
+                Locale.ROOT,
+                ", %s after the leader was lost",
+                DurationFormat.formatSeconds(step.time() - election.lostAt()));
+    }
+
+    private String describeLastContacts(String details) {
+        List<String> contacts = new ArrayList<>();
+        Matcher contact = LAST_CONTACT.matcher(details);
+        while (contact.find()) {
+            contacts.add(
+                    name(Integer.parseInt(contact.group(1))) + " at " + formatClock(Long.parseLong(contact.group(2))));
+        }
+        return contacts.isEmpty() ? "" : "; last heard by " + String.join(", ", contacts);
+    }
+
+    private String name(int server) {
+        return context.cluster().servers().get(server).name();
+    }
+
+    private String formatClock(long at) {
+        return TextLayout.formatClock(context.sinceStart(at));
+    }
+}

@@ -1,0 +1,85 @@
+package wavetank.sim.explain;
+
+import java.util.List;
+import java.util.function.Predicate;
+import wavetank.core.raft.RaftTimings;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.ServerInspector;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.text.DurationFormat;
+
+/** What clients see of a group without a quorum: who is left of it still answers questions about it (sections 17.1 and 17.2 of the spec). */
+final class QuorumLossImpact {
+    private final ExplainContext context;
+    private final GroupRef group;
+
+    /** Those of its peers that run. */
+    private final List<SimServer> responsive;
+
+    QuorumLossImpact(ExplainContext context, GroupRef group, List<SimServer> responsive) {
+        this.context = context;
+        this.group = group;
+        this.responsive = responsive;
+    }
+
+    String describe() {
+        if (group instanceof GroupRef.Meta) {
+            return "nothing can be created, changed or removed: 10008 from servers that know of no leader, else no answer";
+        }
+        return group instanceof GroupRef.Stream
+                ? "no acknowledgement of what they publish; "
+                        + describeResponse("STREAM.INFO", "as a replica without a leader", "10118")
+                : "no messages for who pulls; " + describeResponse("CONSUMER.INFO", "with 10008", "10119");
+    }
+
+    /** {@code leaderless}: how a replica answers that knows of no leader; {@code offline}: the error when no replica runs. */
+    private String describeResponse(String endpoint, String leaderless, String offline) {
+        if (responsive.isEmpty()) {
+            return endpoint + " is answered " + describeWithoutReplicas(offline);
+        }
+        String leader = names(server -> isLeader(server));
+        if (!leader.isEmpty()) {
+            return endpoint + " is answered by " + leader + ", as leader until it steps down " + stepDownRange()
+                    + " after it lost the others, then " + leaderless;
+        }
+        String leaderlessServers = names(this::reportsLeaderless);
+        return leaderlessServers.isEmpty()
+                ? endpoint + " is not answered until " + names(server -> true)
+                        + " has waited for a leader in vain, at most 10 s, then " + leaderless
+                : endpoint + " is answered by " + leaderlessServers + ", " + leaderless;
+    }
+
+    private String names(Predicate<SimServer> filter) {
+        return String.join(
+                ", ", responsive.stream().filter(filter).map(SimServer::name).toList());
+    }
+
+    private boolean isLeader(SimServer server) {
+        RaftView view = context.view(server, group);
+        return view != null && view.isLeader();
+    }
+
+    private boolean reportsLeaderless(SimServer server) {
+        RaftView view = context.view(server, group);
+        ServerInspector insight = server.insightOrNull();
+        return view != null && insight != null && insight.considersLeaderless(view);
+    }
+
+    private String stepDownRange() {
+        RaftTimings timings = context.cluster().spec().timings();
+        return DurationFormat.format(timings.lostQuorum()) + " to "
+                + DurationFormat.format(timings.lostQuorum() + timings.lostQuorumCheck());
+    }
+
+    private String describeWithoutReplicas(String error) {
+        ServerInspector meta = context.leader(new GroupRef.Meta())
+                .map(SimServer::insightOrNull)
+                .orElse(null);
+        if (meta == null) {
+            return "with 10008 by servers that know of no meta leader, else not at all";
+        }
+        boolean isKnown = context.peers(group).stream().allMatch(peer -> meta.considersOffline(peer.index()));
+        return "by the meta leader, with " + error + (isKnown ? "" : " once it calls all replicas offline");
+    }
+}

@@ -1,0 +1,93 @@
+package wavetank.sim.explain;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import wavetank.sim.scenario.text.Numbers;
+
+/** One event with what led to it; the run is played again and watched more closely. */
+final class StepExplainer {
+    private static final Pattern PEER = Pattern.compile("#(\\d+)");
+
+    private final ExplainContext context;
+    private final List<String> lines = new ArrayList<>();
+    private final Map<String, Object> facts = new LinkedHashMap<>();
+
+    StepExplainer(ExplainContext context) {
+        this.context = context;
+    }
+
+    Explanation explainStep(List<String> words) {
+        String text = words.size() == 1 ? words.get(0).replace(",", "") : "";
+        long steps = context.cluster().loop().eventCount();
+        if (!text.matches("\\d{1,18}") || Long.parseLong(text) < 1 || Long.parseLong(text) > steps) {
+            throw new InvalidQuestionException("'step' needs the number of one (1 to " + steps + " so far)");
+        }
+        long targetStep = Long.parseLong(text);
+        CauseLog log = replayWithCauseLog(targetStep);
+        facts.put("question", "step");
+        facts.put("step", targetStep);
+        CauseLog.Cause found = log.found();
+        if (found == null) {
+            lines.add("Step " + Numbers.formatGrouped(targetStep)
+                    + ": nothing in a group (a task, or what servers tell each other outside of them)");
+        } else {
+            lines.add(TextLayout.justify(
+                    "Step " + Numbers.formatGrouped(targetStep),
+                    "at " + TextLayout.formatClock(context.sinceStart(found.time))));
+        }
+        addChain(found);
+        return new Explanation(lines, facts);
+    }
+
+    Explanation explainViolation() {
+        facts.put("question", "violation");
+        List<String> report = context.violation();
+        facts.put("violated", !report.isEmpty());
+        if (report.isEmpty()) {
+            lines.add(
+                    "No rule has been broken so far. L1 to L3, and rules that need rest, are looked at when a run ends.");
+            return new Explanation(lines, facts);
+        }
+        report.forEach(line -> lines.addAll(TextLayout.wrap(line, 2)));
+        lines.add("What led to it:");
+        addChain(replayWithCauseLog(0).last());
+        return new Explanation(lines, facts);
+    }
+
+    private CauseLog replayWithCauseLog(long targetStep) {
+        CauseLog[] log = new CauseLog[1];
+        context.replay(cluster -> {
+            log[0] = new CauseLog(targetStep, cluster.loop()::eventCount);
+            return log[0];
+        });
+        return log[0];
+    }
+
+    private void addChain(CauseLog.@Nullable Cause last) {
+        List<Object> chain = new ArrayList<>();
+        if (last != null) {
+            for (CauseLog.Cause cause : last.chain()) {
+                String description =
+                        PEER.matcher(cause.description).replaceAll(m -> name(Integer.parseInt(m.group(1))));
+                String serverPrefix = cause.server < 0 ? "" : name(cause.server) + " ";
+                String at = TextLayout.formatClock(context.sinceStart(cause.time));
+                lines.addAll(
+                        TextLayout.wrap("  " + at + "  step " + cause.step + "  " + serverPrefix + description, 16));
+                Map<String, Object> fact = new LinkedHashMap<>();
+                fact.put("step", cause.step);
+                fact.put("at_us", context.sinceStart(cause.time));
+                fact.put("text", serverPrefix + description);
+                chain.add(fact);
+            }
+        }
+        facts.put("chain", chain);
+    }
+
+    private String name(int server) {
+        return context.cluster().servers().get(server).name();
+    }
+}

@@ -1,0 +1,10 @@
+package wavetank.sim.picture;
+
+import wavetank.sim.run.RunOutput;
+import wavetank.sim.run.ScenarioRun;
+
+/** Who watches a run to tell of it when it is over: the run's output and its cluster. */
+public interface RunExporter extends RunOutput {
+    /** Follows that run, which has not begun. */
+    void attach(ScenarioRun run);
+}

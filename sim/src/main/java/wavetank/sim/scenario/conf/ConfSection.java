@@ -1,0 +1,150 @@
+package wavetank.sim.scenario.conf;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import wavetank.sim.scenario.conf.ConfValue.Block;
+import wavetank.sim.scenario.conf.ConfValue.Field;
+import wavetank.sim.scenario.text.SpellingSuggester;
+
+/** The keys that may stand in a block, and what becomes of each; in any case of letters. */
+final class ConfSection {
+    /** What becomes of a key. */
+    enum Support {
+        SIMULATED,
+        /** Nothing that a simulation shows depends on it. */
+        IGNORED,
+        /** A warning names it. */
+        NOT_SIMULATED
+    }
+
+    /** {@code names}: the first is the usual one. {@code fallback}: what a simulation does. */
+    record KeySpec(List<String> names, ConfType type, Support support, String fallback) {
+        String name() {
+            return names.get(0);
+        }
+    }
+
+    private final String name;
+    private final List<KeySpec> keys = new ArrayList<>();
+    private final Map<String, KeySpec> byName = new LinkedHashMap<>();
+
+    /** {@code name}: the block's, as documentation calls it. */
+    ConfSection(String name) {
+        this.name = name;
+    }
+
+    String name() {
+        return name;
+    }
+
+    List<KeySpec> keys() {
+        return keys;
+    }
+
+    /** Keys that are simulated; names of one key with | between. */
+    ConfSection simulated(ConfType type, String... keyNames) {
+        return add(type, Support.SIMULATED, "", keyNames);
+    }
+
+    /** Keys whose effect no simulation could show. */
+    ConfSection ignored(ConfType type, String... keyNames) {
+        return add(type, Support.IGNORED, "", keyNames);
+    }
+
+    /** Keys that are not simulated; {@code fallback} says how it is here. */
+    ConfSection notSimulated(ConfType type, String fallback, String... keyNames) {
+        return add(type, Support.NOT_SIMULATED, fallback, keyNames);
+    }
+
+    private ConfSection add(ConfType type, Support support, String fallback, String... keyNames) {
+        for (String keyName : keyNames) {
+            KeySpec key = new KeySpec(List.of(keyName.split("\\|")), type, support, fallback);
+            keys.add(key);
+            key.names().forEach(n -> byName.put(n, key));
+        }
+        return this;
+    }
+
+    /** Checks a block and finds its values. Of a key that is there by two names the last counts. */
+    SectionValues read(Block block, ConfWarnings warnings) {
+        Map<String, ConfValue> values = new LinkedHashMap<>();
+        for (Field field : block.fields().values()) {
+            KeySpec key = byName.get(field.name().toLowerCase(Locale.ROOT));
+            if (key != null) {
+                key.type().require(field.name(), field.value());
+                values.put(key.name(), field.value());
+                addWarnings(field, key, warnings);
+            } else if (!field.isVariable()) {
+                throw field.location().error("unknown key '" + field.name() + "' in " + name + hint(field.name()));
+            }
+        }
+        return new SectionValues(block.location(), values);
+    }
+
+    private static void addWarnings(Field field, KeySpec key, ConfWarnings warnings) {
+        if (key.support() == Support.NOT_SIMULATED && !isOff(field.value())) {
+            warnings.add(field.location(), "'" + key.name() + "' is not simulated: " + key.fallback());
+        } else if (key.type() == ConfType.DURATION && field.value() instanceof ConfValue.IntegerValue integer) {
+            String unit = integer.literal().replaceAll("[0-9]", "");
+            warnings.add(
+                    field.location(),
+                    "'" + key.name() + ": " + integer.literal() + "' means " + integer.number() + " seconds"
+                            + (unit.isEmpty() ? "" : "; \"" + integer.literal() + "\" in quotes is a duration"));
+        }
+    }
+
+    private static boolean isOff(ConfValue value) {
+        return value instanceof ConfValue.BooleanValue flag && !flag.value();
+    }
+
+    private String hint(String unknownKey) {
+        if (unknownKey.endsWith("{") || unknownKey.endsWith("[")) {
+            return " (a space is missing before " + unknownKey.charAt(unknownKey.length() - 1) + ")";
+        }
+        return SpellingSuggester.didYouMean(unknownKey, byName.keySet());
+    }
+
+    /** The values of a block, by the usual names of their keys. */
+    record SectionValues(ConfLocation location, Map<String, ConfValue> values) {
+        Optional<ConfValue> find(String key) {
+            return Optional.ofNullable(values.get(key));
+        }
+
+        Optional<String> string(String key) {
+            return find(key).map(value -> ((ConfValue.StringValue) value).text());
+        }
+
+        Optional<Block> block(String key) {
+            return find(key).map(Block.class::cast);
+        }
+
+        Optional<Long> integer(String key) {
+            return find(key).map(value -> ((ConfValue.IntegerValue) value).number());
+        }
+
+        Optional<Long> bytes(String key) {
+            return find(key).map(ConfType::bytes);
+        }
+
+        Optional<Long> micros(String key) {
+            return find(key).map(ConfType::micros);
+        }
+
+        Optional<Boolean> bool(String key) {
+            return find(key).map(value -> ((ConfValue.BooleanValue) value).value());
+        }
+
+        List<String> strings(String key) {
+            return find(key).map(ConfType::strings).orElse(List.of());
+        }
+
+        /** Where a value stands, or the block when there is none. */
+        ConfLocation location(String key) {
+            return find(key).map(ConfValue::location).orElse(location);
+        }
+    }
+}

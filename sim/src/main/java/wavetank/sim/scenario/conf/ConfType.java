@@ -1,0 +1,183 @@
+package wavetank.sim.scenario.conf;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.conf.ConfValue.Block;
+import wavetank.sim.scenario.conf.ConfValue.BooleanValue;
+import wavetank.sim.scenario.conf.ConfValue.IntegerValue;
+import wavetank.sim.scenario.conf.ConfValue.ListValue;
+import wavetank.sim.scenario.conf.ConfValue.StringValue;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.SyntaxException;
+
+/** Kinds of values that the server asks for (NATS {@code opts.go}). */
+enum ConfType {
+    STRING("a text") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof StringValue;
+        }
+    },
+    INTEGER("a whole number") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof IntegerValue;
+        }
+    },
+    BOOLEAN("true or false") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof BooleanValue;
+        }
+    },
+    /** A duration; a bare number is one of seconds, for old files. */
+    DURATION("a duration in quotes, such as \"2m\"") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof StringValue || value instanceof IntegerValue;
+        }
+
+        @Override
+        void validate(ConfValue value) {
+            micros(value);
+        }
+    },
+    /** A duration that must be a text. */
+    QUOTED_DURATION("a duration in quotes, such as \"2m\"") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof StringValue;
+        }
+
+        @Override
+        void validate(ConfValue value) {
+            micros(value);
+        }
+    },
+    SIZE("a size, such as 1GB") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof IntegerValue || value instanceof StringValue;
+        }
+
+        @Override
+        void validate(ConfValue value) {
+            bytes(value);
+        }
+    },
+    STRINGS("a text or a list of texts") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof StringValue
+                    || (value instanceof ListValue items
+                            && items.values().stream().allMatch(StringValue.class::isInstance));
+        }
+    },
+    URL("a URL, such as nats://n1:6222") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof StringValue text
+                    && URL_PATTERN.matcher(text.text().strip()).matches();
+        }
+    },
+    /** A port, or a host and a port. */
+    ADDRESS("a port or HOST:PORT") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof IntegerValue
+                    || (value instanceof StringValue text
+                            && HOST_AND_PORT.matcher(text.text()).matches());
+        }
+    },
+    BLOCK("a block { }") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof Block;
+        }
+    },
+    LIST("a list [ ]") {
+        @Override
+        boolean matches(ConfValue value) {
+            return value instanceof ListValue;
+        }
+    },
+    ANY("anything") {
+        @Override
+        boolean matches(ConfValue value) {
+            return true;
+        }
+    };
+
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[[^]]*]|[^:]*):-?[0-9]{1,9}");
+    private static final Pattern URL_PATTERN =
+            Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*://([^\\s/]*@)?(\\[[^]\\s]*]|[A-Za-z0-9._-]*)(:[0-9]*)?(/\\S*)?");
+    private static final Pattern SIZE_TEXT = Pattern.compile("-?[0-9]{1,18}[KMGT]|");
+
+    private final String description;
+
+    ConfType(String description) {
+        this.description = description;
+    }
+
+    abstract boolean matches(ConfValue value);
+
+    /** Looks closer at a value that fits. */
+    void validate(ConfValue value) {}
+
+    /** Refuses a value of another kind. */
+    void require(String key, ConfValue value) {
+        if (!matches(value)) {
+            throw value.location().error("'" + key + "' is " + description + ", not " + value.describe());
+        }
+        validate(value);
+    }
+
+    /** The port of an address. */
+    static int port(ConfValue value) {
+        String text =
+                value instanceof IntegerValue integer ? Long.toString(integer.number()) : ((StringValue) value).text();
+        return (int) Long.parseLong(text.substring(text.lastIndexOf(':') + 1));
+    }
+
+    /** A duration in µs; a number counts seconds. */
+    static long micros(ConfValue value) {
+        if (value instanceof IntegerValue integer) {
+            return Math.min(integer.number(), Long.MAX_VALUE / Micros.SECOND) * Micros.SECOND;
+        }
+        try {
+            return DurationFormat.parse(((StringValue) value).text());
+        } catch (SyntaxException e) {
+            throw error(value, e);
+        }
+    }
+
+    private static ScenarioException error(ConfValue value, SyntaxException e) {
+        return value.location().error(String.valueOf(e.getMessage()));
+    }
+
+    /** A size in bytes. In quotes K, M, G and T stand for powers of 1,024, without them for powers of 1,000. */
+    static long bytes(ConfValue value) {
+        if (value instanceof IntegerValue integer) {
+            return integer.number();
+        }
+        String text = ((StringValue) value).text();
+        if (!SIZE_TEXT.matcher(text).matches()) {
+            throw value.location()
+                    .error("bad size '" + text + "' (in quotes \"512M\" or \"1G\", without them 512MB or 1GB)");
+        }
+        if (text.isEmpty()) {
+            return 0;
+        }
+        int last = text.length() - 1;
+        return Long.parseLong(text.substring(0, last)) << 10 * ("KMGT".indexOf(text.charAt(last)) + 1);
+    }
+
+    /** One text or several. */
+    static List<String> strings(ConfValue value) {
+        return value instanceof ListValue items
+                ? items.values().stream().map(v -> ((StringValue) v).text()).toList()
+                : List.of(((StringValue) value).text());
+    }
+}

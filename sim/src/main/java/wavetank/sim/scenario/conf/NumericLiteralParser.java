@@ -1,0 +1,92 @@
+package wavetank.sim.scenario.conf;
+
+import java.math.BigInteger;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Values that begin with a digit: numbers, sizes, dates, addresses, and texts that only begin like one. */
+final class NumericLiteralParser {
+    private static final Pattern DIGITS = Pattern.compile("-?[0-9]+");
+    private static final Pattern FRACTION = Pattern.compile("\\.[0-9]+");
+    private static final Pattern ADDRESS = Pattern.compile("[0-9.:-]+");
+    private static final Pattern SUFFIX = Pattern.compile("[kKmMgGtTpPeE][bBiI]*");
+    private static final Pattern DATE = Pattern.compile("-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z");
+    private static final String UNITS = "kmgtpe";
+
+    private NumericLiteralParser() {}
+
+    /** {@code rest}: reads on when it is a text after all. */
+    static ConfValue parse(ConfScanner scanner, ConfLocation location, Supplier<String> rest) {
+        String digits = scanner.consume(DIGITS);
+        if (digits.isEmpty()) {
+            throw location.error("a digit must come after -, or the text needs quotes");
+        }
+        int c = scanner.peek();
+        boolean negative = digits.startsWith("-");
+        if (c == '.') {
+            return parseDecimalOrAddress(scanner, location, digits);
+        } else if (c == '-' && !negative) {
+            return parseDate(scanner, location, digits);
+        }
+        String suffix = scanner.consume(SUFFIX);
+        if (!suffix.isEmpty()) {
+            boolean number = endsNumber(scanner.peek()) || ConfParser.isDigit(scanner.peek());
+            return number
+                    ? parseInteger(location, digits, suffix)
+                    : new ConfValue.StringValue(location, digits + suffix + rest.get());
+        }
+        if (negative || endsNumber(c)) {
+            return parseInteger(location, digits, "");
+        }
+        return new ConfValue.StringValue(location, digits + Character.toString(scanner.next()) + rest.get());
+    }
+
+    /** A closing bracket does not end a number: to the server {@code [1]} is a list without an end. */
+    private static boolean endsNumber(int c) {
+        return c == ConfScanner.END
+                || ConfScanner.isLineEnd(c)
+                || ConfScanner.isBlank(c)
+                || c == '}'
+                || c == ';'
+                || c == ',';
+    }
+
+    private static ConfValue parseDecimalOrAddress(ConfScanner scanner, ConfLocation location, String digits) {
+        String fraction = scanner.consume(FRACTION);
+        if (fraction.isEmpty()) {
+            throw location.error("a digit must come after the point, or the text needs quotes");
+        }
+        if (scanner.peek() == '.') {
+            return new ConfValue.StringValue(location, digits + fraction + scanner.consume(ADDRESS));
+        }
+        return new ConfValue.FloatValue(location, Double.parseDouble(digits + fraction));
+    }
+
+    private static ConfValue parseDate(ConfScanner scanner, ConfLocation location, String year) {
+        String rest = year.length() == 4 ? scanner.consume(DATE) : "";
+        if (rest.isEmpty()) {
+            throw location.error(
+                    "a text that begins with digits and - needs quotes (a date is written 2026-01-31T12:00:00Z)");
+        }
+        return new ConfValue.DateValue(location, year + rest);
+    }
+
+    /** {@code k} is 1,000, {@code kb}, {@code ki} and {@code kib} are 1,024, and so on. */
+    private static ConfValue parseInteger(ConfLocation location, String digits, String suffix) {
+        String unit = suffix.toLowerCase(Locale.ROOT);
+        BigInteger factor = BigInteger.ONE;
+        if (!unit.isEmpty()) {
+            String binary = unit.substring(1);
+            if (!binary.isEmpty() && !binary.equals("b") && !binary.equals("i") && !binary.equals("ib")) {
+                throw location.error("bad number '" + digits + suffix + "' (such as 1GB, 512MB or 10k)");
+            }
+            factor = BigInteger.valueOf(binary.isEmpty() ? 1_000 : 1_024).pow(UNITS.indexOf(unit.charAt(0)) + 1);
+        }
+        BigInteger number = new BigInteger(digits).multiply(factor);
+        if (number.bitLength() > 63) {
+            throw location.error("the number " + digits + suffix + " is too large");
+        }
+        return new ConfValue.IntegerValue(location, number.longValueExact(), digits + suffix);
+    }
+}

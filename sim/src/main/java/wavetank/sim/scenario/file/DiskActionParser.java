@@ -1,0 +1,124 @@
+package wavetank.sim.scenario.file;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.FaultOptions.DiskOperation;
+import wavetank.sim.scenario.FaultOptions.FileKind;
+import wavetank.sim.scenario.FaultOptions.FileRegion;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.ParsedFields;
+
+/** Disk faults; their target is called {@code servers}. */
+final class DiskActionParser {
+    /** Which part of a file: a word, or the n-th record. */
+    private record FilePosition(FileRegion region, OptionalLong record) {}
+
+    private static final Pattern RECORD = Pattern.compile("record (\\d{1,18})");
+
+    private static final Key<ServerSelector> SERVERS =
+            Key.optional("servers", CommonParsers.SELECTOR, "Which servers; default minority.");
+    private static final Key<FileKind> FILE =
+            Key.required("file", NodeParsers.choice("kind of file", FileKind.class), "Which files.");
+    private static final Key<Integer> BITS =
+            Key.optional("bits", NodeParsers.intRange(1, 1_000_000), "Per file; default 2.");
+    private static final Key<FilePosition> WHERE = Key.optional(
+            "where",
+            NodeParsers.parsed(DiskActionParser::parsePosition, "random", "head", "tail", "record 3"),
+            "Default random.");
+    private static final Key<Long> BYTES = Key.optional("bytes", CommonParsers.SIZE, "How much is cut off.");
+    private static final Key<Boolean> ZIPF =
+            Key.optional("zipf", NodeParsers.yesNo(), "A Zipf-distributed part is cut off; the default.");
+    private static final Key<Long> CHUNK = Key.optional("chunk", CommonParsers.SIZE, "Default 4KiB.");
+    private static final Key<Double> PROBABILITY = Key.optional("probability", CommonParsers.FRACTION, "Default 0.5.");
+    private static final Key<Integer> WRITES = Key.optional("writes", NodeParsers.intRange(1, 1_000_000), "Default 1.");
+    private static final Key<Integer> COUNT = Key.optional("count", NodeParsers.intRange(1, 1_000_000), "Default 1.");
+    private static final Key<DiskOperation> OPERATION =
+            Key.required("op", NodeParsers.choice("operation", DiskOperation.class), "What fails.");
+    private static final Key<Double> FACTOR =
+            Key.optional("factor", NodeParsers.doubleRange(1, 1_000_000), "Times slower; default 100.");
+
+    static final List<Key<? extends Action>> ALL = List.of(
+            diskFault("flip bits", "Bits change.", DiskActionParser::flipBits, FILE, BITS, WHERE),
+            diskFault("truncate", "The end is gone.", DiskActionParser::truncate, FILE, BYTES, ZIPF),
+            diskFault("tear tail", "Half of the last record.", f -> new Action.TearTail(servers(f), f.get(FILE)), FILE),
+            diskFault("stale chunks", "Chunks go back.", DiskActionParser::staleChunks, FILE, CHUNK, PROBABILITY),
+            diskFault(
+                    "misdirect",
+                    "A write lands elsewhere.",
+                    f -> new Action.Misdirect(servers(f), f.get(FILE), f.get(WRITES, 1)),
+                    FILE,
+                    WRITES),
+            diskFault(
+                    "lose fsync",
+                    "A sync does nothing.",
+                    f -> new Action.LoseFsync(servers(f), f.get(FILE), f.get(COUNT, 1)),
+                    FILE,
+                    COUNT),
+            diskFault(
+                    "fill disk",
+                    "No space left; then room again, and a restart.",
+                    f -> new Action.FillDisk(servers(f))),
+            diskFault(
+                    "io error",
+                    "An operation fails.",
+                    f -> new Action.IoError(servers(f), f.get(FILE), f.get(OPERATION), f.get(COUNT, 1)),
+                    FILE,
+                    OPERATION,
+                    COUNT),
+            diskFault("slow disk", "Takes longer.", DiskActionParser::slowDisk, FACTOR, NetworkSpecParser.LATENCY),
+            Key.optional(
+                    "budget",
+                    NodeParsers.map(NetworkSpecParser.BUDGET_KEYWORD, budget -> (Action) new Action.SetBudget(budget)),
+                    "Whether the last good copy may be hit."));
+
+    private DiskActionParser() {}
+
+    private static Key<Action> diskFault(
+            String keyword, String description, Function<ParsedFields, Action> factory, Key<?>... extraKeys) {
+        MapParser<Action> parser = ActionKeys.targetedParser(SERVERS, factory, extraKeys);
+        return Key.optional(keyword, parser.hint("target", "here it is called 'servers'"), description);
+    }
+
+    private static ServerSelector servers(ParsedFields f) {
+        return f.get(SERVERS, new ServerSelector.Minority());
+    }
+
+    private static FilePosition parsePosition(String text) {
+        for (FileRegion region : List.of(FileRegion.RANDOM, FileRegion.HEAD, FileRegion.TAIL)) {
+            if (text.equals(region.keyword())) {
+                return new FilePosition(region, OptionalLong.empty());
+            }
+        }
+        var matcher = RECORD.matcher(text);
+        if (!matcher.matches()) {
+            throw new SyntaxException(0, "bad place '" + text + "' (random, head, tail, or record 3)");
+        }
+        return new FilePosition(FileRegion.RECORD, OptionalLong.of(Long.parseLong(matcher.group(1))));
+    }
+
+    private static Action flipBits(ParsedFields f) {
+        FilePosition position = f.get(WHERE, new FilePosition(FileRegion.RANDOM, OptionalLong.empty()));
+        return new Action.FlipBits(servers(f), f.get(FILE), f.get(BITS, 2), position.region(), position.record());
+    }
+
+    private static Action truncate(ParsedFields f) {
+        f.requireExclusive(BYTES, ZIPF, "");
+        return new Action.Truncate(servers(f), f.get(FILE), TopologyParser.optionalLong(f, BYTES));
+    }
+
+    private static Action staleChunks(ParsedFields f) {
+        return new Action.StaleChunks(servers(f), f.get(FILE), f.get(CHUNK, 4096L), f.get(PROBABILITY, 0.5));
+    }
+
+    private static Action slowDisk(ParsedFields f) {
+        f.requireExclusive(FACTOR, NetworkSpecParser.LATENCY, "");
+        return new Action.SlowDisk(servers(f), f.get(FACTOR, 100.0), f.find(NetworkSpecParser.LATENCY));
+    }
+}

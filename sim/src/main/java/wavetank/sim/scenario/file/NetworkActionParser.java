@@ -1,0 +1,271 @@
+package wavetank.sim.scenario.file;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.FaultOptions.Direction;
+import wavetank.sim.scenario.FaultOptions.MessageKind;
+import wavetank.sim.scenario.FaultOptions.PartitionMode;
+import wavetank.sim.scenario.FaultOptions.PartitionShape;
+import wavetank.sim.scenario.HealTarget;
+import wavetank.sim.scenario.LinkSelector;
+import wavetank.sim.scenario.PartitionLayout;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.phrase.SelectorParser;
+import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NameKind;
+import wavetank.sim.scenario.yaml.NodeParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.NodeSchema;
+import wavetank.sim.scenario.yaml.ParsedFields;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/** Network faults. */
+final class NetworkActionParser {
+    private static final Pattern LINK = Pattern.compile("(.+?)\\s*(<->|->)\\s*(.+)");
+    private static final Pattern FAULT = Pattern.compile("F\\d+");
+
+    private static final NodeParser<PartitionLayout> LAYOUT = NodeParsers.of(
+            NetworkActionParser::parseLayout,
+            new NodeSchema.AnyOf(List.of(
+                    new NodeSchema.Text(
+                            List.of(),
+                            List.of("one", "majority", "halves", "bridge", "majorities-ring", "leader of X")),
+                    new NodeSchema.ListOf(CommonParsers.SELECTOR.schema()))));
+    private static final Key<PartitionLayout> GROUPS =
+            Key.required("groups", LAYOUT, "Who is with whom; the rest form one more group.");
+    private static final Key<Direction> DIRECTION =
+            Key.optional("direction", NodeParsers.choice("direction", Direction.class), "Default both.");
+    private static final Key<PartitionMode> MODE =
+            Key.optional("mode", NodeParsers.choice("mode", PartitionMode.class), "Default blackhole.");
+    private static final Key<Boolean> CLIENTS = Key.optional(
+            "clients", NodeParsers.choice("clients", Map.of("keep", true)), "keep: clients still reach it.");
+
+    private static final Key<List<String>> CLUSTERS =
+            Key.required("target", NodeParsers.list(CommonParsers.nameReference(NameKind.CLUSTER)), "Two clusters.");
+
+    private static final Key<ServerSelector> SLOW_TARGET =
+            Key.optional("target", CommonParsers.SELECTOR, "All links of these servers.");
+    private static final Key<LinkSelector.Single> SLOW_LINK = Key.optional(
+            "link",
+            NodeParsers.of(
+                    NetworkActionParser::parseLink, new NodeSchema.Text(List.of(), List.of("n1 -> n3", "n1 <-> n3"))),
+            "One link, or both directions of it.");
+    private static final Key<Long> OVER = Key.optional("over", CommonParsers.POSITIVE_DURATION, "Default 5s.");
+
+    private static final Key<List<MessageKind>> MESSAGES = Key.required(
+            "messages",
+            NodeParsers.oneOrMore(NodeParsers.choice("kind of message", MessageKind.class)),
+            "Which are dropped.");
+    private static final Key<ServerSelector> FROM =
+            Key.optional("from", CommonParsers.SELECTOR, "Who sends; default all.");
+    private static final Key<ServerSelector> TO =
+            Key.optional("to", CommonParsers.SELECTOR, "Who would get them; default all.");
+    private static final Key<Double> PROBABILITY = Key.optional("probability", CommonParsers.FRACTION, "Default 1.");
+
+    private static final Key<HealTarget> HEAL_TARGET = Key.required(
+            "target",
+            NodeParsers.of(
+                    NetworkActionParser::parseHealTarget, new NodeSchema.Text(List.of(), List.of("all", "F1", "n1"))),
+            "All, a fault, or servers.");
+
+    static final List<Key<? extends Action>> ALL = List.of(
+            Key.optional(
+                    "partition",
+                    withHints(MapParser.of(
+                                    f -> new Action.Partition(f.get(GROUPS), direction(f), mode(f)),
+                                    GROUPS,
+                                    DIRECTION,
+                                    MODE)
+                            .withShorthand(GROUPS)
+                            .hint("target", "here it is called 'groups'")),
+                    "Groups of servers lose each other."),
+            ActionKeys.serverAction(
+                    "isolate",
+                    "Loses everybody.",
+                    f -> new Action.Isolate(f.get(ActionKeys.TARGET), direction(f), mode(f), f.get(CLIENTS, false)),
+                    DIRECTION,
+                    MODE,
+                    CLIENTS),
+            Key.optional(
+                    "cut gateway",
+                    withHints(MapParser.of(NetworkActionParser::cutGateway, CLUSTERS, DIRECTION)
+                            .withShorthand(CLUSTERS)),
+                    "Two clusters lose each other."),
+            Key.optional(
+                    "slow",
+                    withHints(MapParser.of(
+                                    NetworkActionParser::slow,
+                                    SLOW_TARGET,
+                                    SLOW_LINK,
+                                    NetworkSpecParser.LATENCY,
+                                    NetworkSpecParser.BANDWIDTH,
+                                    NetworkSpecParser.LOSS)
+                            .withShorthand(SLOW_TARGET)),
+                    "Links get other parameters."),
+            ActionKeys.serverAction("clog", "Links stall.", f -> new Action.Clog(f.get(ActionKeys.TARGET))),
+            ActionKeys.serverAction(
+                    "swizzle",
+                    "Links stall one by one.",
+                    f -> new Action.Swizzle(f.get(ActionKeys.TARGET), f.get(OVER, 5 * Micros.SECOND)),
+                    OVER),
+            Key.optional(
+                    "drop",
+                    withHints(MapParser.of(NetworkActionParser::drop, MESSAGES, FROM, TO, PROBABILITY)
+                            .withShorthand(MESSAGES)),
+                    "Messages vanish."),
+            Key.optional(
+                    "heal",
+                    withHints(MapParser.<Action>of(f -> new Action.Heal(f.get(HEAL_TARGET)), HEAL_TARGET)
+                            .withShorthand(HEAL_TARGET)),
+                    "Removes network faults."));
+
+    private NetworkActionParser() {}
+
+    private static <T> MapParser<T> withHints(MapParser<T> parser) {
+        return ActionKeys.withHints(parser);
+    }
+
+    private static Direction direction(ParsedFields f) {
+        return f.get(DIRECTION, Direction.BOTH);
+    }
+
+    private static PartitionMode mode(ParsedFields f) {
+        return f.get(MODE, PartitionMode.BLACKHOLE);
+    }
+
+    private static PartitionLayout parseLayout(YamlNode value) {
+        if (value.isList()) {
+            return parseGroups(value);
+        }
+        for (PartitionShape shape : PartitionShape.values()) {
+            if (value.isScalar() && value.text().equals(shape.keyword())) {
+                return new PartitionLayout.Named(shape);
+            }
+        }
+        if (value.isScalar()) {
+            suggestShape(value);
+        }
+        return new PartitionLayout.Separated(CommonParsers.SELECTOR.parse(value));
+    }
+
+    private static void suggestShape(YamlNode value) {
+        String text = value.text();
+        String suggestion = SpellingSuggester.didYouMean(
+                text,
+                Arrays.stream(PartitionShape.values())
+                        .map(PartitionShape::keyword)
+                        .toList());
+        value.context()
+                .defer(
+                        value.location(),
+                        s -> ReferenceChecker.problemIf(
+                                !suggestion.isEmpty() && !value.context().isDeclared(NameKind.SERVER, text),
+                                "unknown partition '" + text + "'" + suggestion));
+    }
+
+    private static PartitionLayout parseGroups(YamlNode value) {
+        List<ServerSelector> groups =
+                value.list().stream().map(CommonParsers.SELECTOR::parse).toList();
+        if (groups.isEmpty()) {
+            throw value.error("a partition needs groups: [[n1], [n2, n3]]");
+        }
+        Set<String> seen = new LinkedHashSet<>();
+        for (ServerSelector group : groups) {
+            for (String server : names(group)) {
+                if (!seen.add(server)) {
+                    throw value.error("server '" + server + "' is in two groups");
+                }
+            }
+        }
+        return new PartitionLayout.Groups(groups);
+    }
+
+    private static List<String> names(ServerSelector group) {
+        if (group instanceof ServerSelector.Server server) {
+            return List.of(server.name());
+        }
+        if (group instanceof ServerSelector.Union union) {
+            return union.members().stream().flatMap(m -> names(m).stream()).toList();
+        }
+        return List.of();
+    }
+
+    private static Action cutGateway(ParsedFields f) {
+        List<String> clusters = f.get(CLUSTERS);
+        if (clusters.size() != 2 || clusters.get(0).equals(clusters.get(1))) {
+            throw f.error(CLUSTERS, "a gateway is between two clusters: [c1, c2]");
+        }
+        return new Action.CutGateway(clusters.get(0), clusters.get(1), direction(f));
+    }
+
+    private static LinkSelector.Single parseLink(YamlNode value) {
+        Matcher link = LINK.matcher(value.text().strip());
+        if (!link.matches()) {
+            throw value.error("bad link '" + value.text() + "' (n1 -> n3 for one direction, n1 <-> n3 for both)");
+        }
+        ServerSelector from = value.parse(text -> parseEndpoint(link, 1));
+        ServerSelector to = value.parse(text -> parseEndpoint(link, 3));
+        ReferenceChecker references = ReferenceChecker.forNode(value);
+        references.checkSelector(from);
+        references.checkSelector(to);
+        return new LinkSelector.Single(from, to, link.group(2).equals("<->"));
+    }
+
+    private static ServerSelector parseEndpoint(Matcher link, int group) {
+        try {
+            return SelectorParser.parse(link.group(group));
+        } catch (SyntaxException e) {
+            throw e.shiftedBy(link.start(group));
+        }
+    }
+
+    private static Action slow(ParsedFields f) {
+        f.requireExclusive(SLOW_TARGET, SLOW_LINK, "");
+        if (!f.has(SLOW_TARGET) && !f.has(SLOW_LINK)) {
+            throw f.node().error("'target' or 'link' is missing: {link: n1 -> n3, latency: 200ms}");
+        }
+        if (!f.has(NetworkSpecParser.LATENCY)
+                && !f.has(NetworkSpecParser.BANDWIDTH)
+                && !f.has(NetworkSpecParser.LOSS)) {
+            throw f.node().error("slow needs latency, bandwidth or loss: {target: n1, latency: 200ms}");
+        }
+        LinkSelector links = f.find(SLOW_TARGET)
+                .<LinkSelector>map(LinkSelector.OfServers::new)
+                .orElseGet(() -> f.get(SLOW_LINK));
+        return new Action.Slow(
+                links,
+                f.find(NetworkSpecParser.LATENCY),
+                TopologyParser.optionalLong(f, NetworkSpecParser.BANDWIDTH),
+                NetworkSpecParser.optionalDouble(f, NetworkSpecParser.LOSS));
+    }
+
+    private static Action drop(ParsedFields f) {
+        Set<MessageKind> requested = new LinkedHashSet<>(f.get(MESSAGES));
+        List<MessageKind> kinds = new ArrayList<>(Arrays.asList(MessageKind.values()));
+        kinds.retainAll(requested);
+        ServerSelector all = new ServerSelector.All();
+        return new Action.Drop(kinds, f.get(FROM, all), f.get(TO, all), f.get(PROBABILITY, 1.0));
+    }
+
+    private static HealTarget parseHealTarget(YamlNode value) {
+        if (value.isScalar() && value.text().equals("all")) {
+            return new HealTarget.All();
+        }
+        if (value.isScalar() && FAULT.matcher(value.text()).matches()) {
+            ReferenceChecker.forNode(value).checkFault(value.text());
+            return new HealTarget.Fault(value.text());
+        }
+        return new HealTarget.Servers(CommonParsers.SELECTOR.parse(value));
+    }
+}

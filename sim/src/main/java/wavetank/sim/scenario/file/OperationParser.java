@@ -1,0 +1,109 @@
+package wavetank.sim.scenario.file;
+
+import java.util.List;
+import java.util.Optional;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.TextTemplate;
+import wavetank.sim.scenario.phrase.NameParser;
+import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NameKind;
+import wavetank.sim.scenario.yaml.NodeParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.NodeSchema;
+import wavetank.sim.scenario.yaml.ParsedFields;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/** What operators and clients do. */
+final class OperationParser {
+    /** What {@code explain} can be asked. */
+    private static final List<String> EXPLAIN_TOPICS =
+            List.of("placement", "leader", "lag", "quorum", "peer-remove", "step", "violation");
+
+    /** Who always exists, in the system account. */
+    private static final String ADMIN = "admin";
+
+    private static final Key<TextTemplate> SUBJECT =
+            Key.required("subject", CommonParsers.TEMPLATE, "Subject of the request.");
+    private static final Key<TextTemplate> BODY = Key.optional(
+            "body",
+            NodeParsers.of(OperationParser::body, new NodeSchema.Any()),
+            "Body of the request: JSON as a text, or what becomes JSON.");
+    private static final Key<String> AS =
+            Key.optional("as", NodeParsers.text("app", ADMIN), "User; default as of commands.");
+
+    private static final NodeParser<Optional<String>> WORKLOAD =
+            NodeParsers.of(OperationParser::workload, new NodeSchema.Text(List.of(), List.of("all")));
+
+    static final List<Key<? extends Action>> ALL = List.of(
+            Key.optional(
+                    "step-down",
+                    NodeParsers.of(
+                            OperationParser::stepDown, new NodeSchema.Text(List.of(), List.of("ORDERS", "meta"))),
+                    "A leader is asked to hand over; nobody waits."),
+            Key.optional(
+                    "run", NodeParsers.map(CommonParsers.COMMAND, Action.Run::new), "A command that must succeed."),
+            Key.optional(
+                    "show",
+                    NodeParsers.map(CommonParsers.COMMAND, Action.Show::new),
+                    "A command whose output is shown."),
+            Key.optional("api", MapParser.of(OperationParser::api, SUBJECT, BODY, AS), "A raw request."),
+            Key.optional(
+                    "explain",
+                    NodeParsers.of(
+                            OperationParser::explain,
+                            new NodeSchema.Text(List.of(), List.of("placement X", "leader X"))),
+                    "A question to the simulator."),
+            Key.optional("start workload", NodeParsers.map(WORKLOAD, Action.StartWorkload::new), "Name or all."),
+            Key.optional("stop workload", NodeParsers.map(WORKLOAD, Action.StopWorkload::new), "Name or all."),
+            Key.optional("mark", NodeParsers.map(NodeParsers.text(), Action.Mark::new), "A line in the output."),
+            Key.optional("wait", NodeParsers.map(CommonParsers.DURATION, Action.Wait::new), "Time passes."));
+
+    private OperationParser() {}
+
+    private static Action stepDown(YamlNode value) {
+        GroupRef group = value.parse(NameParser::group);
+        ReferenceChecker.forNode(value).checkGroup(group);
+        return new Action.StepDown(group);
+    }
+
+    private static Action api(ParsedFields f) {
+        if (f.get(SUBJECT).text().isBlank()) {
+            throw f.error(SUBJECT, "a request needs a subject, such as $JS.API.INFO");
+        }
+        f.find(AS).filter(user -> !user.equals(ADMIN)).ifPresent(user -> f.context()
+                .defer(f.nodeOf(AS).location(), s -> AccountParser.checkUser(s.accounts(), user)));
+        return new Action.Api(f.get(SUBJECT), f.get(BODY, TextTemplate.literal("")), f.find(AS));
+    }
+
+    private static TextTemplate body(YamlNode value) {
+        String json = value.isScalar() ? value.text() : YamlToJson.convert(value);
+        TextTemplate template = value.isScalar()
+                ? value.parse(CommonParsers.templateParser(value)::parse)
+                : CommonParsers.templateParser(value).parse(json);
+        ReferenceChecker.forNode(value).checkTemplate(template);
+        return template;
+    }
+
+    private static Action explain(YamlNode value) {
+        List<TextTemplate> words = CommonParsers.ARGUMENTS.parse(value);
+        String topic = words.isEmpty() ? "" : words.get(0).text();
+        if (!EXPLAIN_TOPICS.contains(topic)) {
+            String suggestion = SpellingSuggester.didYouMean(topic, EXPLAIN_TOPICS);
+            throw value.error("unknown question '" + topic + "'"
+                    + (suggestion.isEmpty() ? " (known: " + String.join(", ", EXPLAIN_TOPICS) + ")" : suggestion));
+        }
+        return new Action.Explain(CommonParsers.TEMPLATE.parse(value), words);
+    }
+
+    private static Optional<String> workload(YamlNode value) {
+        String name = value.text();
+        if (name.equals("all")) {
+            return Optional.empty();
+        }
+        value.context().requireDeclared(NameKind.WORKLOAD, name, value.location());
+        return Optional.of(name);
+    }
+}

@@ -1,0 +1,284 @@
+package wavetank.sim.scenario.file;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.Condition;
+import wavetank.sim.scenario.Expectation;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.TextTemplate;
+import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.scenario.Trigger;
+import wavetank.sim.scenario.phrase.SelectorParser;
+import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.scenario.yaml.NameKind;
+import wavetank.sim.scenario.yaml.ParseContext;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/** Notes the names that a sentence uses, to be checked when the whole file is known. */
+final class ReferenceChecker {
+    /** Brings streams whose names only the backup has. */
+    private static final String RESTORE = " restore ";
+
+    private final ParseContext context;
+    private final Function<String, SourceLocation> locator;
+
+    /** {@code locator}: where in the file a name of the sentence stands. */
+    ReferenceChecker(ParseContext context, Function<String, SourceLocation> locator) {
+        this.context = context;
+        this.locator = locator;
+    }
+
+    static ReferenceChecker forNode(YamlNode value) {
+        return new ReferenceChecker(value.context(), value::locationOf);
+    }
+
+    void checkSelector(ServerSelector selector) {
+        if (selector instanceof ServerSelector.Server server) {
+            checkServer(server.name());
+        } else if (selector instanceof ServerSelector.Union union) {
+            union.members().forEach(this::checkSelector);
+        } else if (selector instanceof ServerSelector.AnyOf any) {
+            any.members().forEach(this::checkSelector);
+        } else if (selector instanceof ServerSelector.AllBut but) {
+            checkSelector(but.excluded());
+        } else if (selector instanceof ServerSelector.LeaderOf leader) {
+            checkGroup(leader.group());
+        } else if (selector instanceof ServerSelector.OneFollowerOf follower) {
+            checkGroup(follower.group());
+        } else if (selector instanceof ServerSelector.FollowersOf followers) {
+            checkGroup(followers.group());
+        } else if (selector instanceof ServerSelector.ReplicasOf replicas) {
+            checkGroup(replicas.group());
+        } else if (selector instanceof ServerSelector.NonReplicasOf nonReplicas) {
+            checkGroup(nonReplicas.group());
+        } else if (selector instanceof ServerSelector.InCluster forNode) {
+            checkReference(NameKind.CLUSTER, forNode.cluster());
+        } else if (selector instanceof ServerSelector.Tagged tagged) {
+            checkTag(tagged.tag());
+        } else if (selector instanceof ServerSelector.Labeled named) {
+            checkLabel(named.name());
+        } else if (selector instanceof ServerSelector.ThatServer) {
+            checkThatServer();
+        }
+    }
+
+    void checkGroup(GroupRef group) {
+        if (group instanceof GroupRef.Stream stream) {
+            checkAsset(NameKind.STREAM, stream.name(), stream.name());
+        } else if (group instanceof GroupRef.Consumer consumer) {
+            checkAsset(NameKind.STREAM, consumer.stream(), consumer.stream());
+            checkAsset(NameKind.CONSUMER, consumer.text(), consumer.name());
+        }
+    }
+
+    void checkStream(String name) {
+        checkAsset(NameKind.STREAM, name, name);
+    }
+
+    void checkCondition(Condition condition) {
+        if (condition instanceof Condition.And and) {
+            and.parts().forEach(this::checkCondition);
+        } else if (condition instanceof Condition.HasLeader c) {
+            checkGroup(c.group());
+        } else if (condition instanceof Condition.HasNoLeader c) {
+            checkGroup(c.group());
+        } else if (condition instanceof Condition.LeaderIs c) {
+            checkGroup(c.group());
+            checkSelector(c.server());
+        } else if (condition instanceof Condition.LeaderChanged c) {
+            checkGroup(c.group());
+        } else if (condition instanceof Condition.IsCurrent c) {
+            checkGroup(c.group());
+        } else if (condition instanceof Condition.ReplicaLags c) {
+            checkSelector(c.server());
+            checkGroup(c.group());
+        } else if (condition instanceof Condition.HasReplicas c) {
+            checkGroup(c.group());
+        } else if (condition instanceof Condition.HoldsReplicas c) {
+            checkSelector(c.servers());
+        } else if (condition instanceof Condition.IsOnline c) {
+            checkSelector(c.servers());
+        } else if (condition instanceof Condition.IsOffline c) {
+            checkSelector(c.server());
+        } else if (condition instanceof Condition.HasMessages c) {
+            checkStream(c.stream());
+        }
+    }
+
+    void checkExpectation(Expectation expectation) {
+        if (expectation instanceof Expectation.Holds e) {
+            checkCondition(e.condition());
+        } else if (expectation instanceof Expectation.LostOnlyBefore e) {
+            checkFault(e.fault());
+        } else if (expectation instanceof Expectation.LeaderChanges e) {
+            checkGroup(e.group());
+        } else if (expectation instanceof Expectation.NewLeaderWithin e) {
+            checkGroup(e.group());
+        } else if (expectation instanceof Expectation.ReplicasEqual e) {
+            checkStream(e.stream());
+        } else if (expectation instanceof Expectation.AckedBy e) {
+            checkSelector(e.servers());
+            checkFault(e.fault());
+        } else if (expectation instanceof Expectation.OutputContains e) {
+            checkTemplate(e.text());
+        } else if (expectation instanceof Expectation.CommandFails e) {
+            e.text().ifPresent(this::checkTemplate);
+        } else if (expectation instanceof Expectation.InSeeds e) {
+            checkExpectation(e.expectation());
+            SourceLocation location = locator.apply("% of seeds");
+            context.defer(
+                    location,
+                    s -> problemIf(
+                            !s.seeds().isMultiple(), "'% of seeds' needs several seeds, such as 'seed: 1..100'"));
+        }
+    }
+
+    void checkTemplate(TextTemplate template) {
+        for (TextTemplate.Part part : template.parts()) {
+            if (part instanceof TextTemplate.Placeholder placeholder) {
+                checkSelector(placeholder.selector());
+            }
+        }
+    }
+
+    private void checkServer(String name) {
+        context.defer(
+                locator.apply(name), s -> problemIf(!context.isDeclared(NameKind.SERVER, name), unknownServer(name)));
+    }
+
+    private String unknownServer(String name) {
+        String unknown = context.unknownNameMessage(NameKind.SERVER, name);
+        Optional<String> suggestion = Optional.of("$" + name)
+                .filter(label -> context.labels().contains(name))
+                .or(() -> Optional.of("cluster " + name).filter(c -> context.isDeclared(NameKind.CLUSTER, name)))
+                .or(() -> SelectorParser.exampleStartingWith(name))
+                .or(() -> SpellingSuggester.nearest(name, SelectorParser.keywords()));
+        return suggestion
+                .map(f -> "unknown server '" + name + "' (did you mean '" + f + "'?)")
+                .orElse(unknown);
+    }
+
+    private void checkReference(NameKind kind, String name) {
+        context.requireDeclared(kind, name, locator.apply(name));
+    }
+
+    /** A stream or consumer may also be made by a command, so one that a command names is let through. */
+    private void checkAsset(NameKind kind, String name, String displayName) {
+        context.defer(
+                locator.apply(displayName),
+                s -> problemIf(
+                        !context.isDeclared(kind, name) && !isNamedInCommand(s, displayName),
+                        context.unknownNameMessage(kind, name)));
+    }
+
+    private static boolean isNamedInCommand(Scenario scenario, String name) {
+        return commandTexts(scenario).stream().anyMatch(text -> text.contains(name) || text.contains(RESTORE));
+    }
+
+    /** What the timeline says to the cluster. */
+    static List<String> commandTexts(Scenario scenario) {
+        return scenario.timeline().stream()
+                .flatMap(entry -> entry.action().stream())
+                .map(ReferenceChecker::commandText)
+                .filter(text -> !text.isEmpty())
+                .toList();
+    }
+
+    private static String commandText(Action action) {
+        if (action instanceof Action.Run run) {
+            return run.command().text();
+        }
+        return action instanceof Action.Api api
+                ? api.requestSubject().text() + " " + api.body().text()
+                : "";
+    }
+
+    private void checkTag(String tag) {
+        context.defer(
+                locator.apply(tag),
+                s -> problemIf(
+                        s.topology().servers().stream().noneMatch(server -> hasTag(server.tags(), tag))
+                                && !addsTag(s, tag),
+                        "no server has the tag '" + tag + "'"));
+    }
+
+    /** NATS: tags are compared without case. */
+    private static boolean hasTag(List<String> tags, String tag) {
+        return tags.stream().anyMatch(tag::equalsIgnoreCase);
+    }
+
+    private static boolean addsTag(Scenario scenario, String tag) {
+        return scenario.timeline().stream()
+                .anyMatch(entry ->
+                        entry.action().orElse(null) instanceof Action.AddServer add && hasTag(add.tags(), tag));
+    }
+
+    private void checkLabel(String name) {
+        SourceLocation location = locator.apply(name);
+        context.defer(location, s -> {
+            if (!context.labels().contains(name)) {
+                String suggestion = SpellingSuggester.didYouMean(name, context.labels());
+                return Optional.of("unknown name '$" + name + "'"
+                        + (suggestion.isEmpty() ? " (an entry gives it with 'as: " + name + "')" : suggestion));
+            }
+            boolean known = isPrecededBy(s, location, entry -> entry.as().equals(Optional.of(name)));
+            return problemIf(!known, "'$" + name + "' is used before an entry gives it with 'as: " + name + "'");
+        });
+    }
+
+    private void checkThatServer() {
+        SourceLocation location = locator.apply("that server");
+        context.defer(
+                location,
+                s -> problemIf(
+                        !isPrecededBy(s, location, entry -> TimelineParser.selectsServers(entry.action())),
+                        "'that server' needs an action before it that chooses servers"));
+    }
+
+    /**
+     * Whether such an entry comes before the place. What stands outside the timeline looks back on all of it; the expectations of an
+     * entry know what its own action did.
+     */
+    private boolean isPrecededBy(Scenario scenario, SourceLocation location, Predicate<TimelineEntry> predicate) {
+        Optional<ParseContext.Span> enclosing = context.entrySpans().stream()
+                .filter(span -> span.contains(location))
+                .findFirst();
+        return scenario.timeline().stream()
+                .filter(predicate)
+                .anyMatch(entry -> enclosing.isEmpty()
+                        || entry.location().compareTo(enclosing.get().start()) < 0
+                        || (entry.location().equals(enclosing.get().start()) && isInExpect(entry, location)));
+    }
+
+    private static boolean isInExpect(TimelineEntry entry, SourceLocation location) {
+        return !entry.expect().isEmpty() && entry.expect().get(0).location().compareTo(location) <= 0;
+    }
+
+    void checkFault(String id) {
+        context.defer(locator.apply(id), s -> {
+            long faults = s.timeline().stream()
+                    .filter(entry -> entry.action().orElse(null) instanceof Action.Fault)
+                    .count();
+            boolean isUnbounded = s.nemesis().isPresent()
+                    || !s.faults().isEmpty()
+                    || s.timeline().stream().anyMatch(entry -> entry.trigger() instanceof Trigger.Every);
+            boolean known = isUnbounded || (id.length() <= 9 && isWithinCount(id, faults));
+            return problemIf(!known, "there is no fault " + id + " (the timeline applies " + faults + ")");
+        });
+    }
+
+    private static boolean isWithinCount(String id, long faults) {
+        long number = Long.parseLong(id.substring(1));
+        return number >= 1 && number <= faults;
+    }
+
+    static Optional<String> problemIf(boolean invalid, String problem) {
+        return invalid ? Optional.of(problem) : Optional.empty();
+    }
+}

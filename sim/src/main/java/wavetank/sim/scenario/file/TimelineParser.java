@@ -1,0 +1,241 @@
+package wavetank.sim.scenario.file;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.Condition;
+import wavetank.sim.scenario.DeclaredExpectation;
+import wavetank.sim.scenario.Expectation;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.TextTemplate;
+import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.scenario.Trigger;
+import wavetank.sim.scenario.phrase.NameParser;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NodeParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.NodeSchema;
+import wavetank.sim.scenario.yaml.ParsedFields;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/** The timeline: entries of one moment, at most one action, and what goes with it. */
+final class TimelineParser {
+    private static final Key<Long> AT = Key.optional("at", CommonParsers.DURATION, "Time after t0.");
+    private static final Key<Long> AFTER =
+            Key.optional("after", CommonParsers.DURATION, "Time after the end of the previous entry.");
+    private static final Key<Condition> WHEN = Key.optional("when", CommonParsers.CONDITION, "As soon as this holds.");
+    private static final Key<Long> WITHIN =
+            Key.optional("within", CommonParsers.POSITIVE_DURATION, "How long 'when' may take; default 60s.");
+    private static final Key<Long> EVERY = Key.optional("every", CommonParsers.POSITIVE_DURATION, "Again and again.");
+    private static final Key<Long> FOR =
+            Key.optional("for", CommonParsers.POSITIVE_DURATION, "After which the fault is undone.");
+    private static final Key<ServerSelector> VIA =
+            Key.optional("via", CommonParsers.SELECTOR, "The server a command goes through.");
+    private static final Key<List<TextTemplate>> ANSWERS =
+            Key.optional("answers", NodeParsers.oneOrMore(answer()), "Answers to the prompts of a command.");
+    private static final Key<List<DeclaredExpectation>> EXPECT =
+            Key.optional("expect", VerificationParser.ENTRY_EXPECT, "Checked right after the action.");
+    private static final Key<String> AS =
+            Key.optional("as", NodeParsers.parsed(NameParser::label, "victim"), "Name for the chosen servers.");
+    private static final Key<String> NOTE = Key.optional("note", NodeParsers.text(), "Words for the reader.");
+
+    /** What stands beside an action. */
+    static final List<Key<?>> ENTRY_OPTIONS =
+            List.of(AT, AFTER, WHEN, WITHIN, EVERY, FOR, VIA, ANSWERS, EXPECT, AS, NOTE);
+
+    private static final List<Key<?>> TRIGGER_KEYS = List.of(AT, AFTER, WHEN, EVERY);
+    static final MapParser<TimelineEntry> ENTRY = MapParser.of(TimelineParser::entry, entryKeys());
+
+    static final NodeParser<List<TimelineEntry>> TIMELINE =
+            NodeParsers.of(TimelineParser::timeline, new NodeSchema.ListOf(ENTRY.schema()));
+
+    /** Faults beside the timeline. */
+    static final NodeParser<List<TimelineEntry>> FAULTS =
+            NodeParsers.of(TimelineParser::faults, new NodeSchema.ListOf(ENTRY.schema()));
+
+    private TimelineParser() {}
+
+    private static List<Key<?>> entryKeys() {
+        List<Key<?>> keys = new ArrayList<>(TRIGGER_KEYS);
+        keys.add(WITHIN);
+        keys.addAll(ActionParser.ALL);
+        keys.addAll(List.of(FOR, VIA, ANSWERS, EXPECT, AS, NOTE));
+        return keys;
+    }
+
+    /** Any text, the empty one too: it takes the default. */
+    private static NodeParser<TextTemplate> answer() {
+        return NodeParsers.of(CommonParsers.TEMPLATE::parse, new NodeSchema.Text(List.of(), List.of()));
+    }
+
+    private static List<TimelineEntry> timeline(YamlNode value) {
+        List<TimelineEntry> entries = new ArrayList<>();
+        long earliest = 0;
+        for (YamlNode item : value.list()) {
+            TimelineEntry entry = ENTRY.parse(item);
+            if (entry.trigger() instanceof Trigger.At at && at.micros() < earliest) {
+                throw item.find(AT.name())
+                        .orElse(item)
+                        .error("time goes backwards: at " + DurationFormat.format(at.micros()) + " cannot come before "
+                                + DurationFormat.format(earliest));
+            }
+            earliest = earliestEnd(entry, earliest);
+            checkEnd(item, earliest);
+            entries.add(entry);
+        }
+        return entries;
+    }
+
+    private static List<TimelineEntry> faults(YamlNode value) {
+        value.context()
+                .defer(
+                        value.location(),
+                        scenario -> ReferenceChecker.problemIf(
+                                scenario.runForMicros().isEmpty(), "'faults' need 'run for': nothing waits for them"));
+        List<TimelineEntry> faults = new ArrayList<>();
+        long earliest = 0;
+        for (YamlNode item : value.list()) {
+            TimelineEntry entry = ENTRY.parse(item);
+            if (!(entry.trigger() instanceof Trigger.At at)) {
+                throw item.error("a fault beside the timeline has a time of its own: {at: 10s, kill: n1, for: 5s}");
+            }
+            if (!(entry.action().orElse(null) instanceof Action.Fault)) {
+                throw item.error("this is no fault: it belongs in the timeline");
+            }
+            if (at.micros() < earliest) {
+                throw item.error("time goes backwards: at " + DurationFormat.format(at.micros())
+                        + " cannot come before " + DurationFormat.format(earliest));
+            }
+            earliest = at.micros();
+            checkEnd(item, earliest);
+            faults.add(entry);
+        }
+        return faults;
+    }
+
+    /** An entry that waits for something may still make the run longer: nobody knows before. */
+    private static void checkEnd(YamlNode item, long earliest) {
+        item.context().defer(item.location(), scenario -> {
+            long end = scenario.runForMicros().orElse(Micros.NEVER);
+            return ReferenceChecker.problemIf(
+                    earliest > end,
+                    "this ends at " + DurationFormat.format(earliest)
+                            + " at the earliest, after the end of the run (run for: " + DurationFormat.format(end)
+                            + ")");
+        });
+    }
+
+    private static long earliestEnd(TimelineEntry entry, long earliest) {
+        long time = earliest;
+        if (entry.trigger() instanceof Trigger.Every) {
+            return time;
+        }
+        if (entry.trigger() instanceof Trigger.At at) {
+            time = at.micros();
+        } else if (entry.trigger() instanceof Trigger.After after) {
+            time += after.micros();
+        }
+        return entry.action().orElse(null) instanceof Action.Wait wait ? time + wait.micros() : time;
+    }
+
+    private static TimelineEntry entry(ParsedFields f) {
+        Trigger trigger = trigger(f);
+        Optional<Action> action = action(f);
+        if (action.isEmpty() && !(trigger instanceof Trigger.After) && !(trigger instanceof Trigger.OnCondition)) {
+            throw f.node().error("an entry needs an action, such as 'kill: n1'");
+        }
+        checkOptions(f, action);
+        Optional<Long> duration = f.find(FOR);
+        return new TimelineEntry(
+                f.node().location(),
+                trigger,
+                action,
+                duration.isPresent() ? OptionalLong.of(duration.get()) : OptionalLong.empty(),
+                f.find(VIA),
+                f.get(ANSWERS, List.of()),
+                f.get(EXPECT, List.of()),
+                f.find(AS),
+                f.find(NOTE));
+    }
+
+    private static Trigger trigger(ParsedFields f) {
+        for (int i = 0; i < TRIGGER_KEYS.size(); i++) {
+            for (int j = i + 1; j < TRIGGER_KEYS.size(); j++) {
+                f.requireExclusive(
+                        TRIGGER_KEYS.get(i),
+                        TRIGGER_KEYS.get(j),
+                        " (an entry has one moment; 'wait: 5s' is an entry, too)");
+            }
+        }
+        if (f.has(WITHIN) && !f.has(WHEN)) {
+            throw f.error(WITHIN, "'within' needs 'when'");
+        }
+        if (f.has(AT)) {
+            return new Trigger.At(f.get(AT));
+        }
+        if (f.has(AFTER)) {
+            return new Trigger.After(f.get(AFTER));
+        }
+        if (f.has(EVERY)) {
+            return new Trigger.Every(f.get(EVERY));
+        }
+        return f.has(WHEN)
+                ? new Trigger.OnCondition(f.get(WHEN), f.nodeOf(WHEN).text(), f.get(WITHIN, Micros.MINUTE))
+                : new Trigger.Next();
+    }
+
+    private static Optional<Action> action(ParsedFields f) {
+        Map<Key<? extends Action>, Action> found = new LinkedHashMap<>();
+        for (Key<? extends Action> key : ActionParser.ALL) {
+            f.find(key).ifPresent(action -> found.put(key, action));
+        }
+        if (found.size() > 1) {
+            List<Key<? extends Action>> ordered = found.keySet().stream()
+                    .sorted((a, b) -> f.location(a).compareTo(f.location(b)))
+                    .toList();
+            Key<?> second = ordered.get(1);
+            throw f.context()
+                    .error(
+                            f.location(second),
+                            "an entry has one action, this one has '"
+                                    + ordered.get(0).name() + "' and '" + second.name()
+                                    + "': give each an entry of its own");
+        }
+        return found.values().stream().findFirst();
+    }
+
+    private static void checkOptions(ParsedFields f, Optional<Action> action) {
+        boolean command = action.orElse(null) instanceof Action.Run || action.orElse(null) instanceof Action.Show;
+        boolean reversible = action.orElse(null) instanceof Action.Fault fault && fault.isReversible();
+        require(f, FOR, reversible, "goes with a fault that can be undone");
+        require(f, VIA, command || action.orElse(null) instanceof Action.Api, "goes with run, show or api");
+        require(f, ANSWERS, command, "goes with run or show");
+        require(f, AS, selectsServers(action), "goes with an action that chooses servers");
+        for (DeclaredExpectation expected : f.get(EXPECT, List.of())) {
+            if (expected.expectation() instanceof Expectation.CommandFails && !command) {
+                throw f.context().error(expected.location(), "'command fails' goes with run");
+            }
+        }
+    }
+
+    private static void require(ParsedFields f, Key<?> key, boolean allowed, String message) {
+        if (f.has(key) && !allowed) {
+            throw f.context().error(f.location(key), "'" + key.name() + "' " + message);
+        }
+    }
+
+    /** Whether {@code as} and {@code that server} have something to name. */
+    static boolean selectsServers(Optional<Action> action) {
+        return action.isPresent()
+                && (action.get() instanceof Action.ServerAction
+                        || action.get() instanceof Action.Partition
+                        || action.get() instanceof Action.Slow);
+    }
+}

@@ -1,0 +1,220 @@
+package wavetank.sim.scenario.file;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.sim.scenario.AllowedAnomaly;
+import wavetank.sim.scenario.CheckId;
+import wavetank.sim.scenario.CheckSettings;
+import wavetank.sim.scenario.DeclaredExpectation;
+import wavetank.sim.scenario.Expectation;
+import wavetank.sim.scenario.NemesisSpec;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.SettleSpec;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.phrase.ComparisonParser;
+import wavetank.sim.scenario.phrase.ExpectationParser;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.Numbers;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NodeParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.NodeSchema;
+import wavetank.sim.scenario.yaml.ParseContext;
+import wavetank.sim.scenario.yaml.ParsedFields;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/** Random faults, and what decides whether a run passes. */
+final class VerificationParser {
+    private static final Pattern BEFORE_END = Pattern.compile("\\s*(\\S+)\\s+before\\s+end\\s*");
+
+    private static final Key<List<NemesisSpec.FaultType>> FAULTS = Key.required(
+            "faults",
+            NodeParsers.oneOrMore(NodeParsers.choice("fault", NemesisSpec.FaultType.class)),
+            "What may happen.");
+    private static final Key<Long> EVERY = Key.optional("every", CommonParsers.POSITIVE_DURATION, "Default 5s.");
+    private static final Key<List<NemesisSpec.TargetScope>> TARGETS = Key.optional(
+            "targets",
+            NodeParsers.oneOrMore(NodeParsers.choice("target", NemesisSpec.TargetScope.class)),
+            "How many servers at a time.");
+    private static final Key<Long> QUIET =
+            Key.optional("quiet", CommonParsers.DURATION, "No fault before; default 10s.");
+    private static final Key<Long> STABLE =
+            Key.optional("stable", CommonParsers.POSITIVE_DURATION, "How long a set of faults is used; default 30s.");
+    private static final Key<Boolean> SWARM =
+            Key.optional("swarm", NodeParsers.yesNo(), "Other faults per seed; default yes.");
+    private static final Key<Integer> MAX_CONCURRENT =
+            Key.optional("most at once", NodeParsers.intRange(1, 1_000), "Servers with a fault; default 2.");
+    private static final Key<Long> RECOVER =
+            Key.optional("recover", CommonParsers.POSITIVE_DURATION, "After which a fault is undone; default 10s.");
+    private static final Key<NemesisSpec.Until> UNTIL = Key.optional(
+            "until",
+            NodeParsers.parsed(VerificationParser::parseUntil, "60s before end", "5m"),
+            "Default 60s before end.");
+    static final NodeParser<NemesisSpec> NEMESIS = MapParser.of(
+            VerificationParser::nemesis, FAULTS, EVERY, TARGETS, QUIET, STABLE, SWARM, MAX_CONCURRENT, RECOVER, UNTIL);
+
+    private static final Key<ServerSelector> CORE =
+            Key.optional("core", CommonParsers.SELECTOR, "Heal and check only these.");
+    private static final Key<ServerSelector> LEAVE_DOWN =
+            Key.optional("leave down", CommonParsers.SELECTOR, "Start all but these.");
+    static final NodeParser<SettleSpec> SETTLE = NodeParsers.mapOr(
+            MapParser.of(f -> new SettleSpec(true, f.find(CORE), f.find(LEAVE_DOWN)), CORE, LEAVE_DOWN),
+            NodeParsers.map(
+                    NodeParsers.yesNo(), enabled -> new SettleSpec(enabled, Optional.empty(), Optional.empty())));
+
+    private static final NodeParser<CheckId> CHECK = NodeParsers.of(VerificationParser::parseCheckId, checkIdSchema());
+    private static final Key<List<CheckId>> SKIP = Key.optional("skip", NodeParsers.oneOrMore(CHECK), "Switched off.");
+    private static final Key<Integer> CHECK_EVERY = Key.optional(
+            "every", NodeParsers.intRange(1, Integer.MAX_VALUE), "Costly checks at every so manieth event.");
+    private static final Key<Long> MINIMUM =
+            Key.optional("minimum", NodeParsers.longRange(0, Long.MAX_VALUE), "Acked publishes of a conclusive run.");
+    static final NodeParser<CheckSettings> CHECKS = MapParser.of(
+            f -> new CheckSettings(
+                    f.get(SKIP, List.of()), f.get(CHECK_EVERY, 1), TopologyParser.optionalLong(f, MINIMUM)),
+            SKIP,
+            CHECK_EVERY,
+            MINIMUM);
+
+    static final NodeParser<List<AllowedAnomaly>> ALLOW = NodeParsers.of(
+            VerificationParser::parseAllow,
+            new NodeSchema.AnyOf(List.of(CHECK.schema(), new NodeSchema.ListOf(CHECK.schema()), new NodeSchema.Any())));
+
+    /** Expectations of the whole run. */
+    static final NodeParser<List<DeclaredExpectation>> EXPECT =
+            NodeParsers.oneOrMore(NodeParsers.of(VerificationParser::parseRunExpectation, new NodeSchema.Any()));
+
+    /** Expectations of an entry. */
+    static final NodeParser<List<DeclaredExpectation>> ENTRY_EXPECT =
+            NodeParsers.oneOrMore(NodeParsers.of(VerificationParser::parseExpectation, new NodeSchema.Any()));
+
+    private VerificationParser() {}
+
+    private static NemesisSpec nemesis(ParsedFields f) {
+        List<NemesisSpec.FaultType> faults = f.get(FAULTS);
+        if (faults.isEmpty()) {
+            throw f.error(FAULTS, "a nemesis needs at least one fault");
+        }
+        f.context()
+                .defer(
+                        f.nodeOf(FAULTS).location(),
+                        s -> ReferenceChecker.problemIf(
+                                faults.contains(NemesisSpec.FaultType.CUT_GATEWAY)
+                                        && s.topology().clusters().size() < 2,
+                                "'cut gateway' needs several clusters"));
+        List<NemesisSpec.TargetScope> targets = f.get(TARGETS, Arrays.asList(NemesisSpec.TargetScope.values()));
+        NemesisSpec nemesis = new NemesisSpec(
+                f.nodeOf(FAULTS).location(),
+                faults,
+                f.get(EVERY, NemesisSpec.DEFAULT_EVERY_MICROS),
+                targets,
+                f.get(QUIET, NemesisSpec.DEFAULT_QUIET_MICROS),
+                f.get(STABLE, NemesisSpec.DEFAULT_STABLE_MICROS),
+                f.get(SWARM, true),
+                f.get(MAX_CONCURRENT, NemesisSpec.DEFAULT_MAX_CONCURRENT),
+                f.get(RECOVER, NemesisSpec.DEFAULT_RECOVER_MICROS),
+                f.get(UNTIL, NemesisSpec.DEFAULT_UNTIL));
+        f.context().defer(f.node().location(), s -> checkFaultWindow(nemesis, s));
+        return nemesis;
+    }
+
+    private static Optional<String> checkFaultWindow(NemesisSpec nemesis, Scenario scenario) {
+        if (scenario.runForMicros().isEmpty()) {
+            return Optional.of("a nemesis needs 'run for'");
+        }
+        long until = nemesis.until().resolve(scenario.runForMicros().getAsLong());
+        return ReferenceChecker.problemIf(
+                until <= nemesis.quietMicros(),
+                "there is no time for faults: none before " + DurationFormat.format(nemesis.quietMicros())
+                        + " (quiet), and none after " + DurationFormat.format(Math.max(0, until)) + " (until)");
+    }
+
+    private static NemesisSpec.Until parseUntil(String text) {
+        Matcher before = BEFORE_END.matcher(text);
+        if (!before.matches()) {
+            return new NemesisSpec.Until(false, DurationFormat.parse(text));
+        }
+        return new NemesisSpec.Until(true, DurationFormat.parse(before.group(1)));
+    }
+
+    private static NodeSchema checkIdSchema() {
+        return new NodeSchema.Text(
+                Arrays.stream(CheckId.values()).map(CheckId::keyword).toList(), List.of());
+    }
+
+    private static CheckId parseCheckId(YamlNode value) {
+        String text = value.text();
+        for (CheckId id : CheckId.values()) {
+            if (id.keyword().equals(text)) {
+                return id;
+            }
+        }
+        throw value.error("unknown check '" + text + "' (S1 to S10, D1 to D6, C1 to C6, M1 to M5, L1 to L5, H1 to H3)");
+    }
+
+    private static List<AllowedAnomaly> parseAllow(YamlNode value) {
+        if (!value.isMap()) {
+            return NodeParsers.oneOrMore(NodeParsers.of(
+                            id -> new AllowedAnomaly(id.location(), parseCheckId(id), Optional.empty()),
+                            checkIdSchema()))
+                    .parse(value);
+        }
+        List<AllowedAnomaly> allowed = new ArrayList<>();
+        for (YamlNode.Pair pair : value.pairs()) {
+            CheckId id = parseCheckId(pair.key());
+            allowed.add(new AllowedAnomaly(
+                    pair.key().location(),
+                    id,
+                    Optional.of(pair.value().parse(text -> ComparisonParser.parse(text, Numbers::parse)))));
+        }
+        return allowed;
+    }
+
+    private static DeclaredExpectation parseRunExpectation(YamlNode value) {
+        DeclaredExpectation expected = parseExpectation(value);
+        if (expected.expectation() instanceof Expectation.CommandFails) {
+            throw value.error("'command fails' belongs to an entry with 'run'");
+        }
+        return expected;
+    }
+
+    private static DeclaredExpectation parseExpectation(YamlNode value) {
+        if (!value.isMap()) {
+            return parseExpectation(value, value.text(), value::locationAt);
+        }
+        List<YamlNode.Pair> pairs = value.pairs();
+        if (pairs.size() != 1) {
+            throw value.error("one expectation per item of the list");
+        }
+        YamlNode key = pairs.get(0).key();
+        YamlNode argument = pairs.get(0).value();
+        String prefix = key.keyText() + ": ";
+        String text = argument.isNull() ? prefix.strip() : prefix + argument.text();
+        return parseExpectation(
+                value,
+                text,
+                offset -> offset < prefix.length()
+                        ? key.locationAt(offset)
+                        : argument.locationAt(offset - prefix.length()));
+    }
+
+    private static DeclaredExpectation parseExpectation(
+            YamlNode value, String text, IntFunction<SourceLocation> locator) {
+        ParseContext context = value.context();
+        try {
+            Expectation expectation = new ExpectationParser(CommonParsers.templateParser(value)).parse(text);
+            new ReferenceChecker(context, name -> locator.apply(Math.max(0, text.indexOf(name))))
+                    .checkExpectation(expectation);
+            return new DeclaredExpectation(value.location(), text, expectation);
+        } catch (SyntaxException e) {
+            throw context.error(locator.apply(e.offset()), String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,264 @@
+package wavetank.sim.scenario.file;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.Rate;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.scenario.WorkloadSpec;
+import wavetank.sim.scenario.phrase.NameParser;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NameKind;
+import wavetank.sim.scenario.yaml.NodeParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.NodeSchema;
+import wavetank.sim.scenario.yaml.ParsedFields;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/** What clients do. {@code validateName}, {@code account}, {@code from} and {@code to time} may stand beside the kind or inside it. */
+final class WorkloadParser {
+    private record KindFields(ParsedFields fields, Function<WorkloadSpec.Common, WorkloadSpec> factory) {}
+
+    /** A workload that may still lack its name. */
+    private record UnnamedWorkload(
+            Optional<String> validateName, String kind, Function<String, WorkloadSpec> factory) {}
+
+    private static final Key<String> NAME = Key.optional(
+            "name",
+            CommonParsers.nameDeclaration(NameKind.WORKLOAD, WorkloadParser::validateName),
+            "What 'start workload' and 'stop workload' call it.");
+    private static final Key<String> ACCOUNT =
+            Key.optional("account", CommonParsers.nameReference(NameKind.ACCOUNT), "Default the first account.");
+    private static final Key<Long> FROM = Key.optional("from", CommonParsers.DURATION, "When it starts; default 0s.");
+    private static final Key<Long> TO_TIME = Key.optional("to time", CommonParsers.DURATION, "When it ends.");
+    private static final List<Key<?>> COMMON = List.of(NAME, ACCOUNT, FROM, TO_TIME);
+
+    private static final Key<String> TO =
+            Key.required("to", NodeParsers.parsed(WorkloadParser::parseLiteralSubject, "orders.new"), "Subject.");
+    private static final Key<Rate> RATE = Key.optional("rate", CommonParsers.RATE, "Of all publishers together.");
+    private static final Key<Integer> SIZE =
+            Key.optional("size", CommonParsers.MESSAGE_SIZE, "Of a payload; default 256B.");
+    private static final Key<Integer> PUBLISHERS =
+            Key.optional("publishers", NodeParsers.intRange(1, 100_000), "How many; default 1.");
+    private static final Key<Long> ACK_TIMEOUT =
+            Key.optional("ack timeout", CommonParsers.POSITIVE_DURATION, "Until it is sent again; default 5s.");
+    private static final Key<Integer> RETRY =
+            Key.optional("retry", NodeParsers.intRange(0, 1_000), "How often it is sent again; default 3.");
+
+    private static final Key<String> STREAM = Key.required("stream", CommonParsers.STREAM, "Name of the stream.");
+    private static final Key<String> CONSUMER = Key.required(
+            "consumer", NodeParsers.parsed(text -> NameParser.assetName("consumer", text)), "Name of the consumer.");
+    private static final Key<Integer> BATCH = Key.optional("batch", NodeParsers.intRange(1, 100_000), "Default 100.");
+    private static final Key<Double> ACK = Key.optional(
+            "ack",
+            NodeParsers.parsed(WorkloadParser::parseAckFraction, "all", "none", "90%"),
+            "What it acknowledges; default all.");
+    private static final Key<Long> EVERY = Key.optional("every", CommonParsers.POSITIVE_DURATION, "Default 30s.");
+    private static final Key<Long> KEEP =
+            Key.optional("keep", NodeParsers.longRange(0, Long.MAX_VALUE), "Messages that stay; default 1000.");
+
+    private static final Key<KindFields> PUBLISH = Key.optional(
+            "publish",
+            kindParser(WorkloadParser::publish, TO, RATE, SIZE, PUBLISHERS, ACK_TIMEOUT, RETRY),
+            "Publishes and waits for acknowledgements.");
+    private static final Key<KindFields> CONSUME = Key.optional(
+            "consume", kindParser(WorkloadParser::consume, STREAM, CONSUMER, BATCH, ACK), "Fetches and acknowledges.");
+    private static final Key<KindFields> GET = Key.optional(
+            "get",
+            kindParser(f -> c -> new WorkloadSpec.Get(c, f.get(STREAM), f.get(RATE, Rate.perSecond(10))), STREAM, RATE),
+            "Reads messages, a client at each server in turn.");
+    private static final Key<KindFields> PURGE = Key.optional(
+            "purge",
+            kindParser(
+                    f -> c -> new WorkloadSpec.Purge(
+                            c, f.get(STREAM), f.get(EVERY, 30 * Micros.SECOND), f.get(KEEP, 1_000L)),
+                    STREAM,
+                    EVERY,
+                    KEEP),
+            "Purges again and again.");
+    private static final Key<KindFields> DELETE = Key.optional(
+            "delete messages",
+            kindParser(
+                    f -> c -> new WorkloadSpec.DeleteMessages(c, f.get(STREAM), f.get(RATE, Rate.perSecond(1))),
+                    STREAM,
+                    RATE),
+            "Deletes single messages.");
+    private static final List<Key<KindFields>> KINDS = List.of(PUBLISH, CONSUME, GET, PURGE, DELETE);
+
+    private static final MapParser<UnnamedWorkload> WORKLOAD = MapParser.of(WorkloadParser::unnamedWorkload, allKeys());
+    static final NodeParser<List<WorkloadSpec>> WORKLOADS =
+            NodeParsers.of(WorkloadParser::workloads, new NodeSchema.ListOf(WORKLOAD.schema()));
+
+    private WorkloadParser() {}
+
+    private static List<Key<?>> allKeys() {
+        List<Key<?>> keys = new ArrayList<>(KINDS);
+        keys.addAll(COMMON);
+        return keys;
+    }
+
+    private static MapParser<KindFields> kindParser(
+            Function<ParsedFields, Function<WorkloadSpec.Common, WorkloadSpec>> factory, Key<?>... kindKeys) {
+        List<Key<?>> keys = new ArrayList<>(List.of(kindKeys));
+        keys.addAll(COMMON);
+        return MapParser.of(f -> new KindFields(f, factory.apply(f)), keys);
+    }
+
+    private static List<WorkloadSpec> workloads(YamlNode value) {
+        List<UnnamedWorkload> items = NodeParsers.list(WORKLOAD).parse(value);
+        List<WorkloadSpec> workloads = new ArrayList<>();
+        for (UnnamedWorkload unnamed : items) {
+            workloads.add(
+                    unnamed.factory().apply(unnamed.validateName().orElseGet(() -> generateName(unnamed, value))));
+        }
+        return workloads;
+    }
+
+    /** {@code publish}, {@code publish 2}, …. */
+    private static String generateName(UnnamedWorkload unnamed, YamlNode value) {
+        String name = unnamed.kind();
+        for (int k = 2; value.context().isDeclared(NameKind.WORKLOAD, name); k++) {
+            name = unnamed.kind() + " " + k;
+        }
+        value.context().declare(NameKind.WORKLOAD, name, value.location());
+        return name;
+    }
+
+    private static UnnamedWorkload unnamedWorkload(ParsedFields f) {
+        List<Key<KindFields>> kinds = KINDS.stream().filter(f::has).toList();
+        if (kinds.size() != 1) {
+            String names = String.join(", ", KINDS.stream().map(Key::name).toList());
+            String problem = kinds.isEmpty()
+                    ? "a workload is one of " + names
+                    : "a workload is one of " + names + ", this has " + kinds.size() + ": give each an item of its own";
+            throw f.node().error(problem);
+        }
+        KindFields inner = f.get(kinds.get(0));
+        long from = findInEither(f, inner.fields(), FROM).orElse(0L);
+        Optional<Long> to = findInEither(f, inner.fields(), TO_TIME);
+        if (to.isPresent() && to.get() <= from) {
+            ParsedFields owner = f.has(TO_TIME) ? f : inner.fields();
+            throw owner.error(TO_TIME, "'to time' is not after 'from'");
+        }
+        String account =
+                findInEither(f, inner.fields(), ACCOUNT).orElse(f.context().firstAccount());
+        OptionalLong end = to.isPresent() ? OptionalLong.of(to.get()) : OptionalLong.empty();
+        return new UnnamedWorkload(
+                findInEither(f, inner.fields(), NAME), kinds.get(0).name(), name -> inner.factory()
+                        .apply(new WorkloadSpec.Common(name, account, from, end)));
+    }
+
+    private static <T> Optional<T> findInEither(ParsedFields outer, ParsedFields inner, Key<T> key) {
+        if (outer.has(key) && inner.has(key)) {
+            throw inner.context().error(inner.location(key), "'" + key.name() + "' is there twice");
+        }
+        return outer.find(key).or(() -> inner.find(key));
+    }
+
+    private static Function<WorkloadSpec.Common, WorkloadSpec> publish(ParsedFields f) {
+        String to = f.get(TO);
+        f.context()
+                .defer(
+                        f.nodeOf(TO).location(),
+                        s -> ReferenceChecker.problemIf(
+                                !isCaptured(s, to) && !mayCreateStreams(s),
+                                "no stream captures '" + to + "'" + describeSubjects(s)));
+        return common -> new WorkloadSpec.Publish(
+                common,
+                to,
+                f.get(RATE, Rate.perSecond(100)),
+                f.get(SIZE, 256),
+                f.get(PUBLISHERS, 1),
+                f.get(ACK_TIMEOUT, 5 * Micros.SECOND),
+                f.get(RETRY, 3));
+    }
+
+    private static boolean isCaptured(Scenario scenario, String subject) {
+        return scenario.streams().stream()
+                .flatMap(stream -> stream.effectiveSubjects().stream())
+                .anyMatch(pattern -> matches(pattern, subject));
+    }
+
+    private static boolean matches(String pattern, String subject) {
+        String[] patternTokens = pattern.split("\\.", -1);
+        String[] tokens = subject.split("\\.", -1);
+        for (int i = 0; i < patternTokens.length; i++) {
+            if (patternTokens[i].equals(">")) {
+                return tokens.length > i;
+            }
+            if (i >= tokens.length || !(patternTokens[i].equals("*") || patternTokens[i].equals(tokens[i]))) {
+                return false;
+            }
+        }
+        return patternTokens.length == tokens.length;
+    }
+
+    /** Whether a command of the timeline may make or change a stream. */
+    private static boolean mayCreateStreams(Scenario scenario) {
+        return ReferenceChecker.commandTexts(scenario).stream()
+                .anyMatch(text -> text.matches(
+                        "(?s).*(\\b(add|create|new|copy|cp|edit|update|restore|import)\\b|CREATE|UPDATE|RESTORE).*"));
+    }
+
+    private static String describeSubjects(Scenario scenario) {
+        List<String> all = scenario.streams().stream()
+                .map(StreamSpec::effectiveSubjects)
+                .flatMap(List::stream)
+                .toList();
+        return all.isEmpty() ? " (the file has no stream)" : " (subjects: " + String.join(", ", all) + ")";
+    }
+
+    private static Function<WorkloadSpec.Common, WorkloadSpec> consume(ParsedFields f) {
+        String stream = f.get(STREAM);
+        String consumer = f.get(CONSUMER);
+        new ReferenceChecker(f.context(), name -> f.nodeOf(CONSUMER).location())
+                .checkGroup(new GroupRef.Consumer(stream, consumer));
+        f.context()
+                .defer(
+                        f.nodeOf(CONSUMER).location(),
+                        s -> ReferenceChecker.problemIf(
+                                isPushConsumer(s, stream, consumer),
+                                "'" + consumer
+                                        + "' is pushed to whoever listens; 'consume' fetches (leave out its 'push: yes')"));
+        return common -> new WorkloadSpec.Consume(common, stream, consumer, f.get(BATCH, 100), f.get(ACK, 1.0));
+    }
+
+    private static boolean isPushConsumer(Scenario scenario, String stream, String consumer) {
+        return scenario.streams().stream()
+                .filter(s -> s.name().equals(stream))
+                .flatMap(s -> s.consumers().stream())
+                .anyMatch(c -> c.name().equals(consumer) && !c.config().isPull());
+    }
+
+    private static double parseAckFraction(String text) {
+        if (text.equals("all") || text.equals("none")) {
+            return text.equals("all") ? 1 : 0;
+        }
+        if (!text.matches("\\d{1,3}%") || Integer.parseInt(text.substring(0, text.length() - 1)) > 100) {
+            throw new SyntaxException(0, "bad share '" + text + "' (all, none, or such as 90%)");
+        }
+        return Integer.parseInt(text.substring(0, text.length() - 1)) / 100.0;
+    }
+
+    private static String parseLiteralSubject(String text) {
+        if (!text.matches("[^\\s.*>]+(\\.[^\\s.*>]+)*+")) {
+            throw new SyntaxException(
+                    0, "bad subject '" + text + "' (one subject without wildcards, such as orders.new)");
+        }
+        return text;
+    }
+
+    private static String validateName(String text) {
+        if (text.isBlank() || text.equals("all")) {
+            throw new SyntaxException(0, "bad workload name '" + text + "' (any text but 'all')");
+        }
+        return text;
+    }
+}

@@ -1,0 +1,126 @@
+package wavetank.sim.scenario.phrase;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.sim.scenario.Condition;
+import wavetank.sim.scenario.Expectation;
+import wavetank.sim.scenario.Expectation.CountMetric;
+import wavetank.sim.scenario.Expectation.Statistic;
+import wavetank.sim.scenario.Expectation.TimeMetric;
+import wavetank.sim.scenario.NumericComparison;
+import wavetank.sim.scenario.TextTemplate;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.Numbers;
+import wavetank.sim.scenario.text.SyntaxException;
+
+/** Reads expectations. */
+public final class ExpectationParser {
+    private static final Pattern IN_SEEDS = Pattern.compile("(.*?)\\s+in at least (\\S+?)\\s*% of seeds\\s*");
+
+    /** All forms, made once; given how texts are read that output is compared with. */
+    private static final List<PhrasePattern<Function<TemplateParser, Expectation>>> PHRASES = new ArrayList<>();
+
+    private static final List<String> EXAMPLES = new ArrayList<>();
+
+    static {
+        add("no violations", s -> new Expectation.NoViolations());
+        addWithTemplate("output of last command contains: <text>", Expectation.OutputContains::new);
+        add("output of last command equals: <path>", s -> new Expectation.OutputEquals(s.text(0)));
+        addWithTemplate("command fails: <text>", text -> new Expectation.CommandFails(Optional.of(text)));
+        add("command fails", s -> new Expectation.CommandFails(Optional.empty()));
+        add(
+                "lost only in the <time> before <fault>",
+                s -> new Expectation.LostOnlyBefore(s.read(0, DurationFormat::parse), s.text(1)));
+        add(
+                "new leader of <group> within: <time>",
+                s -> new Expectation.NewLeaderWithin(s.read(0, NameParser::group), s.read(1, DurationFormat::parse)));
+        add("replicas of <stream>: equal", s -> new Expectation.ReplicasEqual(s.read(0, NameParser::streamName)));
+        add(
+                "acked by <server> during <fault><compare>",
+                s -> new Expectation.AckedBy(
+                        s.read(0, SelectorParser::parse), s.text(1), s.read(2, ExpectationParser::parseCount)));
+        add(
+                "<group> leader changed<compare>",
+                s -> new Expectation.LeaderChanges(
+                        s.read(0, NameParser::group), s.read(1, ExpectationParser::parseCount)));
+        for (CountMetric metric : CountMetric.values()) {
+            add(
+                    metric.keyword() + "<compare>",
+                    s -> new Expectation.Count(metric, s.read(0, ExpectationParser::parseCount)));
+        }
+        for (TimeMetric metric : TimeMetric.values()) {
+            for (Statistic statistic : Statistic.values()) {
+                add(
+                        statistic.keyword() + " " + metric.keyword() + "<limit>",
+                        s -> new Expectation.Time(statistic, metric, s.read(0, ExpectationParser::parseTime)));
+            }
+        }
+        PHRASES.forEach(phrase -> EXAMPLES.add(phrase.example()));
+        EXAMPLES.addAll(ConditionParser.EXAMPLES);
+    }
+
+    private final TemplateParser templates;
+
+    /** {@code templates}: reads the texts that output is compared with. */
+    public ExpectationParser(TemplateParser templates) {
+        this.templates = templates;
+    }
+
+    private static void add(String syntax, Function<PhrasePattern.Slots, Expectation> factory) {
+        PHRASES.add(PhrasePattern.of(syntax, slots -> templates -> factory.apply(slots)));
+    }
+
+    /** A form whose only slot is such a text. */
+    private static void addWithTemplate(String syntax, Function<TextTemplate, Expectation> factory) {
+        PHRASES.add(PhrasePattern.of(syntax, slots -> templates -> factory.apply(slots.read(0, templates::parse))));
+    }
+
+    /** Reads an expectation; a YAML pair is given as {@code key: value}. */
+    public Expectation parse(String text) {
+        Matcher inSeeds = IN_SEEDS.matcher(text);
+        if (inSeeds.matches()) {
+            return new Expectation.InSeeds(parseSingle(inSeeds.group(1)), parsePercent(inSeeds));
+        }
+        return parseSingle(text);
+    }
+
+    private Expectation parseSingle(String text) {
+        for (PhrasePattern<Function<TemplateParser, Expectation>> phrase : PHRASES) {
+            Optional<Function<TemplateParser, Expectation>> expectation = phrase.match(text);
+            if (expectation.isPresent()) {
+                return expectation.get().apply(templates);
+            }
+        }
+        return new Expectation.Holds(parseCondition(text));
+    }
+
+    private Condition parseCondition(String text) {
+        if (text.contains(" and ") || ConditionParser.tryParse(text).isPresent()) {
+            return ConditionParser.parse(text);
+        }
+        throw new SyntaxException(
+                0,
+                "'" + text.strip() + "' is no expectation; nearest form: '" + PhrasePattern.nearest(text, EXAMPLES)
+                        + "'");
+    }
+
+    private static NumericComparison parseCount(String text) {
+        return ComparisonParser.parse(text, Numbers::parse);
+    }
+
+    private static NumericComparison parseTime(String text) {
+        return ComparisonParser.parse(text, DurationFormat::parse);
+    }
+
+    private static double parsePercent(Matcher inSeeds) {
+        String text = inSeeds.group(2);
+        if (!text.matches("\\d{1,3}(\\.\\d{1,6})?") || Double.parseDouble(text) > 100) {
+            throw new SyntaxException(inSeeds.start(2), "bad share '" + text + "%' (0% to 100%)");
+        }
+        return Double.parseDouble(text);
+    }
+}

@@ -1,0 +1,36 @@
+package wavetank.sim.scenario.phrase;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.scenario.text.Numbers;
+import wavetank.sim.scenario.text.SizeFormat;
+import wavetank.sim.scenario.text.SyntaxException;
+
+/** Reads {@code 1385 x 9KiB}. */
+public final class PreloadParser {
+    /** NATS server/const.go MAX_PAYLOAD_SIZE: what servers take unless told otherwise. */
+    private static final long MAX_PAYLOAD_BYTES = 1 << 20;
+
+    private static final Pattern PRELOAD = Pattern.compile("([\\d,]+)\\s*(?:x|×)\\s*(\\S+)");
+
+    private PreloadParser() {}
+
+    public static StreamSpec.Preload parse(String text) {
+        Matcher matcher = PRELOAD.matcher(text.strip());
+        if (!matcher.matches()) {
+            throw new SyntaxException(0, "bad messages '" + text.strip() + "' (count x size, such as 1385 x 9KiB)");
+        }
+        return new StreamSpec.Preload(Numbers.parse(matcher.group(1)), parseMessageSize(matcher.group(2)));
+    }
+
+    /** The size of one message, at most what a server takes. */
+    public static int parseMessageSize(String text) {
+        long size = SizeFormat.parse(text);
+        if (size > MAX_PAYLOAD_BYTES) {
+            throw new SyntaxException(
+                    0, "bad size '" + text + "' (a message has at most 1MiB, as with the usual max_payload)");
+        }
+        return (int) size;
+    }
+}

@@ -1,0 +1,111 @@
+package wavetank.sim.scenario.phrase;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.text.SyntaxException;
+
+/** Reads selectors. */
+public final class SelectorParser {
+    private static final int MAX_LENGTH = 2_000;
+
+    private static final List<PhrasePattern<ServerSelector>> PHRASES = List.of(
+            PhrasePattern.of("one", s -> new ServerSelector.One()),
+            PhrasePattern.of("minority", s -> new ServerSelector.Minority()),
+            PhrasePattern.of("majority", s -> new ServerSelector.Majority()),
+            PhrasePattern.of("all", s -> new ServerSelector.All()),
+            PhrasePattern.of("that server", s -> new ServerSelector.ThatServer()),
+            PhrasePattern.of("meta leader", s -> new ServerSelector.LeaderOf(new GroupRef.Meta())),
+            PhrasePattern.of("leader of <group>", s -> new ServerSelector.LeaderOf(s.read(0, NameParser::group))),
+            PhrasePattern.of(
+                    "one follower of <group>", s -> new ServerSelector.OneFollowerOf(s.read(0, NameParser::group))),
+            PhrasePattern.of("followers of <group>", s -> new ServerSelector.FollowersOf(s.read(0, NameParser::group))),
+            PhrasePattern.of("replicas of <group>", s -> new ServerSelector.ReplicasOf(s.read(0, NameParser::group))),
+            PhrasePattern.of(
+                    "non-replicas of <group>", s -> new ServerSelector.NonReplicasOf(s.read(0, NameParser::group))),
+            PhrasePattern.of("cluster <name>", s -> new ServerSelector.InCluster(s.text(0))),
+            PhrasePattern.of("tag <text>", s -> new ServerSelector.Tagged(s.text(0))),
+            PhrasePattern.of("any of [<list>]", s -> new ServerSelector.AnyOf(s.read(0, SelectorParser::parseList))),
+            PhrasePattern.of("all but <server>", s -> new ServerSelector.AllBut(s.read(0, SelectorParser::parse))),
+            PhrasePattern.of("[<list>]", s -> new ServerSelector.Union(s.read(0, SelectorParser::parseList))));
+
+    private static final List<String> EXAMPLES = examples();
+
+    private SelectorParser() {}
+
+    private static List<String> examples() {
+        List<String> examples = new ArrayList<>();
+        for (PhrasePattern<ServerSelector> phrase : PHRASES) {
+            examples.add(phrase.example().replace("<list>", "n1, n2"));
+        }
+        return List.copyOf(examples);
+    }
+
+    /** The words that select servers by themselves. */
+    public static List<String> keywords() {
+        return EXAMPLES.stream().filter(example -> example.indexOf(' ') < 0).toList();
+    }
+
+    /** The form that begins with a word, when there is one: {@code leader of X} for {@code leader}. */
+    public static Optional<String> exampleStartingWith(String word) {
+        return EXAMPLES.stream()
+                .filter(example -> example.startsWith(word + " "))
+                .findFirst();
+    }
+
+    /** Reads a selector; a single word that is no form of its own is a server's name. */
+    public static ServerSelector parse(String text) {
+        String s = text.strip();
+        if (s.length() > MAX_LENGTH) {
+            throw new SyntaxException(0, "a selector longer than " + MAX_LENGTH + " characters");
+        }
+        if (s.startsWith("$")) {
+            return new ServerSelector.Labeled(parseLabel(s));
+        }
+        for (PhrasePattern<ServerSelector> phrase : PHRASES) {
+            Optional<ServerSelector> selector = phrase.match(text);
+            if (selector.isPresent()) {
+                return selector.get();
+            }
+        }
+        if (NameParser.isServerName(s)) {
+            return new ServerSelector.Server(s);
+        }
+        throw new SyntaxException(
+                0, "'" + s + "' selects no server; nearest form: '" + PhrasePattern.nearest(s, EXAMPLES) + "'");
+    }
+
+    private static String parseLabel(String text) {
+        try {
+            return NameParser.label(text.substring(1));
+        } catch (SyntaxException e) {
+            throw e.shiftedBy(1);
+        }
+    }
+
+    /** The parts between commas outside brackets. */
+    private static List<ServerSelector> parseList(String text) {
+        List<ServerSelector> members = new ArrayList<>();
+        int depth = 0;
+        int start = 0;
+        for (int at = 0; at <= text.length(); at++) {
+            char c = at < text.length() ? text.charAt(at) : ',';
+            depth += c == '[' ? 1 : c == ']' ? -1 : 0;
+            if (c == ',' && (depth == 0 || at == text.length())) {
+                members.add(parseMember(text, start, at));
+                start = at + 1;
+            }
+        }
+        return members;
+    }
+
+    private static ServerSelector parseMember(String text, int start, int end) {
+        try {
+            return parse(text.substring(start, end));
+        } catch (SyntaxException e) {
+            throw e.shiftedBy(start);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package wavetank.sim.scenario.yaml;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.text.SpellingSuggester;
+
+/** A map with a table of keys. Keys that are not in the table are errors, unless they have the form of free keys. */
+public final class MapParser<T> implements NodeParser<T> {
+    private record PatternKeys(Pattern pattern, String example, NodeParser<?> parser) {}
+
+    private final Map<String, Key<?>> keys = new LinkedHashMap<>();
+    private final Function<ParsedFields, T> factory;
+    private final Map<String, String> hints = new LinkedHashMap<>();
+    private @Nullable Key<?> shorthandKey;
+    private @Nullable PatternKeys patternKeys;
+
+    private MapParser(Function<ParsedFields, T> factory) {
+        this.factory = factory;
+    }
+
+    /** {@code factory} gets the fields when all required keys are there. */
+    public static <T> MapParser<T> of(Function<ParsedFields, T> factory, Key<?>... keys) {
+        return of(factory, List.of(keys));
+    }
+
+    public static <T> MapParser<T> of(Function<ParsedFields, T> factory, List<? extends Key<?>> keys) {
+        MapParser<T> parser = new MapParser<>(factory);
+        for (Key<?> key : keys) {
+            if (parser.keys.put(key.name(), key) != null) {
+                throw new AssertionError(key.name());
+            }
+        }
+        return parser;
+    }
+
+    /** A value that is no map is the value of this key. */
+    public MapParser<T> withShorthand(Key<?> key) {
+        shorthandKey = key;
+        return this;
+    }
+
+    /** What to say instead of a guess when this unknown key is found. */
+    public MapParser<T> hint(String key, String text) {
+        hints.put(key, text);
+        return this;
+    }
+
+    /** Keys of this form are allowed too, such as {@code example}. */
+    public MapParser<T> withPatternKeys(Pattern pattern, String example, NodeParser<?> parser) {
+        patternKeys = new PatternKeys(pattern, example, parser);
+        return this;
+    }
+
+    @Override
+    public T parse(YamlNode value) {
+        ParsedFields fields = new ParsedFields(value);
+        Key<?> shorthand = shorthandKey;
+        if (value.isMap()) {
+            value.pairs().forEach(pair -> parsePair(fields, pair));
+        } else if (shorthand != null) {
+            fields.parse(shorthand, value.location(), value);
+        } else {
+            throw value.error("a map is wanted here, such as {" + example() + "}, not " + value.describeType());
+        }
+        for (Key<?> key : keys.values()) {
+            if (key.required() && !fields.has(key)) {
+                throw value.error("'" + key.name() + "' is missing");
+            }
+        }
+        return factory.apply(fields);
+    }
+
+    private void parsePair(ParsedFields fields, YamlNode.Pair pair) {
+        String name = pair.key().keyText();
+        Key<?> key = keys.get(name);
+        PatternKeys dynamic = patternKeys;
+        boolean matchesPattern =
+                key == null && dynamic != null && dynamic.pattern.matcher(name).matches();
+        if (key == null && !matchesPattern) {
+            throw unknownKeyError(pair);
+        }
+        if (pair.value().isNull()) {
+            throw pair.key().error("'" + name + "' has no value");
+        }
+        if (key != null) {
+            fields.parse(key, pair.key().location(), pair.value());
+        } else if (dynamic != null) {
+            fields.addPatternField(pair.key(), pair.value(), dynamic.parser.parse(pair.value()));
+        }
+    }
+
+    private ScenarioException unknownKeyError(YamlNode.Pair pair) {
+        String name = pair.key().keyText();
+        if (pair.value().isNull() && name.endsWith(")")) {
+            return pair.key().error("unknown key '" + name + "' (inside { } a value with a comma needs quotes)");
+        }
+        String hint = hints.get(name);
+        String suggestion = hint != null ? " (" + hint + ")" : SpellingSuggester.didYouMean(name, keys.keySet());
+        return pair.key().error("unknown key '" + name + "'" + (suggestion.isEmpty() ? formatKnownKeys() : suggestion));
+    }
+
+    private String formatKnownKeys() {
+        List<String> names = new ArrayList<>(keys.keySet());
+        if (patternKeys != null) {
+            names.add(patternKeys.example);
+        }
+        return " (known: " + String.join(", ", names) + ")";
+    }
+
+    private String example() {
+        Optional<Key<?>> first = keys.values().stream()
+                .filter(Key::required)
+                .findFirst()
+                .or(() -> keys.values().stream().findFirst());
+        return first.map(Key::name).orElse("key") + ": …";
+    }
+
+    @Override
+    public NodeSchema schema() {
+        NodeSchema map = new NodeSchema.Map(
+                List.copyOf(keys.values()),
+                Optional.ofNullable(patternKeys).map(f -> new NodeSchema.PatternKeys(f.pattern.pattern(), f.parser)));
+        return shorthandKey == null
+                ? map
+                : new NodeSchema.AnyOf(List.of(shorthandKey.parser().schema(), map));
+    }
+}

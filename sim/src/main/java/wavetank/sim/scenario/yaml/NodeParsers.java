@@ -1,0 +1,180 @@
+package wavetank.sim.scenario.yaml;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import wavetank.sim.scenario.text.Keyword;
+import wavetank.sim.scenario.text.SpellingSuggester;
+
+/** The forms that others are made of. */
+public final class NodeParsers {
+    private static final Pattern INTEGER = Pattern.compile("[-+]?\\d{1,18}");
+
+    private NodeParsers() {}
+
+    /** A form from its two halves. */
+    public static <T> NodeParser<T> of(Function<YamlNode, T> parse, NodeSchema schema) {
+        return new NodeParser<>() {
+            @Override
+            public T parse(YamlNode value) {
+                return parse.apply(value);
+            }
+
+            @Override
+            public NodeSchema schema() {
+                return schema;
+            }
+        };
+    }
+
+    /** A form that is made when a value needs it: most files have a few of all keys, and large forms take a start's time. */
+    public static <T> NodeParser<T> lazy(Supplier<NodeParser<T>> parser) {
+        return new NodeParser<>() {
+            @Override
+            public T parse(YamlNode value) {
+                return parser.get().parse(value);
+            }
+
+            @Override
+            public NodeSchema schema() {
+                return parser.get().schema();
+            }
+        };
+    }
+
+    /** Any text that is not blank. */
+    public static NodeParser<String> text(String... examples) {
+        return of(NodeParsers::parseNonBlank, new NodeSchema.Text(List.of(), List.of(examples)));
+    }
+
+    private static String parseNonBlank(YamlNode value) {
+        String text = value.text();
+        if (text.isBlank()) {
+            throw value.error("an empty text");
+        }
+        return text;
+    }
+
+    /** A text that a parser reads. */
+    public static <T> NodeParser<T> parsed(Function<String, T> parser, String... examples) {
+        return of(value -> value.parse(parser), new NodeSchema.Text(List.of(), List.of(examples)));
+    }
+
+    /** A whole number with both bounds included. */
+    public static NodeParser<Long> longRange(long min, long max) {
+        return of(value -> parseLong(value, min, max), new NodeSchema.IntegerRange(min, max));
+    }
+
+    /** As {@link #longRange}, as an int. */
+    public static NodeParser<Integer> intRange(int min, int max) {
+        return of(value -> (int) parseLong(value, min, max), new NodeSchema.IntegerRange(min, max));
+    }
+
+    private static long parseLong(YamlNode value, long min, long max) {
+        String text = value.text();
+        boolean number = INTEGER.matcher(text).matches();
+        long n = number ? Long.parseLong(text) : 0;
+        if (!number || n < min || n > max) {
+            String bounds = max >= Integer.MAX_VALUE ? "of at least " + min : "from " + min + " to " + max;
+            throw value.error("bad number '" + text + "' (a whole number " + bounds + ")");
+        }
+        return n;
+    }
+
+    /** A number with both bounds included. */
+    public static NodeParser<Double> doubleRange(double min, double max) {
+        return of(value -> parseDouble(value, min, max), new NodeSchema.DecimalRange(min, max));
+    }
+
+    private static double parseDouble(YamlNode value, double min, double max) {
+        String text = value.text();
+        boolean number = text.matches("[-+]?(\\d{1,15}(\\.\\d{0,15})?|\\.\\d{1,15})");
+        double d = number ? Double.parseDouble(text) : 0;
+        if (!number || d < min || d > max) {
+            throw value.error(
+                    "bad number '" + text + "' (a number from " + formatBound(min) + " to " + formatBound(max) + ")");
+        }
+        return d;
+    }
+
+    private static String formatBound(double d) {
+        return d == Math.rint(d) ? Long.toString((long) d) : Double.toString(d);
+    }
+
+    public static NodeParser<Boolean> yesNo() {
+        return of(NodeParsers::parseBoolean, new NodeSchema.YesNo());
+    }
+
+    private static boolean parseBoolean(YamlNode value) {
+        return switch (value.text()) {
+            case "yes", "Yes", "YES", "true", "True", "TRUE" -> true;
+            case "no", "No", "NO", "false", "False", "FALSE" -> false;
+            default -> throw value.error("'" + value.text() + "' is neither yes nor no");
+        };
+    }
+
+    /** One of the words of an enum; {@code kind} names the choice in messages. */
+    public static <E extends Enum<E> & Keyword> NodeParser<E> choice(String kind, Class<E> type) {
+        Map<String, E> keywords = new LinkedHashMap<>();
+        Arrays.stream(type.getEnumConstants()).forEach(e -> keywords.put(e.keyword(), e));
+        return choice(kind, keywords);
+    }
+
+    /** One of these words. */
+    public static <T> NodeParser<T> choice(String kind, Map<String, T> keywords) {
+        List<String> names = List.copyOf(keywords.keySet());
+        return of(value -> parseChoice(kind, keywords, value), new NodeSchema.Text(names, List.of()));
+    }
+
+    private static <T> T parseChoice(String kind, Map<String, T> keywords, YamlNode value) {
+        T result = keywords.get(value.text());
+        if (result == null) {
+            String known = " (known: " + String.join(", ", keywords.keySet()) + ")";
+            String suggestion =
+                    keywords.size() <= 6 ? known : SpellingSuggester.didYouMean(value.text(), keywords.keySet());
+            throw value.error(
+                    "unknown " + kind + " '" + value.text() + "'" + (suggestion.isEmpty() ? known : suggestion));
+        }
+        return result;
+    }
+
+    /** A list. */
+    public static <T> NodeParser<List<T>> list(NodeParser<T> itemParser) {
+        return of(value -> parseItems(itemParser, value.list()), new NodeSchema.ListOf(itemParser.schema()));
+    }
+
+    /** A list, or one value for a list of one. */
+    public static <T> NodeParser<List<T>> oneOrMore(NodeParser<T> itemParser) {
+        return of(
+                value -> parseItems(itemParser, value.isList() ? value.list() : List.of(value)),
+                new NodeSchema.AnyOf(List.of(itemParser.schema(), new NodeSchema.ListOf(itemParser.schema()))));
+    }
+
+    private static <T> List<T> parseItems(NodeParser<T> itemParser, List<YamlNode> values) {
+        List<T> items = new ArrayList<>();
+        for (YamlNode value : values) {
+            if (value.isNull()) {
+                throw value.error("an empty item");
+            }
+            items.add(itemParser.parse(value));
+        }
+        return List.copyOf(items);
+    }
+
+    /** A form with another way to read it. */
+    public static <A, B> NodeParser<B> map(NodeParser<A> parser, Function<A, B> mapper) {
+        return of(value -> mapper.apply(parser.parse(value)), parser.schema());
+    }
+
+    /** A map is read by one form, everything else by another. */
+    public static <T> NodeParser<T> mapOr(NodeParser<T> map, NodeParser<T> other) {
+        return of(
+                value -> value.isMap() ? map.parse(value) : other.parse(value),
+                new NodeSchema.AnyOf(List.of(other.schema(), map.schema())));
+    }
+}

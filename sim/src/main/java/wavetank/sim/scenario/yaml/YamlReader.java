@@ -1,0 +1,157 @@
+package wavetank.sim.scenario.yaml;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.composer.Composer;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.SourceLocation;
+
+/** YAML 1.2 text, core schema, one document. */
+public final class YamlReader {
+    /** Deeper than anything that has a meaning, and shallow enough for every stack. */
+    private static final int MAX_DEPTH = 50;
+
+    /** Problems that the parser sees only where something else begins, or at the end of the file. */
+    private static final List<String> LATE_DETECTED_PROBLEMS =
+            List.of("found unexpected end of stream", "could not find expected ':'");
+
+    private static final LoadSettings SETTINGS = LoadSettings.builder()
+            .setSchema(new CoreSchema())
+            .setAllowNonScalarKeys(true)
+            .setCodePointLimit(Integer.MAX_VALUE)
+            .build();
+
+    /** Ends where the composer, which is recursive, could not follow: too deep, or at an alias inside its own anchor, a tree without end. */
+    private final class BoundedParser extends ParserImpl {
+        private final Deque<String> openAnchors = new ArrayDeque<>();
+
+        BoundedParser() {
+            super(SETTINGS, new StreamReader(SETTINGS, text));
+        }
+
+        @Override
+        public Event next() {
+            Event event = super.next();
+            if (event instanceof CollectionStartEvent start) {
+                openAnchors.push(start.getAnchor().map(Object::toString).orElse(""));
+                if (openAnchors.size() > MAX_DEPTH) {
+                    throw context.error(
+                            toLocation(event.getStartMark()), "nested more than " + MAX_DEPTH + " levels deep");
+                }
+            } else if (event instanceof CollectionEndEvent) {
+                openAnchors.pop();
+            } else if (event instanceof AliasEvent alias
+                    && openAnchors.contains(alias.getAlias().toString())) {
+                throw context.error(toLocation(event.getStartMark()), "'*" + alias.getAlias() + "' contains itself");
+            }
+            return event;
+        }
+    }
+
+    private final String text;
+    private final ParseContext context;
+
+    private YamlReader(String file, String text) {
+        this.text = text;
+        this.context = new ParseContext(file, text);
+    }
+
+    /** The root of the tree; empty when the text has no content. Errors are a {@link ScenarioException}. */
+    public static Optional<YamlNode> read(String file, String text) {
+        return new YamlReader(file, text.startsWith("\uFEFF") ? text.substring(1) : text).root();
+    }
+
+    private Optional<YamlNode> root() {
+        checkCharacters();
+        try {
+            Optional<Node> node = new Composer(SETTINGS, new BoundedParser()).getSingleNode();
+            return node.map(n -> new YamlNode(n, context));
+        } catch (MarkedYamlEngineException e) {
+            throw syntaxError(e);
+        } catch (YamlEngineException e) {
+            throw context.error(SourceLocation.UNKNOWN, "not YAML: " + firstLine(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void checkCharacters() {
+        int line = 1;
+        int column = 1;
+        for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
+            int c = text.codePointAt(at);
+            if (!isPrintable(c)) {
+                String hex = String.format(Locale.ROOT, "U+%04X", c);
+                throw context.error(
+                        new SourceLocation(line, column), "not YAML: the character " + hex + " is not printable");
+            }
+            boolean newLine = c == '\n' || (c == '\r' && !text.startsWith("\n", at + 1));
+            line += newLine ? 1 : 0;
+            column = newLine ? 1 : column + 1;
+        }
+    }
+
+    private static boolean isPrintable(int c) {
+        boolean isAscii = c >= ' ' && c <= '~'; // as nearly all are
+        return isAscii || (StreamReader.isPrintable(c) && Character.getType(c) != Character.SURROGATE);
+    }
+
+    private ScenarioException syntaxError(MarkedYamlEngineException e) {
+        String problem = firstLine(e.getProblem()).replaceFirst("\\. \\(Do not use [^\\\\].* for indentation\\)", "");
+        SourceLocation problemLocation = toLocation(e.getProblemMark().or(e::getContextMark));
+        SourceLocation contextStart = toLocation(e.getContextMark().or(e::getProblemMark));
+        boolean isDetectedLate = LATE_DETECTED_PROBLEMS.stream().anyMatch(problem::startsWith);
+        String hint = hint(problem);
+        if (hint.isEmpty() && problem.startsWith("expected ',' or ") && contextStart.line() < problemLocation.line()) {
+            hint = " (the bracket in line " + contextStart.line() + " is not closed)";
+        }
+        return context.error(isDetectedLate ? contextStart : problemLocation, "not YAML: " + problem + hint);
+    }
+
+    private static String hint(String problem) {
+        if (problem.startsWith("expected chomping or indentation")) {
+            return " (a value that begins with > or | needs quotes: '>= 5')";
+        }
+        if (problem.startsWith("mapping values are not allowed")) {
+            return " (a text with ': ' in it needs quotes)";
+        }
+        if (problem.startsWith("expected ',' or '}', but got [")) {
+            return " (inside { } a text with [ ] in it needs quotes)";
+        }
+        if (problem.startsWith("found unexpected end of stream")) {
+            return " (the quote that begins here is not closed)";
+        }
+        if (problem.startsWith("could not find expected ':'")) {
+            return " (a key ends with ': ')";
+        }
+        if (problem.endsWith("that cannot start any token") || problem.startsWith("unexpected character found")) {
+            return " (a text that begins with one of * & > | % @ ` needs quotes)";
+        }
+        if (problem.startsWith("but found another document")) {
+            return " (a file has one scenario)";
+        }
+        return "";
+    }
+
+    private static String firstLine(String message) {
+        return message.lines().findFirst().orElse("unreadable");
+    }
+
+    static SourceLocation toLocation(Optional<Mark> mark) {
+        return mark.map(m -> new SourceLocation(m.getLine() + 1, m.getColumn() + 1))
+                .orElse(SourceLocation.UNKNOWN);
+    }
+}

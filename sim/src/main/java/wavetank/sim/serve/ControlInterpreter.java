@@ -1,0 +1,77 @@
+package wavetank.sim.serve;
+
+import java.util.Locale;
+import java.util.stream.Collectors;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.text.DurationFormat;
+
+/** Operators' lines while the cluster is served: the actions of scenarios, {@code status}, and {@code setSpeed}. */
+final class ControlInterpreter {
+    private static final String SOURCE = "ctl";
+    private static final String STATUS = "status";
+    private static final String VERBATIM = "DO";
+    private static final String SPEED = "speed";
+
+    private final ScenarioRun run;
+    private final ControlOutput output;
+    private final TimeScale timeScale;
+    private int lineCount;
+
+    /** {@code output}: where the run tells what it does. */
+    ControlInterpreter(ScenarioRun run, ControlOutput output, TimeScale timeScale) {
+        this.run = run;
+        this.output = output;
+        this.timeScale = timeScale;
+    }
+
+    /** The line of a request: {@code $WAVETANK.CTL.LAME.DUCK} with {@code n1} is {@code lame duck n1}; with {@code DO} the body says all. */
+    static String toCommandLine(String verb, String body) {
+        if (verb.equals(VERBATIM)) {
+            return body;
+        }
+        String command = verb.toLowerCase(Locale.ROOT).replace('.', ' ').replace('_', ' ');
+        return body.isBlank() ? command : command + " " + body.strip();
+    }
+
+    ControlResponse execute(String line) {
+        String text = line.strip();
+        if (text.equals(STATUS)) {
+            return ControlResponse.ok(status());
+        }
+        if (text.startsWith(SPEED + " ")) {
+            return setSpeed(text.substring(SPEED.length()).strip());
+        }
+        try {
+            output.drainResponse();
+            run.execute(run.parseLine(SOURCE, ++lineCount, text).parseEntry());
+            return output.drainResponse();
+        } catch (ScenarioException e) {
+            return ControlResponse.error(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private ControlResponse setSpeed(String text) {
+        return TimeScale.parseSpeed(text)
+                .map(speed -> {
+                    timeScale.setSpeed(speed);
+                    return ControlResponse.ok(SPEED + " " + text);
+                })
+                .orElseGet(() -> ControlResponse.error("speed: '" + text + "' is none; 1x, 10x, max and 0 are"));
+    }
+
+    /** The time, and each server's state. */
+    private String status() {
+        SimCluster cluster = run.cluster();
+        return DurationFormat.format(run.time()) + " "
+                + cluster.servers().stream()
+                        .map(ControlInterpreter::formatState)
+                        .collect(Collectors.joining(" "));
+    }
+
+    private static String formatState(SimServer server) {
+        return server.name() + "=" + server.state().name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,225 @@
+package wavetank.sim.serve;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a monitoring request asks, as the service of the system account that answers the same (wire.md 8). */
+final class MonitoringRequestParser {
+    /**
+     * A question to one server.
+     *
+     * @param service such as {@code JSZ}
+     * @param body of the request to it, JSON
+     * @param error what is wrong with the query; empty: nothing
+     */
+    record ServiceRequest(String service, String body, String error) {}
+
+    /** How a parameter's value is read (NATS {@code decodeBool}, {@code decodeInt}, …); the name is that of the mistake. */
+    private enum Kind {
+        TEXT("", "", ""),
+        BOOLEAN("boolean", "ParseBool", "1|t|T|true|TRUE|True|0|f|F|false|FALSE|False"),
+        INT("int", "Atoi", "[+-]?[0-9]{1,18}"),
+        UINT64("uint64", "ParseUint", "[0-9]{1,18}"),
+        STATE("state", "", "(?i)open|closed|any|all"),
+        /** A boolean, or the word detail. */
+        SUBSCRIPTIONS("boolean", "ParseBool", BOOLEAN.pattern + "|(?i:detail)");
+
+        private final String typeName;
+        private final String parser;
+        private final String pattern;
+
+        Kind(String typeName, String parser, String pattern) {
+            this.typeName = typeName;
+            this.parser = parser;
+            this.pattern = pattern;
+        }
+
+        boolean accepts(String value) {
+            return this == TEXT || value.matches(pattern);
+        }
+
+        String formatError(String name, String value) {
+            return this == STATE
+                    ? "Error decoding state for " + value
+                    : "Error decoding " + typeName + " for '" + name + "': strconv." + parser + ": parsing "
+                            + quote(value) + ": invalid syntax";
+        }
+
+        /** The value as JSON. */
+        String toJson(String value) {
+            return switch (this) {
+                case TEXT -> quote(value);
+                case BOOLEAN, SUBSCRIPTIONS -> Boolean.toString("1tT".indexOf(value.charAt(0)) >= 0);
+                case INT, UINT64 -> Long.toString(Long.parseLong(value));
+                case STATE ->
+                    switch (value.toLowerCase(Locale.ROOT)) {
+                        case "open" -> "0";
+                        case "closed" -> "1";
+                        default -> "2";
+                    };
+            };
+        }
+    }
+
+    /** A parameter of a page; {@code option}: what the service calls it. */
+    private record Parameter(String name, Kind kind, String option) {}
+
+    private static final Parameter SUBS = new Parameter("subs", Kind.SUBSCRIPTIONS, "subscriptions");
+    private static final Parameter OFFSET = parameter("offset", Kind.INT);
+    private static final Parameter LIMIT = parameter("limit", Kind.INT);
+    private static final Parameter ACCOUNT = new Parameter("acc", Kind.TEXT, "account");
+
+    /** The services that have a page, and their parameters in the order in which they are looked at. */
+    private static final Map<String, List<Parameter>> SERVICES = services();
+
+    private MonitoringRequestParser() {}
+
+    private static Map<String, List<Parameter>> services() {
+        Map<String, List<Parameter>> services = new LinkedHashMap<>();
+        services.put("VARZ", List.of());
+        services.put(
+                "JSZ",
+                List.of(
+                        parameter("accounts", Kind.BOOLEAN),
+                        parameter("streams", Kind.BOOLEAN),
+                        new Parameter("consumers", Kind.BOOLEAN, "consumer"),
+                        new Parameter("direct-consumers", Kind.BOOLEAN, "direct_consumer"),
+                        parameter("config", Kind.BOOLEAN),
+                        OFFSET,
+                        LIMIT,
+                        new Parameter("leader-only", Kind.BOOLEAN, "leader_only"),
+                        parameter("raft", Kind.BOOLEAN),
+                        new Parameter("stream-leader-only", Kind.BOOLEAN, "stream_leader_only"),
+                        ACCOUNT));
+        services.put(
+                "HEALTHZ",
+                List.of(
+                        parameter("js-enabled", Kind.BOOLEAN),
+                        parameter("js-enabled-only", Kind.BOOLEAN),
+                        parameter("js-server-only", Kind.BOOLEAN),
+                        parameter("js-meta-only", Kind.BOOLEAN),
+                        parameter("details", Kind.BOOLEAN),
+                        parameter("account", Kind.TEXT),
+                        parameter("stream", Kind.TEXT),
+                        parameter("consumer", Kind.TEXT)));
+        services.put(
+                "CONNZ",
+                List.of(
+                        parameter("sort", Kind.TEXT),
+                        parameter("auth", Kind.BOOLEAN),
+                        SUBS,
+                        OFFSET,
+                        LIMIT,
+                        parameter("cid", Kind.UINT64),
+                        parameter("state", Kind.STATE),
+                        parameter("user", Kind.TEXT),
+                        parameter("acc", Kind.TEXT),
+                        parameter("mqtt_client", Kind.TEXT)));
+        services.put("ROUTEZ", List.of(SUBS));
+        services.put(
+                "GATEWAYZ",
+                List.of(
+                        SUBS,
+                        new Parameter("accs", Kind.BOOLEAN, "accounts"),
+                        new Parameter("gw_name", Kind.TEXT, "name"),
+                        new Parameter("acc_name", Kind.TEXT, "account_name")));
+        services.put("LEAFZ", List.of(SUBS, ACCOUNT));
+        services.put("SUBSZ", List.of(SUBS, OFFSET, LIMIT, parameter("test", Kind.TEXT), ACCOUNT));
+        services.put("RAFTZ", List.of(ACCOUNT, parameter("group", Kind.TEXT)));
+        services.put("ACCOUNTZ", List.of(ACCOUNT));
+        services.put("ACCSTATZ", List.of(new Parameter("unused", Kind.BOOLEAN, "include_unused")));
+        services.put(
+                "IPQUEUESZ", List.of(parameter("all", Kind.BOOLEAN), new Parameter("queues", Kind.TEXT, "filter")));
+        return services;
+    }
+
+    private static Parameter parameter(String name, Kind kind) {
+        return new Parameter(name, kind, name);
+    }
+
+    /** A page with a link to each. */
+    static String indexPage() {
+        StringBuilder links = new StringBuilder("<html><body>\n");
+        for (String service : SERVICES.keySet()) {
+            String name = service.toLowerCase(Locale.ROOT);
+            links.append("<a href=\"./" + name + "\">" + name + "</a><br/>\n");
+        }
+        return links.append("</body></html>\n").toString();
+    }
+
+    /** The question of a path with its query, or nothing for one that a server does not have. */
+    static Optional<ServiceRequest> parse(String target) {
+        int queryStart = target.indexOf('?');
+        String path = queryStart < 0 ? target : target.substring(0, queryStart);
+        String service = path.equals("/subscriptionsz")
+                ? "SUBSZ"
+                : path.substring(Math.min(1, path.length())).toUpperCase(Locale.ROOT);
+        List<Parameter> parameters = SERVICES.get(service);
+        return parameters == null
+                ? Optional.empty()
+                : Optional.of(toServiceRequest(
+                        service, parameters, parseQuery(queryStart < 0 ? "" : target.substring(queryStart + 1))));
+    }
+
+    /** What a query says; of a name that comes twice the first counts, and what cannot be decoded does not (Go {@code URL.Query}). */
+    private static Map<String, String> parseQuery(String query) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (String part : query.split("&")) {
+            int equals = part.indexOf('=');
+            if (equals > 0) {
+                urlDecode(part.substring(equals + 1))
+                        .ifPresent(value -> values.putIfAbsent(part.substring(0, equals), value));
+            }
+        }
+        return values;
+    }
+
+    private static Optional<String> urlDecode(String text) {
+        try {
+            return Optional.of(URLDecoder.decode(text, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** What no parameter is called is passed over, and so is an empty value. */
+    private static ServiceRequest toServiceRequest(
+            String service, List<Parameter> parameters, Map<String, String> values) {
+        StringBuilder json = new StringBuilder();
+        for (Parameter parameter : parameters) {
+            String value = values.getOrDefault(parameter.name(), "");
+            if (!value.isEmpty() && !parameter.kind().accepts(value)) {
+                return new ServiceRequest(service, "", parameter.kind().formatError(parameter.name(), value));
+            }
+            if (!value.isEmpty()) {
+                json.append(json.isEmpty() ? "" : ",").append(jsonField(parameter, value));
+            }
+        }
+        return new ServiceRequest(service, "{" + json + "}", "");
+    }
+
+    private static String jsonField(Parameter parameter, String value) {
+        boolean details = parameter.kind() == Kind.SUBSCRIPTIONS && value.equalsIgnoreCase("detail");
+        return details
+                ? "\"subscriptions_detail\":true"
+                : quote(parameter.option()) + ":" + parameter.kind().toJson(value);
+    }
+
+    private static String quote(String text) {
+        StringBuilder quoted = new StringBuilder("\"");
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ') {
+                quoted.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
+            } else {
+                quoted.append(c == '"' || c == '\\' ? "\\" : "").append(c);
+            }
+        }
+        return quoted.append('"').toString();
+    }
+}

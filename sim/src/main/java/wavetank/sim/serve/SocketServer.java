@@ -1,0 +1,521 @@
+package wavetank.sim.serve;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import wavetank.sim.wire.ClientOperationParser;
+
+/**
+ * The sockets: a listener for each server, on loopback, and the connections. One thread turns bytes into commands and hands them over; it decides nothing but
+ * what only the wall clock knows: who is too late, and who is too slow.
+ */
+final class SocketServer implements NetworkFrontend {
+    /** NATS {@code AUTH_TIMEOUT}. */
+    private static final long AUTH_TIMEOUT_SECONDS = 2;
+
+    /** NATS {@code DEFAULT_PING_INTERVAL}. */
+    private static final long PING_INTERVAL_SECONDS = 120;
+
+    /** NATS {@code MAX_PENDING_SIZE}. */
+    static final long MAX_PENDING = 64 << 20;
+
+    /** NATS {@code DEFAULT_FLUSH_DEADLINE}. */
+    private static final long WRITE_DEADLINE_SECONDS = 10;
+
+    /** NATS {@code DEFAULT_MAX_CONNECTIONS}. */
+    private static final int MAX_CONNECTIONS = 65_536;
+
+    /** No client may have more waiting than is left of this. */
+    private static final long MAX_TOTAL_PENDING = Runtime.getRuntime().maxMemory() / 4;
+
+    private static final int BACKLOG = 512;
+
+    /** For how long a port that was open before may be taken, and how often it is tried, ns. */
+    private static final long REBIND_TIMEOUT_NANOS = 2_000_000_000L;
+
+    private static final long REBIND_INTERVAL_NANOS = 5_000_000;
+
+    /** Where inputs go. */
+    interface InputSink {
+        /** Hands an input over; it waits while there is no room. */
+        void put(ExternalInput input);
+
+        /** Whether more is waiting than should: readers rest. */
+        boolean isOverloaded();
+    }
+
+    /** One client's connection. */
+    private final class ClientHandler extends ChannelInboundHandlerAdapter {
+        private final int server;
+        private final long number;
+        private final ClientOperationParser reader = new ClientOperationParser();
+        private final AtomicLong pending = new AtomicLong();
+
+        /** When something was last taken, or nothing was waiting, ns. */
+        private volatile long lastProgressNanos = System.nanoTime();
+
+        private final Channel channel;
+        private byte[] chunk = new byte[0];
+        private @Nullable ScheduledFuture<?> authTimer;
+        private @Nullable ScheduledFuture<?> pingTimer;
+
+        ClientHandler(int server, long number, Channel channel) {
+            this.server = server;
+            this.number = number;
+            this.channel = channel;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            clientHandlers.put(number, this);
+            inputs.put(new ExternalInput.Connected(number, server));
+            authTimer = context.executor()
+                    .schedule(
+                            () -> inputs.put(new ExternalInput.AuthTimeout(number)),
+                            AUTH_TIMEOUT_SECONDS,
+                            TimeUnit.SECONDS);
+            pingTimer = context.executor()
+                    .scheduleAtFixedRate(
+                            () -> inputs.put(new ExternalInput.PingTimer(number)),
+                            AUTH_TIMEOUT_SECONDS,
+                            PING_INTERVAL_SECONDS,
+                            TimeUnit.SECONDS);
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            ByteBuf buffer = (ByteBuf) message;
+            int length = buffer.readableBytes();
+            if (chunk.length < length) {
+                chunk = new byte[length];
+            }
+            buffer.readBytes(chunk, 0, length);
+            buffer.release();
+            reader.parse(chunk, 0, length, command -> inputs.put(new ExternalInput.CommandReceived(number, command)));
+            if (inputs.isOverloaded() || readPausedServers.contains(server)) {
+                channel.config().setAutoRead(false);
+                throttled.put(number, this);
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            cancel(authTimer);
+            cancel(pingTimer);
+            throttled.remove(number);
+            connectionCount.decrementAndGet();
+            if (clientHandlers.remove(number) != null) {
+                inputs.put(new ExternalInput.Disconnected(number));
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            closeChannel(context.channel());
+        }
+
+        void write(byte[] bytes) {
+            long waiting = pending.addAndGet(bytes.length);
+            long free = MAX_TOTAL_PENDING - totalPending.addAndGet(bytes.length);
+            if (waiting == bytes.length) {
+                lastProgressNanos = System.nanoTime();
+            }
+            if (waiting > maxPending || waiting > free) {
+                onWritten(bytes.length);
+                closeChannel(channel);
+                return;
+            }
+            channel.writeAndFlush(Unpooled.wrappedBuffer(bytes)).addListener(done -> onWritten(bytes.length));
+        }
+
+        private void onWritten(int length) {
+            lastProgressNanos = System.nanoTime();
+            pending.addAndGet(-length);
+            totalPending.addAndGet(-length);
+        }
+
+        /** Whether it has taken nothing of what waits for it for too long. */
+        boolean isPastWriteDeadline(long now) {
+            return pending.get() > 0 && now - lastProgressNanos > TimeUnit.SECONDS.toNanos(WRITE_DEADLINE_SECONDS);
+        }
+
+        /** The client may go at the same moment: only the sockets' own thread knows whether there is still a connection. */
+        void close(boolean reset) {
+            clientHandlers.remove(number);
+            channel.eventLoop().execute(() -> {
+                if (reset && channel.isOpen()) {
+                    channel.config().setOption(ChannelOption.SO_LINGER, 0);
+                    closeChannel(channel);
+                } else {
+                    Future<?> forcedClose = channel.eventLoop()
+                            .schedule(() -> closeChannel(channel), WRITE_DEADLINE_SECONDS, TimeUnit.SECONDS);
+                    channel.closeFuture().addListener(done -> cancel(forcedClose));
+                    channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+                }
+            });
+        }
+    }
+
+    private final InputSink inputs;
+    private final List<Integer> ports;
+    private final long maxPending;
+    private final EventLoopGroup ioGroup;
+
+    /** Opens and closes the listeners: never busy, so that nobody waits for it. */
+    private final EventLoopGroup acceptGroup;
+
+    /** By server; null = it does not listen. */
+    private final List<@Nullable Channel> listeners;
+
+    private final List<@Nullable Channel> httpListeners;
+    private final List<Integer> httpPorts;
+    private final Map<Long, HttpHandler> httpHandlers = new ConcurrentHashMap<>();
+    private final Map<Long, ClientHandler> clientHandlers = new ConcurrentHashMap<>();
+    private final Map<Long, ClientHandler> throttled = new ConcurrentHashMap<>();
+
+    /** Servers that read nothing of what their clients say. */
+    private final Set<Integer> readPausedServers = ConcurrentHashMap.newKeySet();
+
+    private final AtomicLong totalPending = new AtomicLong();
+    private final AtomicLong lastConnectionId = new AtomicLong();
+    private final AtomicInteger connectionCount = new AtomicInteger();
+
+    /** {@code maxPending}: bytes that may wait for a client before it is dropped as too slow. */
+    SocketServer(InputSink inputs, List<Integer> ports, long maxPending) {
+        this.inputs = inputs;
+        this.maxPending = maxPending;
+        this.ports = new ArrayList<>(ports);
+        this.listeners = new ArrayList<>(Collections.nCopies(ports.size(), null));
+        this.httpListeners = new ArrayList<>(listeners);
+        this.httpPorts = new ArrayList<>(Collections.nCopies(ports.size(), 0));
+        this.ioGroup = newEventLoopGroup("wavetank-sockets");
+        this.acceptGroup = newEventLoopGroup("wavetank-listeners");
+        var unused = ioGroup.scheduleAtFixedRate(this::closeSlowConsumers, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private static EventLoopGroup newEventLoopGroup(String name) {
+        ThreadFactory factory = body -> {
+            Thread thread = new Thread(body, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+        return new MultiThreadIoEventLoopGroup(1, factory, NioIoHandler.newFactory());
+    }
+
+    private void closeSlowConsumers() {
+        long now = System.nanoTime();
+        for (ClientHandler handler : clientHandlers.values()) {
+            if (handler.isPastWriteDeadline(now)) {
+                closeChannel(handler.channel);
+            }
+        }
+    }
+
+    /**
+     * Listens for a server's clients.
+     *
+     * @return the port, a free one when 0 was asked for
+     */
+    int listen(int server) {
+        Channel listener = bind(ports.get(server), new ChannelInitializer<SocketChannel>() {
+            @Override
+            protected void initChannel(SocketChannel channel) {
+                accept(server, channel);
+            }
+        });
+        listeners.set(server, listener);
+        int port = ((InetSocketAddress) listener.localAddress()).getPort();
+        ports.set(server, port);
+        return port;
+    }
+
+    /** How many there are. */
+    int connectionCount() {
+        return connectionCount.get();
+    }
+
+    private void accept(int server, SocketChannel channel) {
+        if (connectionCount.incrementAndGet() > MAX_CONNECTIONS) {
+            connectionCount.decrementAndGet();
+            closeChannel(channel);
+            return;
+        }
+        channel.pipeline().addLast(new ClientHandler(server, lastConnectionId.incrementAndGet(), channel));
+    }
+
+    /** Listens for a server's monitoring requests; the port, a free one when 0 was asked for. */
+    int listenHttp(int server, int port) {
+        Channel listener = bind(port, new ChannelInitializer<SocketChannel>() {
+            @Override
+            protected void initChannel(SocketChannel channel) {
+                channel.pipeline().addLast(new HttpHandler(server, lastConnectionId.incrementAndGet(), channel));
+            }
+        });
+        httpListeners.set(server, listener);
+        httpPorts.set(server, ((InetSocketAddress) listener.localAddress()).getPort());
+        return httpPorts.get(server);
+    }
+
+    /** Listens for orders, whatever becomes of the servers; the port, a free one. */
+    int listenForControl() {
+        Channel listener = bind(0, new ChannelInitializer<SocketChannel>() {
+            @Override
+            protected void initChannel(SocketChannel channel) {
+                channel.pipeline().addLast(new ControlChannelHandler(inputs));
+            }
+        });
+        return ((InetSocketAddress) listener.localAddress()).getPort();
+    }
+
+    private Channel bind(int port, ChannelInitializer<SocketChannel> handlers) {
+        ChannelFuture bound = new ServerBootstrap()
+                .group(acceptGroup, ioGroup)
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childHandler(handlers)
+                .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new ServedCluster.PortInUseException("cannot listen on " + InfoMessages.HOST + ":" + port + ": "
+                    + bound.cause().getMessage());
+        }
+        return bound.channel();
+    }
+
+    /** One monitoring request: read up to its empty line, answered, closed. */
+    private final class HttpHandler extends ChannelInboundHandlerAdapter {
+        private static final int MAX_REQUEST = 8_192;
+        private static final int SECONDS = 10;
+
+        private final int server;
+        private final long number;
+        private final Channel channel;
+        private final StringBuilder request = new StringBuilder();
+        private boolean requestComplete;
+        private @Nullable ScheduledFuture<?> deadline;
+
+        HttpHandler(int server, long number, Channel channel) {
+            this.server = server;
+            this.number = number;
+            this.channel = channel;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            deadline = context.executor().schedule(() -> closeChannel(channel), SECONDS, TimeUnit.SECONDS);
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            ByteBuf buffer = (ByteBuf) message;
+            request.append(buffer.toString(StandardCharsets.ISO_8859_1));
+            buffer.release();
+            String[] tokens = request.toString().split("[ \r\n]", 3);
+            if (request.length() > MAX_REQUEST) {
+                closeChannel(channel);
+            } else if (!requestComplete && request.indexOf("\r\n\r\n") >= 0) {
+                requestComplete = true;
+                httpHandlers.put(number, this);
+                if (tokens.length == 3 && tokens[0].equals("GET")) {
+                    inputs.put(new ExternalInput.MonitoringRequest(number, server, tokens[1]));
+                } else {
+                    respond(new MonitoringEndpoint.Response(400, "text/plain; charset=utf-8", "400 Bad Request"));
+                }
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            httpHandlers.remove(number);
+            cancel(deadline);
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            closeChannel(context.channel());
+        }
+
+        void respond(MonitoringEndpoint.Response response) {
+            byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
+            String head = "HTTP/1.1 " + response.status() + " " + reason(response.status()) + "\r\nContent-Type: "
+                    + response.contentType() + "\r\nAccess-Control-Allow-Origin: *\r\nContent-Length: " + body.length
+                    + "\r\nConnection: close\r\n\r\n";
+            channel.writeAndFlush(Unpooled.wrappedBuffer(head.getBytes(StandardCharsets.US_ASCII), body))
+                    .addListener(ChannelFutureListener.CLOSE);
+        }
+
+        private static String reason(int status) {
+            return switch (status) {
+                case 200 -> "OK";
+                case 400 -> "Bad Request";
+                case 404 -> "Not Found";
+                default -> "Service Unavailable";
+            };
+        }
+    }
+
+    @Override
+    public void sendHttpResponse(long connection, MonitoringEndpoint.Response response) {
+        HttpHandler handler = httpHandlers.remove(connection);
+        if (handler != null) {
+            handler.respond(response);
+        }
+    }
+
+    private static void cancel(@Nullable Future<?> timer) {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+    }
+
+    static void closeChannel(Channel channel) {
+        channel.close().addListener(done -> {});
+    }
+
+    /** There is room again: who rested goes on, but for clients of a server that reads nothing. */
+    void resumeReading() {
+        if (!throttled.isEmpty()) {
+            for (ClientHandler handler : new ArrayList<>(throttled.values())) {
+                if (!readPausedServers.contains(handler.server) && throttled.remove(handler.number) != null) {
+                    handler.channel.config().setAutoRead(true);
+                }
+            }
+        }
+    }
+
+    @Override
+    public void setReading(int server, boolean reading) {
+        if (reading) {
+            readPausedServers.remove(server);
+        } else {
+            readPausedServers.add(server);
+        }
+    }
+
+    @Override
+    public void send(long connection, byte[] bytes) {
+        ClientHandler handler = clientHandlers.get(connection);
+        if (handler != null) {
+            handler.write(bytes);
+        }
+    }
+
+    @Override
+    public void close(long connection, boolean reset) {
+        ClientHandler handler = clientHandlers.get(connection);
+        if (handler != null) {
+            handler.close(reset);
+        }
+    }
+
+    /** It listens behind the port of the one before it, if that is free. */
+    @Override
+    public void addServer(int server) {
+        ports.add(nextPort(ports));
+        httpPorts.add(nextPort(httpPorts));
+        listeners.add(null);
+        httpListeners.add(null);
+        int port = listenOnPreferredOrFreePort(ports, server, () -> listen(server));
+        int http = httpPorts.get(server) == 0
+                ? 0
+                : listenOnPreferredOrFreePort(httpPorts, server, () -> listenHttp(server, httpPorts.get(server)));
+        ioGroup.execute(() -> inputs.put(new ExternalInput.ListenerStarted(server, port, http)));
+    }
+
+    private static int nextPort(List<Integer> taken) {
+        int last = taken.get(taken.size() - 1);
+        return last == 0 || last == ServedCluster.LAST_PORT ? 0 : last + 1;
+    }
+
+    /** Any port, if the one it is to have is taken. */
+    private static int listenOnPreferredOrFreePort(List<Integer> portList, int server, IntSupplier bind) {
+        try {
+            return bind.getAsInt();
+        } catch (ServedCluster.PortInUseException e) {
+            portList.set(server, 0);
+            return bind.getAsInt();
+        }
+    }
+
+    @Override
+    public void setAccepting(int server, boolean accepting) {
+        Channel listener = listeners.get(server);
+        if (accepting && listener == null) {
+            retryBind(() -> listen(server));
+        } else if (!accepting && listener != null) {
+            listeners.set(server, null);
+            listener.close().syncUninterruptibly();
+        }
+    }
+
+    @Override
+    public void setMonitoringEnabled(int server, boolean enabled) {
+        Channel http = httpListeners.get(server);
+        if (enabled && http == null && httpPorts.get(server) > 0) {
+            retryBind(() -> listenHttp(server, httpPorts.get(server)));
+        } else if (!enabled && http != null) {
+            httpListeners.set(server, null);
+            http.close().syncUninterruptibly();
+        }
+    }
+
+    /** The port was closed a moment ago; the selector, or a program that was being started then, may hold it a little longer. */
+    private static void retryBind(Runnable bind) {
+        long deadline = System.nanoTime() + REBIND_TIMEOUT_NANOS;
+        while (true) {
+            try {
+                bind.run();
+                return;
+            } catch (ServedCluster.PortInUseException e) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+                LockSupport.parkNanos(REBIND_INTERVAL_NANOS);
+            }
+        }
+    }
+
+    void shutDown() {
+        for (int server = 0; server < listeners.size(); server++) {
+            setAccepting(server, false);
+            setMonitoringEnabled(server, false);
+        }
+        for (ClientHandler handler : new ArrayList<>(clientHandlers.values())) {
+            handler.close(false);
+        }
+        acceptGroup.shutdownGracefully(0, 2, TimeUnit.SECONDS).syncUninterruptibly();
+        ioGroup.shutdownGracefully(0, 2, TimeUnit.SECONDS).syncUninterruptibly();
+    }
+}

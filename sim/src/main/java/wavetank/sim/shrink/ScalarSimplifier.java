@@ -1,0 +1,64 @@
+package wavetank.sim.shrink;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.SyntaxException;
+
+/** Smaller and rounder amounts in place of those that a file has. */
+final class ScalarSimplifier {
+    /** A text that begins with a number: {@code 5}, {@code 100/s}, {@code 1385 x 9KiB}. */
+    private static final Pattern AMOUNT = Pattern.compile("(\\d{1,9})(\\D.*|)");
+
+    private static final Pattern DURATION = Pattern.compile("\\d[\\d.]*(us|ms|s|m|h)([\\d.]+[a-z]+)*");
+
+    /** Up to here each number is worth a try: servers, replicas. */
+    private static final int SMALL_NUMBER_LIMIT = 9;
+
+    private ScalarSimplifier() {}
+
+    /** What to try in place of a text, the simplest first; nothing for most texts. */
+    static List<String> candidatesFor(String text) {
+        if (DURATION.matcher(text).matches()) {
+            try {
+                return shorterDurations(text, DurationFormat.parse(text));
+            } catch (SyntaxException e) {
+                return List.of();
+            }
+        }
+        Matcher amount = AMOUNT.matcher(text);
+        return amount.matches() ? smallerNumbers(Integer.parseInt(amount.group(1)), amount.group(2)) : List.of();
+    }
+
+    private static List<String> shorterDurations(String text, long micros) {
+        List<String> candidates = new ArrayList<>();
+        long seconds = micros / Micros.SECOND;
+        for (long value : new long[] {
+            Micros.SECOND,
+            seconds / 2 * Micros.SECOND,
+            seconds * Micros.SECOND,
+            micros / (100 * Micros.MILLISECOND) * 100 * Micros.MILLISECOND
+        }) {
+            String candidate = DurationFormat.format(value);
+            if (value > 0 && value < micros && !candidate.equals(text) && !candidates.contains(candidate)) {
+                candidates.add(candidate);
+            }
+        }
+        return candidates;
+    }
+
+    private static List<String> smallerNumbers(int number, String suffix) {
+        List<String> candidates = new ArrayList<>();
+        for (int value :
+                number <= SMALL_NUMBER_LIMIT ? new int[] {1, number / 2, number - 1} : new int[] {1, number / 2}) {
+            String candidate = value + suffix;
+            if (value > 0 && value < number && !candidates.contains(candidate)) {
+                candidates.add(candidate);
+            }
+        }
+        return candidates;
+    }
+}

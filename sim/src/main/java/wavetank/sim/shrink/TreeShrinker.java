@@ -1,0 +1,121 @@
+package wavetank.sim.shrink;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import wavetank.sim.scenario.yaml.YamlNode;
+import wavetank.sim.scenario.yaml.YamlTreeEditor;
+import wavetank.sim.scenario.yaml.YamlWriter;
+
+/**
+ * Leaves out of a tree whatever is not needed for a failure: large pieces first, then smaller ones inside what is left (hierarchical delta debugging), and
+ * takes smaller numbers where those will do.
+ */
+final class TreeShrinker {
+    /** Tries smaller trees. */
+    @FunctionalInterface
+    interface CandidateTester {
+        /** The first that still fails in the same way; none when it is time to end. */
+        OptionalInt firstFailing(List<YamlNode> candidates);
+    }
+
+    private final CandidateTester tester;
+    private final Set<String> protectedKeys;
+
+    /** {@code protectedKeys}: keys that stay as they are where they stand. */
+    TreeShrinker(CandidateTester tester, Set<String> protectedKeys) {
+        this.tester = tester;
+        this.protectedKeys = protectedKeys;
+    }
+
+    /** The smallest tree that it finds. */
+    YamlNode shrink(YamlNode tree) {
+        YamlNode smallest = tree;
+        YamlNode before;
+        do {
+            before = smallest;
+            smallest = shrinkContainer(before, embed -> embed);
+        } while (smallest != before);
+        return smallest;
+    }
+
+    /** {@code embed}: the whole tree with something else in place of this value. */
+    private YamlNode shrink(YamlNode value, UnaryOperator<YamlNode> embed) {
+        if (value.isScalar()) {
+            return shrinkScalar(value, embed);
+        }
+        YamlNode smallest = shrinkContainer(value, embed);
+        List<YamlNode> unwrapped = value.isMap() && YamlTreeEditor.count(smallest) == 1
+                ? List.of(YamlTreeEditor.get(smallest, 0))
+                : List.of();
+        return firstFailing(unwrapped, embed).isPresent() ? unwrapped.get(0) : smallest;
+    }
+
+    private YamlNode shrinkContainer(YamlNode value, UnaryOperator<YamlNode> embed) {
+        return shrinkChildren(shrinkChildren(removeChildren(value, embed), embed, true), embed, false);
+    }
+
+    /** Texts come before what has parts of its own: how long a run is, and how many servers there are, is what each further trial costs. */
+    private YamlNode shrinkChildren(YamlNode value, UnaryOperator<YamlNode> embed, boolean scalars) {
+        YamlNode smallest = value;
+        for (int i = 0; i < YamlTreeEditor.count(smallest); i++) {
+            int part = i;
+            YamlNode parent = smallest;
+            YamlNode old = YamlTreeEditor.get(parent, part);
+            if (old.isScalar() == scalars && !hasProtectedKey(parent, part, part + 1)) {
+                YamlNode shrunk = shrink(old, other -> embed.apply(YamlTreeEditor.with(parent, part, other)));
+                smallest = shrunk == old ? smallest : YamlTreeEditor.with(parent, part, shrunk);
+            }
+        }
+        return smallest;
+    }
+
+    private YamlNode removeChildren(YamlNode value, UnaryOperator<YamlNode> embed) {
+        YamlNode smallest = value;
+        for (int size = YamlTreeEditor.count(value); size > 0; size /= 2) {
+            int from = 0;
+            while (from < YamlTreeEditor.count(smallest)) {
+                List<YamlNode> candidates = new ArrayList<>();
+                List<Integer> positions = new ArrayList<>();
+                for (int at = from; at < YamlTreeEditor.count(smallest); at += size) {
+                    int to = Math.min(at + size, YamlTreeEditor.count(smallest));
+                    if (!hasProtectedKey(smallest, at, to)) {
+                        candidates.add(YamlTreeEditor.without(smallest, at, to));
+                        positions.add(at);
+                    }
+                }
+                OptionalInt found = firstFailing(candidates, embed);
+                from = found.isPresent() ? positions.get(found.getAsInt()) : YamlTreeEditor.count(smallest);
+                smallest = found.isPresent() ? candidates.get(found.getAsInt()) : smallest;
+            }
+        }
+        return smallest;
+    }
+
+    private boolean hasProtectedKey(YamlNode value, int from, int to) {
+        return IntStream.range(from, to).anyMatch(part -> protectedKeys.contains(YamlTreeEditor.key(value, part)));
+    }
+
+    private YamlNode shrinkScalar(YamlNode value, UnaryOperator<YamlNode> embed) {
+        YamlNode smallest = value;
+        OptionalInt found = OptionalInt.of(0);
+        while (found.isPresent()) {
+            YamlNode current = smallest;
+            List<YamlNode> candidates = ScalarSimplifier.candidatesFor(current.text()).stream()
+                    .map(YamlWriter::parse)
+                    .toList();
+            found = firstFailing(candidates, embed);
+            smallest = found.isPresent() ? candidates.get(found.getAsInt()) : smallest;
+        }
+        return smallest;
+    }
+
+    private OptionalInt firstFailing(List<YamlNode> replacements, UnaryOperator<YamlNode> embed) {
+        return replacements.isEmpty()
+                ? OptionalInt.empty()
+                : tester.firstFailing(replacements.stream().map(embed).toList());
+    }
+}

@@ -1,0 +1,304 @@
+package wavetank.sim.wire;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import wavetank.sim.json.ConnectOptions;
+import wavetank.sim.json.WireJson;
+
+/**
+ * Takes a client's bytes as they come, in pieces of any size, and gives out commands (NATS {@code parser.go parse}). After a {@link ClientOperation.Broken}
+ * it takes nothing more. Never keeps more than a control line and one message.
+ */
+public final class ClientOperationParser {
+    /** NATS {@code MAX_CONTROL_LINE_SIZE}. */
+    public static final int MAX_CONTROL_LINE = 4_096;
+
+    /** NATS {@code MAX_PAYLOAD_SIZE}. */
+    public static final int MAX_PAYLOAD = 1 << 20;
+
+    private static final String UNKNOWN = "Unknown Protocol Operation";
+    private static final String TOO_LONG = "maximum control line exceeded";
+    private static final String TOO_LARGE = "Maximum Payload Violation";
+    private static final String NO_ERROR_MESSAGE = "";
+    private static final byte[] NO_BYTES = new byte[0];
+    private static final byte[] PUB = ascii("PUB");
+    private static final byte[] HPUB = ascii("HPUB");
+    private static final byte[] PING = ascii("PING");
+    private static final byte[] PONG = ascii("PONG");
+    private static final byte[] SUB = ascii("SUB");
+    private static final byte[] UNSUB = ascii("UNSUB");
+    private static final byte[] CONNECT = ascii("CONNECT");
+    private static final byte[] OK = ascii("+OK");
+    private static final byte[] ERR = ascii("-ERR");
+    private static final byte[] INFO = ascii("INFO");
+
+    /** No operation has more. */
+    private static final int MAX_TOKENS = 5;
+
+    private static final int INITIAL_CAPACITY = 512;
+
+    /** Whose arguments are a JSON object may be longer: a token, a signature. */
+    private static final int MAX_CONNECT = 32_768;
+
+    private byte[] buffer = new byte[INITIAL_CAPACITY];
+    private int start;
+    private int end;
+    private boolean failed;
+
+    /** Where the words of the present line begin and end, and how many there are. */
+    private final int[] tokenStarts = new int[MAX_TOKENS];
+
+    private final int[] tokenEnds = new int[MAX_TOKENS];
+    private int tokenCount;
+
+    /** Whether the payload of a message comes next, and what is known of that message. */
+    private boolean awaitsPayload;
+
+    private String subject = "";
+    private String reply = "";
+    private int headerSize;
+    private int totalSize;
+
+    /** Whether the client has said that it knows no headers. */
+    private boolean headersDisabled;
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Takes the next bytes. */
+    public void parse(byte[] bytes, int from, int length, Consumer<ClientOperation> out) {
+        if (failed) {
+            return;
+        }
+        append(bytes, from, length);
+        while (!failed && (awaitsPayload ? readPayload(out) : readLine(out))) {
+            // the next one
+        }
+        compact();
+    }
+
+    private void append(byte[] bytes, int from, int length) {
+        if (end + length > buffer.length) {
+            compact();
+        }
+        if (end + length > buffer.length) {
+            buffer = Arrays.copyOf(buffer, Math.max(end + length, buffer.length * 2));
+        }
+        System.arraycopy(bytes, from, buffer, end, length);
+        end += length;
+    }
+
+    private void compact() {
+        int remaining = end - start;
+        if (buffer.length > MAX_CONTROL_LINE && remaining < INITIAL_CAPACITY) {
+            buffer = Arrays.copyOf(Arrays.copyOfRange(buffer, start, end), Math.max(INITIAL_CAPACITY, remaining));
+        } else {
+            System.arraycopy(buffer, start, buffer, 0, remaining);
+        }
+        start = 0;
+        end = remaining;
+    }
+
+    // ---- lines
+
+    private boolean readLine(Consumer<ClientOperation> out) {
+        int lineFeed = start;
+        while (lineFeed < end && buffer[lineFeed] != '\n') {
+            lineFeed++;
+        }
+        int length = lineFeed - start;
+        if (length > MAX_CONTROL_LINE && !(isConnect() && length <= MAX_CONNECT)) {
+            fail(TOO_LONG, out);
+            return false;
+        }
+        if (lineFeed == end) {
+            return rejectUnknownOperation(out);
+        }
+        int lineEnd = lineFeed > start && buffer[lineFeed - 1] == '\r' ? lineFeed - 1 : lineFeed;
+        int lineStart = start;
+        start = lineFeed + 1;
+        parseLine(lineStart, lineEnd, out);
+        return true;
+    }
+
+    /** An operation that does not exist is refused before its line ends. */
+    private boolean rejectUnknownOperation(Consumer<ClientOperation> out) {
+        if (end > start && "CPSUH+-I".indexOf(Character.toUpperCase((char) (buffer[start] & 0xff))) < 0) {
+            fail(UNKNOWN, out);
+        }
+        return false;
+    }
+
+    private boolean isConnect() {
+        return end - start >= 7
+                && new String(buffer, start, 7, StandardCharsets.ISO_8859_1).equalsIgnoreCase("CONNECT");
+    }
+
+    private void parseLine(int from, int to, Consumer<ClientOperation> out) {
+        tokenize(from, to);
+        if (isOperation(PUB)) {
+            parsePublish(false, out);
+        } else if (isOperation(HPUB)) {
+            parsePublish(true, out);
+        } else if (isOperation(PING)) {
+            out.accept(new ClientOperation.Ping());
+        } else if (isOperation(PONG)) {
+            out.accept(new ClientOperation.Pong());
+        } else if (isOperation(SUB)) {
+            parseSubscribe(out);
+        } else if (isOperation(UNSUB)) {
+            parseUnsubscribe(out);
+        } else if (isOperation(CONNECT)) {
+            parseConnect(Arrays.copyOfRange(buffer, tokenEnds[0], to), out);
+        } else if (!isOperation(OK)
+                && !isOperation(ERR)
+                && !isOperation(INFO)) { // a client may say so; it means nothing
+            fail(UNKNOWN, out);
+        }
+    }
+
+    /** Finds where the words of a line begin and end. The first one is the operation: it begins where the line does, and may be empty. */
+    private void tokenize(int from, int to) {
+        tokenCount = 0;
+        int position = from;
+        do {
+            int tokenStart = position;
+            while (position < to && !isBlank(buffer[position])) {
+                position++;
+            }
+            if (tokenCount < MAX_TOKENS) {
+                tokenStarts[tokenCount] = tokenStart;
+                tokenEnds[tokenCount] = position;
+            }
+            tokenCount++;
+            while (position < to && isBlank(buffer[position])) {
+                position++;
+            }
+        } while (position < to);
+    }
+
+    private static boolean isBlank(byte b) {
+        return b == ' ' || b == '\t' || b == '\r';
+    }
+
+    /** Whether the operation is that one, in capitals or not. */
+    private boolean isOperation(byte[] operation) {
+        int start = tokenStarts[0];
+        if (tokenEnds[0] - start != operation.length) {
+            return false;
+        }
+        for (int i = 0; i < operation.length; i++) {
+            byte b = buffer[start + i];
+            if (b != operation[i] && !(b >= 'a' && b <= 'z' && b - ('a' - 'A') == operation[i])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private String token(int i) {
+        return new String(buffer, tokenStarts[i], tokenEnds[i] - tokenStarts[i], StandardCharsets.UTF_8);
+    }
+
+    /** A size, or −1 for what is none (NATS {@code parseSize}). */
+    private long parseSize(int i) {
+        if (tokenEnds[i] == tokenStarts[i]) {
+            return -1;
+        }
+        long value = 0;
+        for (int position = tokenStarts[i]; position < tokenEnds[i]; position++) {
+            int digit = buffer[position] - '0';
+            if (digit < 0 || digit > 9) {
+                return -1;
+            }
+            value = Math.min(value * 10 + digit, Integer.MAX_VALUE);
+        }
+        return value;
+    }
+
+    private void parseConnect(byte[] json, Consumer<ClientOperation> out) {
+        ConnectOptions options = WireJson.connect(json);
+        if (options == null) {
+            fail(NO_ERROR_MESSAGE, out);
+        } else {
+            headersDisabled = !options.headers();
+            out.accept(new ClientOperation.Connect(options));
+        }
+    }
+
+    private void parseSubscribe(Consumer<ClientOperation> out) {
+        if (tokenCount == 3) {
+            out.accept(new ClientOperation.Subscribe(token(1), "", token(2)));
+        } else if (tokenCount == 4) {
+            out.accept(new ClientOperation.Subscribe(token(1), token(2), token(3)));
+        } else {
+            fail(NO_ERROR_MESSAGE, out);
+        }
+    }
+
+    private void parseUnsubscribe(Consumer<ClientOperation> out) {
+        if (tokenCount == 2) {
+            out.accept(new ClientOperation.Unsubscribe(token(1), 0));
+        } else if (tokenCount == 3) {
+            out.accept(new ClientOperation.Unsubscribe(token(1), Math.max(0, parseSize(2))));
+        } else {
+            fail(NO_ERROR_MESSAGE, out);
+        }
+    }
+
+    // ---- messages
+
+    private void parsePublish(boolean hasHeaders, Consumer<ClientOperation> out) {
+        int subjectCount = tokenCount - (hasHeaders ? 3 : 2);
+        if ((hasHeaders && headersDisabled) || (subjectCount != 1 && subjectCount != 2)) {
+            fail(NO_ERROR_MESSAGE, out);
+            return;
+        }
+        long total = parseSize(tokenCount - 1);
+        long headers = hasHeaders ? parseSize(tokenCount - 2) : 0;
+        if (total < 0 || headers < 0 || headers > total) {
+            fail(NO_ERROR_MESSAGE, out);
+        } else if (total > MAX_PAYLOAD) {
+            fail(TOO_LARGE, out);
+        } else {
+            headerSize = (int) headers;
+            totalSize = (int) total;
+            subject = token(1);
+            reply = subjectCount == 2 ? token(2) : "";
+            awaitsPayload = true;
+        }
+    }
+
+    /** A payload ends with CR LF, or with LF alone. */
+    private boolean readPayload(Consumer<ClientOperation> out) {
+        int payloadEnd = start + totalSize;
+        if (end <= payloadEnd) {
+            return false;
+        }
+        int lineEnd = buffer[payloadEnd] == '\r' ? 2 : 1;
+        if (end < payloadEnd + lineEnd) {
+            return false;
+        }
+        if (buffer[payloadEnd + lineEnd - 1] != '\n') {
+            fail(UNKNOWN, out);
+            return false;
+        }
+        byte[] headers = headerSize == 0 ? NO_BYTES : Arrays.copyOfRange(buffer, start, start + headerSize);
+        byte[] body = Arrays.copyOfRange(buffer, start + headerSize, payloadEnd);
+        start = payloadEnd + lineEnd;
+        awaitsPayload = false;
+        out.accept(new ClientOperation.Publish(subject, reply, headers, body));
+        return true;
+    }
+
+    private void fail(String error, Consumer<ClientOperation> out) {
+        failed = true;
+        awaitsPayload = false;
+        buffer = NO_BYTES;
+        start = 0;
+        end = 0;
+        out.accept(new ClientOperation.Broken(error));
+    }
+}

@@ -1,0 +1,19 @@
+package wavetank.sim.cli;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A command line that was run, and what came of it. */
+record CliResult(int status, String out, String err) {
+    static CliResult run(String... args) {
+        return runWithEnvironment(new TreeMap<>(), args);
+    }
+
+    static CliResult runWithEnvironment(SortedMap<String, String> environment, String... args) {
+        StringBuilder out = new StringBuilder();
+        StringBuilder err = new StringBuilder();
+        int status = WavetankCli.run(List.of(args), CliConsole.piped(out::append, err::append, environment));
+        return new CliResult(status, out.toString(), err.toString());
+    }
+}

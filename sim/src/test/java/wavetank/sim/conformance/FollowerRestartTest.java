@@ -1,0 +1,64 @@
+package wavetank.sim.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import org.junit.jupiter.api.Test;
+import wavetank.sim.cluster.SimServer;
+
+/** Followers that come back, and what the leader's snapshots have to do with how long that takes. */
+final class FollowerRestartTest {
+    private static final long SNAPSHOT_BYTES = 8 << 20;
+
+    /** Four rounds of 2 MiB, and so little below the 8 MiB that messages of six seconds go beyond them. */
+    private static final long NEARLY_FULL = SNAPSHOT_BYTES - 150_000;
+
+    private final TimingFixture fixture = TimingFixture.of(3, 1);
+    private final SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
+    private final SimServer follower = fixture.followers().get(0);
+
+    private long logBytes() {
+        return TimingFixture.streamView(leader).logBytes();
+    }
+
+    private void awaitCurrent() {
+        fixture.poll(10 * MILLISECOND, () -> fixture.isCurrent(leader, follower));
+    }
+
+    private void fillTheLogDuringACatchUp() {
+        fixture.cluster().kill(follower);
+        fixture.publish(leader, 10_000);
+        fixture.fillLog(leader, NEARLY_FULL);
+        Runnable stopPublishing = fixture.publishSteadily(leader, 50);
+        fixture.cluster().start(follower);
+        awaitCurrent();
+        stopPublishing.run();
+        fixture.advance(100 * MILLISECOND);
+    }
+
+    @Test
+    void snapshotThatFailedDuringCatchUpIsRetriedOnlyByTheTimer() {
+        fillTheLogDuringACatchUp();
+        assertThat(logBytes()).isGreaterThan(SNAPSHOT_BYTES);
+
+        fixture.publish(leader, 100);
+        assertThat(logBytes()).isGreaterThan(SNAPSHOT_BYTES);
+
+        fixture.advance(15 * SECOND);
+        assertThat(logBytes()).isLessThan(SNAPSHOT_BYTES);
+    }
+
+    @Test
+    void followerCatchesUpFromTheLogWhileSnapshotRetryIsPending() {
+        fillTheLogDuringACatchUp();
+        fixture.cluster().kill(follower);
+        fixture.publish(leader, 10_000);
+        Runnable stopPublishing = fixture.publishSteadily(leader, 50);
+        long start = fixture.now();
+        fixture.cluster().start(follower);
+        awaitCurrent();
+        stopPublishing.run();
+        assertThat(fixture.now() - start).isBetween(10 * SECOND, 11 * SECOND);
+    }
+}

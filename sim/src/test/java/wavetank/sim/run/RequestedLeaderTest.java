@@ -1,0 +1,25 @@
+package wavetank.sim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A scenario says who leads its streams at t0, and need not say where they are. */
+final class RequestedLeaderTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2", "n3", "n4", "n5"})
+    void requestedLeaderGetsReplica(String server) {
+        CompletedRun outcome = CompletedRun.run(
+                """
+                scenario: A leader is wanted
+                servers: 5
+                streams:
+                  - {name: THREE, replicas: 3, leader: %1$s}
+                  - {name: ONE, replicas: 1, leader: %1$s}
+                expect: [THREE leader is %1$s, ONE leader is %1$s, THREE has 3 replicas]
+                """
+                        .formatted(server));
+        assertThat(outcome.failures()).isEmpty();
+    }
+}

@@ -1,0 +1,75 @@
+package wavetank.sim.scenario.conf;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import wavetank.sim.scenario.ScenarioException;
+
+/** Small configurations, and what {@code nats-server -t} says of each. */
+final class ConfSamples {
+    /** {@code valid}: whether the server takes it. */
+    record Sample(String name, boolean valid, String text) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    /** What a simulation needs and the server does not miss before it starts. */
+    private static final List<String> EXTRA_CHECKS = List.of(
+            "'server_name' is missing",
+            "the cluster has no 'name'",
+            "they must have one name",
+            "this gateway has no 'name'",
+            "has no 'url'",
+            "is a URL, such as",
+            "must be shorter than lame_duck_duration",
+            "there is no account",
+            "(letters, digits, _ - and .)",
+            "no server has JetStream",
+            "one server makes no JetStream cluster",
+            "has no 'cluster'",
+            "no gateway joins the clusters",
+            "must be at least 1ms",
+            "the name of this user is empty");
+
+    private ConfSamples() {}
+
+    /** Each begins with a line {@code === valid: NAME} or {@code === wrong: NAME}. */
+    static List<Sample> all() {
+        List<Sample> all = new ArrayList<>();
+        for (String part : resource("verdicts.txt").split("(?m)^=== ", -1)) {
+            if (!part.isEmpty()) {
+                int line = part.indexOf('\n');
+                String header = part.substring(0, line);
+                all.add(new Sample(header.substring(7), header.startsWith("valid"), part.substring(line + 1)));
+            }
+        }
+        return all;
+    }
+
+    static String resource(String name) {
+        try (var in = Objects.requireNonNull(ConfSamples.class.getResourceAsStream("/scenario/conf/" + name))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** What is said here against a file, or nothing. */
+    static String validate(String text) {
+        try {
+            new InMemoryConfEnvironment().withFile("test.conf", text).readAsTwoServers("test.conf");
+            return "";
+        } catch (ScenarioException e) {
+            return e.problem();
+        }
+    }
+
+    static boolean isExtraCheck(String problem) {
+        return EXTRA_CHECKS.stream().anyMatch(problem::contains);
+    }
+}

@@ -1,0 +1,136 @@
+package wavetank.sim.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clients that have asked a replicated consumer for messages, and go before they get them (NATS {@code didNotDeliver}, {@code loopAndGatherMsgs}). */
+final class DisconnectedPullClientTest {
+    private static final Pattern ACK = Pattern.compile("\\$JS\\.ACK\\.O\\.C\\.\\d+\\.(\\d+)\\.[0-9.]+");
+
+    private static String pub(String subject, String reply, String body) {
+        return "PUB " + subject + " " + reply + " " + body.length() + "\r\n" + body + "\r\n";
+    }
+
+    private static String next(String reply, String request) {
+        return pub("$JS.API.CONSUMER.MSG.NEXT.O.C", reply, request);
+    }
+
+    /** A stream O and its consumer C, both of three replicas. */
+    private static ProtocolHarness harnessWithConsumer(String settings) {
+        ProtocolHarness harness = ProtocolHarness.of("C1:3", 1);
+        long client = harness.login(0, ProtocolHarness.APP);
+        harness.send(
+                client,
+                "SUB in 1\r\n"
+                        + pub(
+                                "$JS.API.STREAM.CREATE.O",
+                                "in",
+                                "{\"name\":\"O\",\"subjects\":[\"o.>\"],\"num_replicas\":3}"));
+        harness.runFor(2 * SECOND);
+        harness.send(
+                client,
+                pub(
+                        "$JS.API.CONSUMER.CREATE.O.C",
+                        "in",
+                        "{\"stream_name\":\"O\",\"config\":{\"name\":\"C\",\"durable_name\":\"C\",\"ack_policy\":\"explicit\",\"num_replicas\":3"
+                                + settings + "}}"));
+        harness.runFor(2 * SECOND);
+        return harness;
+    }
+
+    /** The stream sequences of what a client has got. */
+    private static List<Integer> deliveredSequences(String received) {
+        List<Integer> sequences = new ArrayList<>();
+        Matcher matcher = ACK.matcher(received);
+        while (matcher.find()) {
+            sequences.add(Integer.parseInt(matcher.group(1)));
+        }
+        return sequences;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 800, 1_600})
+    void undeliveredMessagesAreDeliveredOnceToNextClient(long delay) {
+        ProtocolHarness harness = harnessWithConsumer("");
+        long publisher = harness.login(0, ProtocolHarness.APP);
+        for (int i = 0; i < 5; i++) {
+            harness.send(publisher, pub("o.x", "in", "m" + i));
+        }
+        harness.runFor(SECOND);
+        long departing = harness.login(0, ProtocolHarness.APP);
+        String hundred = "{\"batch\":100,\"expires\":30000000000}";
+        harness.send(departing, "SUB a 1\r\nSUB b 2\r\n" + next("a", hundred) + next("b", hundred));
+        harness.runFor(delay);
+        harness.disconnect(departing);
+        harness.runFor(SECOND / 2);
+        harness.send(publisher, pub("o.x", "in", "m5"));
+        harness.runFor(SECOND / 2);
+
+        long other = harness.login(0, ProtocolHarness.APP);
+        harness.send(other, "SUB y 1\r\n" + next("y", "{\"batch\":5,\"expires\":1000000000}"));
+        harness.runFor(2 * SECOND);
+        String received = harness.receive(other);
+        List<Integer> all = deliveredSequences(received);
+        assertThat(all).hasSize(5);
+        ACK.matcher(received).results().forEach(ack -> harness.send(other, pub(ack.group(), "in", "+ACK")));
+        harness.runFor(SECOND);
+        harness.send(other, next("y", "{\"batch\":100,\"expires\":1000000000}"));
+        harness.runFor(3 * SECOND);
+        all.addAll(deliveredSequences(harness.receive(other)));
+        assertThat(all).containsExactlyInAnyOrder(1, 2, 3, 4, 5, 6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {900, 1_000, 1_100, 1_200})
+    void otherWaitingClientReceivesMessageImmediately(long delay) {
+        ProtocolHarness harness = harnessWithConsumer("");
+        long publisher = harness.login(0, ProtocolHarness.APP);
+        long departing = harness.login(consumerLeader(harness), ProtocolHarness.APP);
+        long other = harness.login(0, ProtocolHarness.APP);
+        String one = "{\"batch\":1,\"expires\":120000000000}";
+        harness.send(departing, "SUB x 1\r\n" + next("x", one));
+        harness.runFor(100 * MILLISECOND);
+        harness.send(other, "SUB y 1\r\n" + next("y", one));
+        harness.runFor(100 * MILLISECOND);
+        harness.send(publisher, pub("o.1", "in", "hello"));
+        harness.runFor(delay);
+        boolean alreadyDelivered = harness.receive(departing).contains("hello");
+        harness.disconnect(departing);
+        harness.runFor(SECOND);
+        assertThat(harness.receive(other).contains("hello")).isNotEqualTo(alreadyDelivered);
+    }
+
+    private static int consumerLeader(ProtocolHarness harness) {
+        return harness.run().cluster().servers().stream()
+                .filter(server ->
+                        server.serverOrNull() != null && server.serverOrNull().leadsConsumer("APP", "O", "C"))
+                .findFirst()
+                .orElseThrow()
+                .index();
+    }
+
+    /** The consumer has put the message back, and still knows of it. */
+    @Test
+    void messageExceedingMaxBytesIsDeliveredToNextRequest() {
+        ProtocolHarness harness =
+                harnessWithConsumer(",\"deliver_policy\":\"last_per_subject\",\"filter_subject\":\"o.>\"");
+        long client = harness.login(0, ProtocolHarness.APP);
+        harness.send(client, pub("o.1", "in", "hello"));
+        harness.runFor(SECOND);
+        harness.send(client, "SUB s 5\r\n" + next("s", "{\"batch\":1,\"max_bytes\":1,\"expires\":1000000000}"));
+        harness.runFor(2 * SECOND);
+        harness.receive(client);
+        harness.send(client, "SUB y 6\r\n" + next("y", "{\"batch\":1,\"no_wait\":true}"));
+        harness.runFor(SECOND);
+        assertThat(harness.receive(client)).contains("hello").doesNotContain("404");
+    }
+}

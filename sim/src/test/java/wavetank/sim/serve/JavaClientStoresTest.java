@@ -1,0 +1,300 @@
+package wavetank.sim.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nats.client.Connection;
+import io.nats.client.Dispatcher;
+import io.nats.client.JetStream;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamSubscription;
+import io.nats.client.KeyValue;
+import io.nats.client.Message;
+import io.nats.client.MessageConsumer;
+import io.nats.client.Nats;
+import io.nats.client.ObjectStore;
+import io.nats.client.Options;
+import io.nats.client.PublishOptions;
+import io.nats.client.PushSubscribeOptions;
+import io.nats.client.api.ConsumerConfiguration;
+import io.nats.client.api.KeyValueConfiguration;
+import io.nats.client.api.KeyValueEntry;
+import io.nats.client.api.KeyValueOperation;
+import io.nats.client.api.KeyValueWatcher;
+import io.nats.client.api.ObjectStoreConfiguration;
+import io.nats.client.api.OrderedConsumerConfiguration;
+import io.nats.client.api.Replica;
+import io.nats.client.api.StreamConfiguration;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** What the Java client builds upon consumers, at a served cluster of three in ten-fold time whose leaders die and step down. */
+@SuppressWarnings("try") // closing a connection may be interrupted
+final class JavaClientStoresTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration HEARTBEAT = Duration.ofMillis(200);
+    private static final int MESSAGES = 40;
+
+    @SuppressWarnings("NullAway.Init") // made before all tests
+    private static ServedCluster cluster;
+
+    @BeforeAll
+    static void serve() {
+        cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 2, "10x"));
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+        assertThat(cluster.failure()).isNull();
+    }
+
+    private static Connection connect() throws IOException, InterruptedException {
+        return Nats.connect(new Options.Builder()
+                .server(cluster.urls())
+                .userInfo("app", "app")
+                .maxReconnects(-1)
+                .reconnectWait(Duration.ofMillis(20))
+                .errorListener(new io.nats.client.ErrorListener() {})
+                .build());
+    }
+
+    private static void execute(String line) {
+        assertThat(cluster.execute(line).isOk()).as(line).isTrue();
+    }
+
+    private static void restartKilledServers() {
+        for (String word : cluster.execute("status").text().split(" ")) {
+            if (word.endsWith("=killed")) {
+                execute("start " + word.substring(0, word.indexOf('=')));
+            }
+        }
+    }
+
+    /** As an application would: again until it works. */
+    private static <T> T retry(Callable<T> call) throws Exception {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        while (true) {
+            try {
+                return call.call();
+            } catch (IOException | JetStreamApiException e) {
+                if (System.nanoTime() > end) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static void await(String description, BooleanSupplier condition) throws InterruptedException {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime()).as("there was not " + description).isLessThan(end);
+            Thread.sleep(5);
+        }
+    }
+
+    /** Until then, a consumer that is placed there tells what was, as in the real server. */
+    private static boolean isCurrent(Connection connection, String stream) {
+        try {
+            return connection.jetStreamManagement().getStreamInfo(stream).getClusterInfo().getReplicas().stream()
+                    .allMatch(Replica::isCurrent);
+        } catch (IOException | JetStreamApiException e) {
+            return false;
+        }
+    }
+
+    private static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void keysKeepTheirValuesWhenTheLeaderIsKilled() throws Exception {
+        try (Connection connection = connect()) {
+            connection
+                    .keyValueManagement()
+                    .create(KeyValueConfiguration.builder("BOAT")
+                            .maxHistoryPerKey(5)
+                            .replicas(3)
+                            .build());
+            KeyValue bucket = connection.keyValue("BOAT");
+            List<String> seen = new CopyOnWriteArrayList<>();
+            bucket.watchAll(new KeyValueWatcher() {
+                @Override
+                public void watch(KeyValueEntry entry) {
+                    seen.add(entry.getKey() + " " + entry.getOperation());
+                }
+
+                @Override
+                public void endOfData() {
+                    seen.add("all");
+                }
+            });
+            bucket.put("mast", "oak");
+            long revision = bucket.put("mast", "pine");
+            bucket.put("keel", "lead");
+            assertThat(bucket.update("mast", "ash", revision)).isEqualTo(4);
+            assertThatThrownBy(() -> bucket.update("mast", "elm", revision)).hasMessageContaining("10071");
+            assertThatThrownBy(() -> bucket.create("keel", "iron".getBytes(StandardCharsets.UTF_8)))
+                    .isInstanceOf(JetStreamApiException.class);
+            execute("kill leader of KV_BOAT");
+            assertThat(retry(() -> bucket.get("mast").getValueAsString())).isEqualTo("ash");
+            retry(() -> bucket.put("sail", "red"));
+            restartKilledServers();
+            await("a replica of the restarted server that has everything", () -> isCurrent(connection, "KV_BOAT"));
+            assertThat(retry(() -> bucket.history("mast")).stream().map(KeyValueEntry::getValueAsString))
+                    .containsExactly("oak", "pine", "ash");
+            retry(() -> {
+                bucket.delete("keel");
+                return "";
+            });
+            assertThat(bucket.get("keel")).isNull();
+            List<String> keys = retry(bucket::keys);
+            assertThat(keys).containsExactlyInAnyOrder("mast", "sail");
+            bucket.purge("mast");
+            assertThat(bucket.history("mast").stream().map(KeyValueEntry::getOperation))
+                    .containsExactly(KeyValueOperation.PURGE);
+            await("news of the purge", () -> seen.contains("mast PURGE"));
+            assertThat(seen).startsWith("all", "mast PUT").contains("sail PUT", "keel DELETE");
+        }
+    }
+
+    @Test
+    void objectStoreRoundTripsObjects() throws Exception {
+        try (Connection connection = connect()) {
+            connection
+                    .objectStoreManagement()
+                    .create(ObjectStoreConfiguration.builder("HOLD").replicas(3).build());
+            ObjectStore store = connection.objectStore("HOLD");
+            byte[] data = new byte[300_000];
+            new Random(1).nextBytes(data);
+            assertThat(store.put("cargo", data).getChunks()).isEqualTo(3);
+            execute("nats stream cluster step-down OBJ_HOLD");
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            retry(() -> {
+                out.reset();
+                return store.get("cargo", out);
+            });
+            assertThat(out.toByteArray()).isEqualTo(data);
+            assertThat(store.getList()).hasSize(1);
+            store.delete("cargo");
+            assertThat(store.getInfo("cargo")).isNull();
+        }
+    }
+
+    private static void publish(Connection connection, String stream, Set<String> acknowledged) throws Exception {
+        JetStream publisher = connection.jetStream();
+        for (int i = 0; i < MESSAGES; i++) {
+            if (i == MESSAGES / 3) {
+                execute("kill leader of " + stream + "");
+            } else if (i == 2 * MESSAGES / 3) {
+                restartKilledServers();
+                execute("nats stream cluster step-down " + stream);
+            }
+            String body = String.format("%03d", i);
+            PublishOptions once = PublishOptions.builder()
+                    .messageId(body)
+                    .streamTimeout(Duration.ofSeconds(1))
+                    .build();
+            retry(() -> publisher.publish(stream + ".x", body.getBytes(StandardCharsets.UTF_8), once));
+            acknowledged.add(body);
+        }
+    }
+
+    private static void create(Connection connection, String name) throws Exception {
+        retry(() -> connection
+                .jetStreamManagement()
+                .addStream(StreamConfiguration.builder()
+                        .name(name)
+                        .subjects(name + ".>")
+                        .replicas(3)
+                        .build()));
+    }
+
+    @Test
+    void pushConsumersReceiveAllAcknowledgedMessagesAcrossKillAndStepDown() throws Exception {
+        try (Connection publishing = connect();
+                Connection consuming = connect()) {
+            create(publishing, "PUSHED");
+            Set<String> received = new ConcurrentSkipListSet<>();
+            Dispatcher dispatcher = consuming.createDispatcher();
+            PushSubscribeOptions options = PushSubscribeOptions.builder()
+                    .configuration(ConsumerConfiguration.builder()
+                            .durable("D")
+                            .deliverSubject("boxes")
+                            .deliverGroup("crew")
+                            .build())
+                    .build();
+            for (int member = 0; member < 2; member++) {
+                consuming
+                        .jetStream()
+                        .subscribe(
+                                "PUSHED.>",
+                                "crew",
+                                dispatcher,
+                                message -> {
+                                    received.add(text(message.getData()));
+                                    message.ack();
+                                },
+                                false,
+                                options);
+            }
+            SortedSet<String> acknowledged = new TreeSet<>();
+            publish(publishing, "PUSHED", acknowledged);
+            await("all that was acknowledged", () -> received.containsAll(acknowledged));
+        }
+    }
+
+    @Test
+    void orderedConsumersMissNothingAndRepeatNothing() throws Exception {
+        try (Connection connection = connect()) {
+            create(connection, "ORDERED");
+            JetStreamSubscription pushed = connection
+                    .jetStream()
+                    .subscribe(
+                            "ORDERED.>",
+                            PushSubscribeOptions.builder()
+                                    .ordered(true)
+                                    .configuration(ConsumerConfiguration.builder()
+                                            .idleHeartbeat(HEARTBEAT)
+                                            .build())
+                                    .build());
+            List<String> pulled = new CopyOnWriteArrayList<>();
+            SortedSet<String> acknowledged = new TreeSet<>();
+            try (MessageConsumer consumer = connection
+                    .getStreamContext("ORDERED")
+                    .createOrderedConsumer(new OrderedConsumerConfiguration())
+                    .consume(
+                            io.nats.client.ConsumeOptions.builder()
+                                    .expiresIn(1_000)
+                                    .build(),
+                            message -> pulled.add(text(message.getData())))) {
+                publish(connection, "ORDERED", acknowledged);
+                await("all that was acknowledged", () -> pulled.size() >= MESSAGES);
+                assertThat(consumer.isStopped()).isFalse();
+            }
+            List<String> received = new ArrayList<>();
+            for (Message message = pushed.nextMessage(TIMEOUT);
+                    message != null && received.size() < MESSAGES;
+                    message = received.size() < MESSAGES ? pushed.nextMessage(TIMEOUT) : null) {
+                received.add(text(message.getData()));
+            }
+            assertThat(received).containsExactlyElementsOf(acknowledged);
+            assertThat(pulled).containsExactlyElementsOf(acknowledged);
+        }
+    }
+}

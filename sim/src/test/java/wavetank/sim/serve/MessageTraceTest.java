@@ -1,0 +1,100 @@
+package wavetank.sim.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Messages that real servers have followed for their clients ({@link WireTranscriptRecorder}, servers as {@code sim/conformance/tool/capture} starts them), followed again. Which server is
+ * first to tell is chance, and in which order it names those who got the message.
+ */
+final class MessageTraceTest {
+    private static final Pattern HOP = Pattern.compile("\"name\":\"([^\"]*)\",\"hop\":\"([\\d.]+)\"");
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ' ',
+            value = {"plain.txt C1:3 1", "streams.txt C1:3 1", "refusals.txt C1:3 1", "gateways.txt C1:2,C2:2 12"})
+    void traceEventsMatchRealServers(String fileName, String topology, long seed)
+            throws IOException, URISyntaxException {
+        Path file = Path.of(Objects.requireNonNull(MessageTraceTest.class.getResource("/serve/traces/" + fileName))
+                .toURI());
+        List<String> real = Files.readAllLines(file);
+        assertThat(normalize(WireTranscript.run(
+                        real, new SimulatedTranscriptTransport(ProtocolHarness.withZoneTags(topology, seed)))))
+                .isEqualTo(normalize(real));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void traceOnlyMessageIsNotStored(int replicas) {
+        List<String> received = WireTranscript.run(
+                List.of(
+                        "a api $JS.API.STREAM.CREATE.S {\"name\":\"S\",\"subjects\":[\"s\"],\"num_replicas\":"
+                                + replicas + "}",
+                        "a ask only s [Nats-Trace-Dest: t|Nats-Trace-Only: true] x",
+                        "a ask stored s [Nats-Trace-Dest: t] x"),
+                new SimulatedTranscriptTransport(ProtocolHarness.of("C1:3", 1)));
+        assertThat(received)
+                .filteredOn(line -> line.startsWith("  "))
+                .containsExactly("  api ok", "  stored {\"stream\":\"S\",\"seq\":1}");
+    }
+
+    /** What is heard after each line, sorted; but not whether another one could be made leader, for it may lead already. */
+    private static List<String> normalize(List<String> transcript) {
+        List<String> all = new ArrayList<>();
+        List<String> received = new ArrayList<>();
+        for (String line : transcript) {
+            if (!line.startsWith("  ")) {
+                all.addAll(sorted(received));
+                received.clear();
+                all.add(line);
+            } else if (!all.get(all.size() - 1).contains("LEADER.STEPDOWN")) {
+                received.add(line);
+            }
+        }
+        all.addAll(sorted(received));
+        return all;
+    }
+
+    private static List<String> sorted(List<String> received) {
+        return withNamedHops(String.join("\n", received))
+                .lines()
+                .map(MessageTraceTest::withSortedSteps)
+                .sorted()
+                .toList();
+    }
+
+    /** Hops are numbered by chance: the names of the servers that they lead to stand for the numbers. */
+    private static String withNamedHops(String received) {
+        String named = received;
+        Matcher hop = HOP.matcher(received);
+        while (hop.find()) {
+            String number = "(Nats-Trace-Hop(?:: |\":\\[\")|\"hop\":\")" + Pattern.quote(hop.group(2)) + "(?=[\"|\\]])";
+            named = named.replaceAll(number, "$1to " + hop.group(1));
+        }
+        return named;
+    }
+
+    private static String withSortedSteps(String line) {
+        int steps = line.indexOf("{\"type\":\"in\"");
+        if (steps < 0) {
+            return line;
+        }
+        String[] sorted = line.substring(steps, line.length() - "]}".length()).split(",(?=\\{\"type\")");
+        Arrays.sort(sorted);
+        return line.substring(0, steps) + String.join(",", sorted);
+    }
+}

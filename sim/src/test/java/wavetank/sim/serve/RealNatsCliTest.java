@@ -1,0 +1,155 @@
+package wavetank.sim.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import wavetank.sim.serve.RealNatsCli.Result;
+
+/**
+ * The real tool at a served cluster. Where it is not installed, as {@code nats} on the path or where {@code WAVETANK_NATS_TOOL} says, a line says so and nothing is
+ * tested; {@code .ci/run} installs it.
+ */
+final class RealNatsCliTest {
+    private static final long TIMEOUT_SECONDS = 30;
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init") // made before all tests
+    static Path home;
+
+    private static @Nullable ServedCluster cluster;
+
+    @SuppressWarnings("NullAway.Init") // found before all tests
+    private static RealNatsCli cli;
+
+    @BeforeAll
+    static void serve() throws Exception {
+        Optional<RealNatsCli> found = RealNatsCli.find(home, "RealToolTest");
+        Assumptions.assumeTrue(found.isPresent(), "no nats tool");
+        cli = found.get();
+        cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 1, "1x"));
+        assertThat(app("stream add ORDERS --subjects orders.> --replicas 3 --defaults")
+                        .text())
+                .contains("Stream ORDERS was created");
+        assertThat(app("consumer add ORDERS NEW --pull --defaults").exit()).isZero();
+    }
+
+    @AfterAll
+    static void stop() {
+        ServedCluster served = cluster;
+        if (served != null) {
+            served.close();
+            assertThat(served.failure()).isNull();
+        }
+    }
+
+    private static ServedCluster cluster() {
+        return Objects.requireNonNull(cluster);
+    }
+
+    private static Result app(String command) throws IOException, InterruptedException {
+        return run("app", command);
+    }
+
+    private static Result admin(String command) throws IOException, InterruptedException {
+        return run("admin", command);
+    }
+
+    private static Result run(String user, String arguments) throws IOException, InterruptedException {
+        Process process = cli.command(cluster().url(0), user, List.of(arguments.split(" ")))
+                .start();
+        process.getOutputStream().close();
+        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+        return new Result(process.exitValue(), text);
+    }
+
+    /** The real tool prints of the served cluster what wavetank's own prints of it. */
+    private static void assertSameAsBuiltInCli(Result real, String command) {
+        ControlResponse builtIn = cluster().execute("nats " + command);
+        String builtInOutput = builtIn.text().substring(builtIn.text().indexOf('\n') + 1);
+        assertThat(masked(real.text())).isEqualTo(masked(builtInOutput));
+    }
+
+    /** Without what passes or is counted on the way: times, durations, numbers of requests; no frames, whose width hangs on these. */
+    private static String masked(String text) {
+        return text.replaceAll("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d(\\.\\d+ \\+0000 UTC)?", "<time>")
+                .replaceAll("\\b(\\d+(\\.\\d+)?(µs|ms|s|m|h|d|y))+\\b", "<duration>")
+                .replaceAll("[─╭╮╰╯├┤┬┴┼]+", "")
+                .replaceAll("(?m) +$", "")
+                .replaceAll(" +", " ")
+                .strip();
+    }
+
+    @Test
+    void streamAndConsumerReportsMatchBuiltInCli() throws Exception {
+        assertThat(app("pub --jetstream orders.new one").text()).contains("Stored in Stream: ORDERS");
+        assertSameAsBuiltInCli(app("stream info ORDERS"), "stream info ORDERS");
+        assertSameAsBuiltInCli(app("stream ls --subject orders.>"), "stream ls --subject orders.>");
+        assertSameAsBuiltInCli(app("consumer info ORDERS NEW"), "consumer info ORDERS NEW");
+        assertSameAsBuiltInCli(app("consumer report ORDERS"), "consumer report ORDERS");
+    }
+
+    @Test
+    void messagesAreConsumedAndAcknowledged() throws Exception {
+        assertThat(app("stream add TAKEN --subjects taken --replicas 3 --defaults")
+                        .exit())
+                .isZero();
+        assertThat(app("consumer add TAKEN C --pull --defaults").exit()).isZero();
+        assertThat(app("pub --jetstream taken hello").exit()).isZero();
+        assertThat(app("consumer next TAKEN C").text()).contains("hello", "Acknowledged message");
+        assertThat(app("consumer info TAKEN C").text()).contains("Outstanding Acks: 0 out of maximum 1,000");
+        Result removed = app("stream rm TAKEN -f");
+        assertThat(removed.exit()).as(removed.text()).isZero();
+    }
+
+    @Test
+    void requestsFindResponders() throws Exception {
+        assertThat(app("request nobody hi").text()).contains("No responders are available");
+        assertThat(app("account info").text()).contains("Account: APP", "Connected Server Name: n1-c1");
+        assertThat(run("nobody", "rtt").text()).contains("Authorization Violation");
+    }
+
+    @Test
+    void leadersStepDown() throws Exception {
+        assertThat(app("stream add LED --subjects led --replicas 3 --defaults").exit())
+                .isZero();
+        assertThat(app("stream cluster step-down LED").text()).contains("New leader elected");
+        assertThat(admin("server cluster step-down").text()).contains("New leader elected");
+    }
+
+    @Test
+    void theSystemAccountSeesAllServers() throws Exception {
+        String list = admin("server list").text();
+        assertThat(list).contains("n1-c1", "n2-c1", "n3-c1");
+        assertThat(admin("server report jetstream").text())
+                .contains("RAFT Meta Group Information", "n1-c1", "n2-c1", "n3-c1");
+        assertThat(admin("server ping").text()).contains("3 replies");
+    }
+
+    @Test
+    void restoresStreamFromBackup() throws Exception {
+        assertThat(app("stream add SAVED --subjects saved --replicas 3 --defaults")
+                        .exit())
+                .isZero();
+        assertThat(app("pub --jetstream saved hello --count 300").exit()).isZero();
+        String directory = home.resolve("saved").toString();
+        assertThat(app("stream backup SAVED " + directory + " --chunk-size 1KB --window-size 2KB")
+                        .text())
+                .contains("Received", "chunks for stream \"SAVED\"");
+        assertThat(app("stream rm SAVED -f").exit()).isZero();
+        assertThat(app("stream restore " + directory).text())
+                .contains("Restored stream \"SAVED\"", "Messages: 300", "Last Sequence: 300");
+    }
+}
