@@ -26,7 +26,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Half of what tests cost was the JIT compiler's work, most of it inlining: so it inlines less, and only what is used a lot. -->
+    <!-- Limits JIT inlining, which otherwise takes half of the CPU time of the tests. -->
     <test.compiler>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=1000 -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000</test.compiler>
 
     <fastutil.version>8.5.16</fastutil.version>
@@ -51,10 +51,10 @@
     <nullaway.version>0.12.10</nullaway.version>
     <palantir.version>2.74.0</palantir.version>
 
-    <!-- Where a module is built; the launcher's build has a place of its own. -->
+    <!-- Build directory. The quick and lint profiles use separate ones. -->
     <wavetank.target>${project.basedir}/target</wavetank.target>
 
-    <!-- Tests that take their time carry the tag "slow" and run in verify only; those with the tag "campaign" have the profile of that name. -->
+    <!-- Tests tagged "slow" run only in verify. Tests tagged "campaign" run only in the campaigns profile. -->
     <fast.excluded>slow | campaign</fast.excluded>
     <fast.skipped>false</fast.skipped>
     <slow.groups>slow</slow.groups>
@@ -76,8 +76,51 @@
       </dependency>
       <dependency>
         <groupId>io.github.wavetank</groupId>
-        <artifactId>wavetank-sim</artifactId>
+        <artifactId>wavetank-protocol</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-natscli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-scenario</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-serve</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-engine</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-natscli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-scenario</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>it.unimi.dsi</groupId>
@@ -215,22 +258,8 @@
           <version>3.4.2</version>
         </plugin>
         <plugin>
-          <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
-          <executions>
-            <execution>
-              <!-- What the launcher puts on the class path. -->
-              <id>lib</id>
-              <phase>package</phase>
-              <goals>
-                <goal>copy-dependencies</goal>
-              </goals>
-              <configuration>
-                <includeScope>runtime</includeScope>
-                <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              </configuration>
-            </execution>
-          </executions>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.7.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -243,7 +272,7 @@
           <version>3.6.1</version>
           <executions>
             <execution>
-              <!-- Rules of architecture that several modules check. -->
+              <!-- Architecture rules that the tests of several modules share. -->
               <id>architecture</id>
               <phase>generate-test-sources</phase>
               <goals>
@@ -277,7 +306,7 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>-ea -Dslf4j.internal.verbosity=ERROR -Xss4m -XX:+UseSerialGC ${test.compiler} -Duser.language=en -Dfile.encoding=UTF-8 -Djqwik.database=${project.build.directory}/jqwik-database-${surefire.forkNumber}</argLine>
-            <!-- Two cores are enough to test on, and both are used: classes are shared out between two processes. -->
+            <!-- Test classes are distributed over two JVMs. -->
             <forkCount>2</forkCount>
             <trimStackTrace>true</trimStackTrace>
             <excludedGroups>${fast.excluded}</excludedGroups>
@@ -351,7 +380,7 @@
             <phase>integration-test</phase>
             <configuration>
               <groups>${slow.groups}</groups>
-              <!-- The longest classes are not the last ones by name: both processes end at about the same time. -->
+              <!-- The slowest classes come early in this order, so both JVMs finish at about the same time. -->
               <runOrder>alphabetical</runOrder>
               <excludedGroups combine.self="override"/>
               <failIfNoTests>false</failIfNoTests>
@@ -364,7 +393,7 @@
 
   <profiles>
     <profile>
-      <!-- Long campaigns, and nothing else: mvn -Pcampaigns verify. -->
+      <!-- Runs only the long multi-seed campaigns: mvn -Pcampaigns verify. -->
       <id>campaigns</id>
       <properties>
         <fast.skipped>true</fast.skipped>
@@ -372,7 +401,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- All that Error Prone and NullAway have to say of what people run: mvn -Plint compile. It takes twice as long as to compile, tests included. -->
+      <!-- Runs Error Prone and NullAway on the main sources: mvn -Plint compile. -->
       <id>lint</id>
       <properties>
         <wavetank.target>${project.basedir}/target/lint</wavetank.target>
@@ -407,8 +436,8 @@
       </build>
     </profile>
     <profile>
-      <!-- What ./wavetank builds with: only the jars, quickly; no tests, no checks. -->
-      <id>launcher</id>
+      <!-- Used by ./wavetank: builds the distribution without tests or checks. -->
+      <id>quick</id>
       <properties>
         <wavetank.target>${maven.multiModuleProjectDirectory}/.wavetank/build/${project.artifactId}</wavetank.target>
       </properties>
@@ -418,13 +447,11 @@
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <proc>none</proc>
-                <!-- Strings are put together in place: linking each such place at run time costs a start a tenth of a second. -->
+                <!-- Inline string concatenation avoids about 100 ms of invokedynamic linkage at startup. -->
                 <compilerArgs combine.self="override">
                   <arg>-parameters</arg>
                   <arg>-XDstringConcat=inline</arg>
                 </compilerArgs>
-                <annotationProcessorPaths combine.self="override"/>
               </configuration>
             </plugin>
           </plugins>

@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>io.github.wavetank</groupId>
-      <artifactId>wavetank-sim</artifactId>
+      <artifactId>wavetank-serve</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
@@ -30,7 +30,7 @@
       <version>${microraft.version}</version>
       <exclusions>
         <exclusion>
-          <!-- A plugin of its own build. -->
+          <!-- A build plugin that MicroRaft declares as a dependency. -->
           <groupId>net.ju-n.maven.plugins</groupId>
           <artifactId>checksum-maven-plugin</artifactId>
         </exclusion>
@@ -47,7 +47,7 @@
       <version>1.19</version>
     </dependency>
     <dependency>
-      <!-- MicroRaft's log lines go nowhere. -->
+      <!-- Discards MicroRaft's log output. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <version>1.7.36</version>
@@ -73,7 +73,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
-            <!-- There are no slow tests here. -->
+            <!-- This module has no slow tests. -->
             <id>slow-tests</id>
             <phase>none</phase>
           </execution>
@@ -121,10 +121,10 @@
 
   <profiles>
     <profile>
-      <!-- Peers whose libraries are large: 25 MB that no other build should wait for. -->
+      <!-- Adds the OpenSearch comparison, whose dependencies take 25 MB. -->
       <id>peers</id>
       <dependencies>
-        <!-- Only what the task queue touches of all that its framework asks for. -->
+        <!-- Transitive dependencies are excluded; only those that the task queue uses are listed. -->
         <dependency>
           <groupId>org.opensearch.test</groupId>
           <artifactId>framework</artifactId>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>wavetank-core</artifactId>
   <name>wavetank core</name>
-  <description>The protocol: RAFT and JetStream's cluster layer as pure state machines.</description>
+  <description>Raft and JetStream's cluster layer as pure state machines.</description>
 
   <dependencies>
     <dependency>

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import wavetank.bench.raft.LoadBench;
 
 /**
  * A line of the {@link Report}: what is asked, who answers, and what a good answer is. Everything is a rate, more is better.

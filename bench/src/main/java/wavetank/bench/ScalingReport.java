@@ -11,7 +11,7 @@ import org.openjdk.jmh.runner.RunnerException;
 /**
  * How the time of a piece of work grows with what there is of groups, servers, peers, entries and payload: a table on stdout and, if a file
  * is named, the same as a chart. {@code java -cp bench/target/benchmarks.jar wavetank.bench.Growth [-quick | -busy] [WORD …] [docs/growth.svg]}; words choose the pieces of work
- * whose names contain one. That of JetStream's clustered layer: {@link TenfoldScalingReport}.
+ * whose names contain one. That of JetStream's clustered layer: {@link wavetank.bench.jetstream.TenfoldScalingReport}.
  */
 public final class ScalingReport {
     private ScalingReport() {}

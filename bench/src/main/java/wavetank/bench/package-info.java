@@ -3,16 +3,16 @@
  * those of peers and beside the targets; {@link wavetank.bench.BenchmarkTarget} is the list.
  *
  * <ul>
- *   <li>{@link wavetank.bench.ElectionBench}, {@link wavetank.bench.LeaderLossBench}, {@link wavetank.bench.StepDownBench}, {@link wavetank.bench.ReplicationBench}, {@link
- *       wavetank.bench.CatchupBench}, {@link wavetank.bench.SnapshotBench}, {@link wavetank.bench.IdleBench}, {@link wavetank.bench.IdleHourBench}, {@link wavetank.bench.LoadBench} drive {@link
+ *   <li>{@link wavetank.bench.raft.ElectionBench}, {@link wavetank.bench.raft.LeaderLossBench}, {@link wavetank.bench.raft.StepDownBench}, {@link wavetank.bench.raft.ReplicationBench}, {@link
+ *       wavetank.bench.raft.CatchupBench}, {@link wavetank.bench.raft.SnapshotBench}, {@link wavetank.bench.raft.IdleBench}, {@link wavetank.bench.raft.IdleHourBench}, {@link wavetank.bench.raft.LoadBench} drive {@link
  *       wavetank.sim.cluster.RaftSimulation}, that is, the loop, links, disks and RAFT nodes of every simulation.
- *   <li>{@link wavetank.bench.PublishBench} drives a whole cluster from a client to its PubAck.
- *   <li>{@link wavetank.bench.PlacementBench}, {@link wavetank.bench.MetaStateBench}: decisions of the meta group; {@link wavetank.bench.ServerRemovalBench}, {@link
- *       wavetank.bench.DeliveryBench}: whole clusters again. {@link wavetank.bench.SuperclusterLoad} is a command, a thousand streams on nine servers.
- *   <li>{@link wavetank.bench.EventQueueBench}: the queue alone, beside {@link java.util.PriorityQueue}.
+ *   <li>{@link wavetank.bench.jetstream.PublishBench} drives a whole cluster from a client to its PubAck.
+ *   <li>{@link wavetank.bench.jetstream.PlacementBench}, {@link wavetank.bench.jetstream.MetaStateBench}: decisions of the meta group; {@link wavetank.bench.jetstream.ServerRemovalBench}, {@link
+ *       wavetank.bench.jetstream.DeliveryBench}: whole clusters again. {@link wavetank.bench.jetstream.SuperclusterLoad} is a command, a thousand streams on nine servers.
+ *   <li>{@link wavetank.bench.queue.EventQueueBench}: the queue alone, beside {@link java.util.PriorityQueue}.
  *   <li>{@link wavetank.bench.StartupTimer}: the launcher's processes, by the wall clock.
- *   <li>{@link wavetank.bench.MicroRaftElectionBench}, {@link wavetank.bench.MicroRaftLeaderLossBench}, {@link wavetank.bench.MicroRaftStepDownBench}, {@link
- *       wavetank.bench.MicroRaftReplicationBench}: the same work by MicroRaft. {@code OpenSearchTaskQueueBench}, in {@code src/peers}, is
+ *   <li>{@link wavetank.bench.microraft.MicroRaftElectionBench}, {@link wavetank.bench.microraft.MicroRaftLeaderLossBench}, {@link wavetank.bench.microraft.MicroRaftStepDownBench}, {@link
+ *       wavetank.bench.microraft.MicroRaftReplicationBench}: the same work by MicroRaft. {@code OpenSearchTaskQueueBench}, in {@code src/peers}, is
  *       part of the build with the profile {@code peers} alone.
  * </ul>
  *

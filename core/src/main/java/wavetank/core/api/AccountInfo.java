@@ -1,5 +1,7 @@
 package wavetank.core.api;
 
+import wavetank.core.api.monitor.ApiStats;
+
 /**
  * What {@code $JS.API.INFO} tells about an account: use over the whole cluster, every replica counted.
  *

@@ -1,5 +1,7 @@
 package wavetank.core.api;
 
+import wavetank.core.api.stream.Storage;
+
 /** Limits of an account; −1 = unlimited, bytes and counts. */
 public record AccountLimits(
         long maxMemory,

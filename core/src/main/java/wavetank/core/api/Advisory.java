@@ -3,6 +3,12 @@ package wavetank.core.api;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.ClientInfo;
+import wavetank.core.api.common.PeerInfo;
+import wavetank.core.api.monitor.DataStats;
+import wavetank.core.api.monitor.MonitorData;
+import wavetank.core.api.monitor.ServerInfo;
+import wavetank.core.api.stream.StreamState;
 
 /**
  * What a server tells by itself, without being asked: the advisories of JetStream (section 14 of the spec) and the events of the system account.

@@ -1,5 +1,7 @@
 package wavetank.core.api;
 
+import wavetank.core.api.common.ApiError;
+
 /**
  * The errors of the JetStream API with their numbers and exact texts (nats-server v2.14.5). Those without values are constants,
  * those with values are methods that fill them in. A parameter {@code text} is the whole of what the description leaves open, in the

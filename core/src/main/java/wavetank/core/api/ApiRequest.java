@@ -3,6 +3,12 @@ package wavetank.core.api;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.monitor.EventFilter;
+import wavetank.core.api.monitor.JszOptions;
+import wavetank.core.api.monitor.MonitorOptions;
+import wavetank.core.api.stream.StreamConfig;
 
 /** The body of a request, read. Which call it belongs to says its subject. */
 public sealed interface ApiRequest {
@@ -100,7 +106,7 @@ public sealed interface ApiRequest {
         public static final Priority NONE = new Priority(false, "", 0, 0, "", 0);
     }
 
-    /** A consumer shall rest until then; {@link ApiTime#ZERO}: go on. */
+    /** A consumer shall rest until then; {@link wavetank.core.api.common.ApiTime#ZERO}: go on. */
     record Pause(Instant until) implements ApiRequest {}
 
     /** The client that has a consumer for itself shall have it no more. */

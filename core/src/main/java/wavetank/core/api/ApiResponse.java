@@ -4,6 +4,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Page;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.monitor.JetStreamInfo;
+import wavetank.core.api.monitor.MonitorData;
+import wavetank.core.api.monitor.ServerInfo;
+import wavetank.core.api.monitor.ServerStats;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.core.api.stream.StreamState;
 
 /**
  * An answer, before it becomes JSON. {@code type} is the schema name without its prefix
@@ -23,7 +35,7 @@ public sealed interface ApiResponse {
 
     record Consumer(String type, ConsumerInfo info) implements ApiResponse {}
 
-    /** A consumer rests until then, {@link ApiTime#ZERO} for not at all; {@code remainingNanos}: how long that is still. */
+    /** A consumer rests until then, {@link wavetank.core.api.common.ApiTime#ZERO} for not at all; {@code remainingNanos}: how long that is still. */
     record ConsumerPause(Instant until, long remainingNanos) implements ApiResponse {}
 
     /** A consumer is free for all clients of its group. */

@@ -1,6 +1,7 @@
 package wavetank.core.api;
 
 import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.Payload;
 
 /**
  * Where an answer goes: one request of one client.

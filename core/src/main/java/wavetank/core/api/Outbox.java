@@ -1,5 +1,9 @@
 package wavetank.core.api;
 
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.Delivery;
+
 /** Where a server puts what clients shall get. */
 public interface Outbox {
     /** Sends an answer; {@link Inbox#NONE} swallows it. */

@@ -4,12 +4,12 @@ import static wavetank.core.kernel.Micros.SECOND;
 
 import java.util.Arrays;
 import java.util.Iterator;
-import wavetank.core.api.Delivery;
-import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.Outbox;
-import wavetank.core.api.Payload;
 import wavetank.core.api.ServerContext;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.Delivery;
 
 /**
  * Sends the bytes of a backup in chunks, of which only so many may be without an acknowledgment (NATS {@code streamSnapshot}). An empty message ends it: with status 204 if any

@@ -2,10 +2,10 @@ package wavetank.core.backup;
 
 import java.time.Instant;
 import java.util.List;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.consumer.ConsumerSnapshot;
-import wavetank.core.stream.StoredMessage;
+import wavetank.core.stream.store.StoredMessage;
 
 /**
  * A stream with its messages and consumers.

@@ -6,21 +6,21 @@ import static wavetank.core.kernel.Micros.NEVER;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.AckPolicy;
 import wavetank.core.api.ApiRequest;
-import wavetank.core.api.ApiTime;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.Delivery;
-import wavetank.core.api.DigitParser;
-import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.ReplayPolicy;
-import wavetank.core.api.SequenceInfo;
 import wavetank.core.api.ServerContext;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.DigitParser;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.core.api.consumer.ReplayPolicy;
+import wavetank.core.api.consumer.SequenceInfo;
 import wavetank.core.kernel.RandomStream;
-import wavetank.core.stream.PurgeResult;
-import wavetank.core.stream.StoredMessage;
-import wavetank.core.stream.StreamStore;
+import wavetank.core.stream.store.PurgeResult;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
 
 /**
  * What a consumer's leader does as long as it leads: gives messages out to those who ask or listen, and takes what they say (NATS {@code

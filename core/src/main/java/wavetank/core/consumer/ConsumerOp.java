@@ -1,7 +1,7 @@
 package wavetank.core.consumer;
 
 import wavetank.core.api.Inbox;
-import wavetank.core.raft.Operation;
+import wavetank.core.raft.log.Operation;
 
 /** An operation of a consumer group's log; sizes as the real server encodes them (section 16.5 of the spec). */
 public sealed interface ConsumerOp extends Operation {

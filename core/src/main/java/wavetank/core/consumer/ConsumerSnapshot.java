@@ -1,7 +1,7 @@
 package wavetank.core.consumer;
 
 import java.util.SortedMap;
-import wavetank.core.raft.StateSnapshot;
+import wavetank.core.raft.log.StateSnapshot;
 
 /** A consumer's state as a snapshot of its group holds it. */
 public record ConsumerSnapshot(

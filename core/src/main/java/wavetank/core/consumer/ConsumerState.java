@@ -7,10 +7,10 @@ import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.AckPolicy;
-import wavetank.core.api.ApiTime;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.SequenceInfo;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.SequenceInfo;
 import wavetank.core.kernel.WallClock;
 
 /**

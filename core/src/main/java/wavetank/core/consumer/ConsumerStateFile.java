@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Micros;
-import wavetank.core.raft.FileCorruption;
+import wavetank.core.raft.storage.FileCorruption;
 
 /**
  * A damaged file with a consumer's state (NATS {@code o.dat}): 2 bytes that say what it is, then floors, deliveries and what is open as numbers of

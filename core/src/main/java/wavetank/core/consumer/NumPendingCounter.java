@@ -1,10 +1,10 @@
 package wavetank.core.consumer;
 
 import java.util.List;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.DeliverPolicy;
-import wavetank.core.stream.MessageSearch;
-import wavetank.core.stream.StreamStore;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.DeliverPolicy;
+import wavetank.core.stream.store.MessageSearch;
+import wavetank.core.stream.store.StreamStore;
 
 /**
  * How many messages of its stream a consumer has not given out yet, as the real server keeps count: of what it hears, not of what there is (NATS {@code npc}). {@code next}: the

@@ -14,11 +14,11 @@ import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.AckPolicy;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.Subjects;
-import wavetank.core.stream.StoredMessage;
-import wavetank.core.stream.StreamStore;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.subject.Subjects;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
 
 /**
  * What a consumer's leader has given out and what comes next: ahead of the replicated state by all that is not committed yet (NATS {@code getNextMsg},

@@ -2,8 +2,8 @@ package wavetank.core.consumer;
 
 import static wavetank.core.kernel.Micros.NEVER;
 
-import wavetank.core.api.ConsumerInfo;
 import wavetank.core.api.ServerContext;
+import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.kernel.NameHash;
 import wavetank.core.kernel.RandomStream;
 

@@ -6,9 +6,9 @@ import static wavetank.core.kernel.Micros.SECOND;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.Delivery;
 import wavetank.core.api.Inbox;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.Delivery;
 
 /**
  * The pull requests that wait for messages: who gets the next one, and what those are told that get none (NATS {@code waitQueue}, {@code nextWaiting},

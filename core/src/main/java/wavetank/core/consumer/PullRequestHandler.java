@@ -5,11 +5,11 @@ import static wavetank.core.kernel.Micros.SECOND;
 
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ApiRequest;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.ConsumerInfo;
-import wavetank.core.api.Delivery;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.consumer.Delivery;
 
 /** Takes the requests of a pull consumer's clients, and finds the one that gets the next message (NATS {@code processNextMsgRequest}). */
 final class PullRequestHandler implements PullQueue.Callbacks {

@@ -2,7 +2,7 @@ package wavetank.core.consumer;
 
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ApiRequest;
-import wavetank.core.api.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.kernel.DurationStrings;
 
 /** Why a request for messages is refused before it waits (NATS {@code processNextMsgRequest}). */

@@ -4,10 +4,10 @@ import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
 import static wavetank.core.kernel.Micros.NEVER;
 
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ConsumerConfig;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.Outbox;
 import wavetank.core.api.ServerContext;
+import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.kernel.NameHash;
 import wavetank.core.kernel.RandomStream;
 

@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.DeliverPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.DeliverPolicy;
 import wavetank.core.kernel.WallClock;
-import wavetank.core.stream.MessageSearch;
-import wavetank.core.stream.StreamStore;
+import wavetank.core.stream.store.MessageSearch;
+import wavetank.core.stream.store.StreamStore;
 
 /**
  * Where a new consumer begins, by its deliver policy (NATS {@code selectStartingSeqNo}).

@@ -1,6 +1,6 @@
 package wavetank.core.consumer;
 
-import wavetank.core.api.Delivery;
+import wavetank.core.api.consumer.Delivery;
 
 /** What a consumer tells its clients instead of messages: empty ones with a status (section 4.8 of the wire spec). */
 final class StatusMessages {

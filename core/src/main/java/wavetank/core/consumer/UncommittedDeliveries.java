@@ -4,8 +4,8 @@ import it.unimi.dsi.fastutil.objects.Object2ObjectOpenHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.Delivery;
 import wavetank.core.api.Inbox;
+import wavetank.core.api.consumer.Delivery;
 
 /**
  * Messages that clients get as soon as a quorum knows of it, and what clients are told behind their last one (NATS {@code pendingDeliveries}, {@code

@@ -4,10 +4,10 @@ import java.util.Collection;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.AccountLimits;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
-import wavetank.core.api.Storage;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
 
 /** What an account may have of streams, and reserve for them (NATS {@code checkAccountLimits}; section 19 of the spec). No tiers. */
 final class AccountLimitValidator {

@@ -2,7 +2,7 @@ package wavetank.core.meta;
 
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiError;
+import wavetank.core.api.common.ApiError;
 
 /** A value that has been checked and completed, or why it is refused. */
 public sealed interface ApiResult<T> {

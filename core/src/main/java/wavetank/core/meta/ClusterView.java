@@ -2,7 +2,7 @@ package wavetank.core.meta;
 
 import java.time.Instant;
 import java.util.List;
-import wavetank.core.api.Storage;
+import wavetank.core.api.stream.Storage;
 import wavetank.core.placement.ServerView;
 import wavetank.core.raft.RaftView;
 

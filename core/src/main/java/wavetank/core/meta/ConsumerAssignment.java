@@ -2,13 +2,13 @@ package wavetank.core.meta;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
-import wavetank.core.api.ClientInfo;
-import wavetank.core.api.ConsumerConfig;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.Storage;
-import wavetank.core.raft.StateSnapshot;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.ClientInfo;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.raft.log.StateSnapshot;
 
 /**
  * A consumer as the meta group knows it.

@@ -3,10 +3,10 @@ package wavetank.core.meta;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import wavetank.core.api.AccountLimits;
-import wavetank.core.api.AckPolicy;
-import wavetank.core.api.ApiTime;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.kernel.Micros;
 
 /** Fills in what a consumer's configuration leaves open (NATS {@code setConsumerConfigDefaults}). */

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.AccountLimits;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiRequest;
-import wavetank.core.api.ApiTime;
-import wavetank.core.api.ClientInfo;
-import wavetank.core.api.ConsumerConfig;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.Retention;
-import wavetank.core.api.Storage;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.ClientInfo;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.raft.RaftView;
-import wavetank.core.raft.StateSnapshot;
+import wavetank.core.raft.log.StateSnapshot;
 
 /** What the meta leader proposes when a consumer is asked for, changed or deleted (NATS {@code jsClusteredConsumerRequest} …). */
 public final class ConsumerPlanner {

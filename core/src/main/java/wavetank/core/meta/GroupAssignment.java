@@ -1,7 +1,7 @@
 package wavetank.core.meta;
 
 import java.util.List;
-import wavetank.core.api.Storage;
+import wavetank.core.api.stream.Storage;
 import wavetank.core.raft.RaftView;
 
 /**

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.StreamConfig;
-import wavetank.core.api.Subjects;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.subject.Subjects;
 
 /**
  * What the meta leader has proposed and not yet applied (NATS {@code inflightStreams}, {@code inflightConsumers}): look-ups of request

@@ -1,9 +1,9 @@
 package wavetank.core.meta;
 
-import wavetank.core.api.ClientInfo;
 import wavetank.core.api.Inbox;
-import wavetank.core.raft.Operation;
-import wavetank.core.raft.StateSnapshot;
+import wavetank.core.api.common.ClientInfo;
+import wavetank.core.raft.log.Operation;
+import wavetank.core.raft.log.StateSnapshot;
 
 /** An operation of the meta log. Sizes stand for the JSON that the real server writes, estimated from the names in it. */
 public sealed interface MetaEntry extends Operation {

@@ -8,9 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.NameIndex;
-import wavetank.core.api.StreamSource;
-import wavetank.core.api.SubjectTree;
+import wavetank.core.api.common.NameIndex;
+import wavetank.core.api.stream.StreamSource;
+import wavetank.core.api.subject.SubjectTree;
 
 /** Account → stream → assignment, with the stream's consumers: what one server has applied of the meta log. */
 public final class MetaState {

@@ -1,11 +1,11 @@
 package wavetank.core.meta;
 
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.Republish;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.Republish;
+import wavetank.core.api.stream.StreamConfig;
 
 /**
  * Who asks with {@code "pedantic": true} wants to hear of what would be put right in silence: values that give way to a default, and what one setting makes of

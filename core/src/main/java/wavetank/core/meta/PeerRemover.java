@@ -3,7 +3,7 @@ package wavetank.core.meta;
 import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.Placement;
+import wavetank.core.api.common.Placement;
 import wavetank.core.placement.PlacementResult;
 import wavetank.core.raft.RaftView;
 

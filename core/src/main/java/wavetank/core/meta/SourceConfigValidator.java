@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
-import wavetank.core.api.ApiTime;
-import wavetank.core.api.ExternalStream;
-import wavetank.core.api.Republish;
-import wavetank.core.api.StreamConfig;
-import wavetank.core.api.StreamSource;
-import wavetank.core.api.SubjectMapping;
-import wavetank.core.api.SubjectTransform;
-import wavetank.core.api.Subjects;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.stream.ExternalStream;
+import wavetank.core.api.stream.Republish;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamSource;
+import wavetank.core.api.subject.SubjectMapping;
+import wavetank.core.api.subject.SubjectTransform;
+import wavetank.core.api.subject.Subjects;
 
 /** Whether what a stream says of mirrors, sources and the subjects of its copies can be (NATS {@code checkStreamCfg}). */
 final class SourceConfigValidator {

@@ -1,9 +1,9 @@
 package wavetank.core.meta;
 
 import java.time.Instant;
-import wavetank.core.api.ClientInfo;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ClientInfo;
+import wavetank.core.api.stream.StreamConfig;
 
 /**
  * A stream as the meta group knows it.

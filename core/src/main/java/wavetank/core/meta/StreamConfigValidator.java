@@ -3,16 +3,16 @@ package wavetank.core.meta;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.AccountLimits;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
-import wavetank.core.api.Discard;
-import wavetank.core.api.Placement;
-import wavetank.core.api.Republish;
-import wavetank.core.api.Retention;
-import wavetank.core.api.Storage;
-import wavetank.core.api.StreamConfig;
-import wavetank.core.api.SubjectTransform;
-import wavetank.core.api.Subjects;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.stream.Discard;
+import wavetank.core.api.stream.Republish;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.subject.SubjectTransform;
+import wavetank.core.api.subject.Subjects;
 import wavetank.core.kernel.Micros;
 
 /** Whether a stream's configuration can be, and what it is with its defaults filled in (NATS {@code checkStreamCfg}). */

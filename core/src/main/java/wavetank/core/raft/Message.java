@@ -2,6 +2,8 @@ package wavetank.core.raft;
 
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
+import wavetank.core.raft.log.EntryArray;
+import wavetank.core.raft.log.EntryBatch;
 
 /**
  * What travels between nodes of one group: a cell of the network's pool, complete for one delivery, valid until the step that receives it
@@ -86,7 +88,7 @@ public class Message extends Event {
     }
 
     /** The entries of a kind that has them. */
-    EntryBatch batch() {
+    public EntryBatch batch() {
         EntryBatch batch = entries;
         if (batch == null) {
             throw new AssertionError("a message of kind " + kind + " without entries");

@@ -1,5 +1,8 @@
 package wavetank.core.raft;
 
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.storage.WriteKind;
+
 /**
  * Where a step puts its consequences, in the order in which they must happen. The implementation speaks for one member at a time: the
  * one whose node is being stepped. A node touches no outgoing message.
@@ -51,10 +54,10 @@ public interface RaftEffects {
     /** A snapshot at that index has been written; synced. The log still has what it stands for. */
     void persistedSnapshot(long index);
 
-    /** Everything up to {@link RaftNode#commit()} may be applied. */
+    /** Everything up to {@link wavetank.core.raft.node.RaftNode#commit()} may be applied. */
     void committed(long commit);
 
-    /** The state at {@code index} replaces the layer above's: {@link RaftNode#snapshot()}. */
+    /** The state at {@code index} replaces the layer above's: {@link wavetank.core.raft.node.RaftNode#snapshot()}. */
     void snapshotReceived(long index);
 
     /** The layer above must know: this node now leads and has processed all that came before it ({@code leader}), or does not. */

@@ -2,6 +2,8 @@ package wavetank.core.raft;
 
 import static wavetank.core.kernel.Micros.MILLISECOND;
 
+import wavetank.core.raft.state.Membership;
+
 /** What a node says of itself and its peers when it is asked. */
 final class RaftHealth {
     /** NATS {@code Healthy} looks for 10 ms whether the gap shrinks. */

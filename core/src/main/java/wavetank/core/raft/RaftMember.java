@@ -1,5 +1,8 @@
 package wavetank.core.raft;
 
+import wavetank.core.raft.log.Operation;
+import wavetank.core.raft.log.StateSnapshot;
+
 /**
  * A running node as the layer above holds it: calls reach the node at the present time, and what follows from them is done when the
  * caller has returned.
@@ -11,21 +14,21 @@ public interface RaftMember {
     /** Name of the group. */
     String group();
 
-    /** See {@link RaftNode#propose}. */
+    /** See {@link wavetank.core.raft.node.RaftNode#propose}. */
     boolean propose(long term, Operation operation);
 
-    /** See {@link RaftNode#forward}. */
+    /** See {@link wavetank.core.raft.node.RaftNode#forward}. */
     void forward(Operation operation);
 
-    /** See {@link RaftNode#sendSnapshot}. */
+    /** See {@link wavetank.core.raft.node.RaftNode#sendSnapshot}. */
     void sendSnapshot(StateSnapshot state);
 
-    /** See {@link RaftNode#snapshot(long, StateSnapshot, boolean, RaftEffects)}. */
+    /** See {@link wavetank.core.raft.node.RaftNode#snapshot(long, StateSnapshot, boolean, RaftEffects)}. */
     SnapshotResult snapshot(StateSnapshot state, boolean forced);
 
     boolean needsSnapshot();
 
-    /** See {@link RaftNode#stepDown}. */
+    /** See {@link wavetank.core.raft.node.RaftNode#stepDown}. */
     boolean stepDown(int preferred, long online);
 
     void campaign();
@@ -34,7 +37,7 @@ public interface RaftMember {
 
     void setObserver(boolean observer);
 
-    /** See {@link RaftNode#setOutOfResources}. */
+    /** See {@link wavetank.core.raft.node.RaftNode#setOutOfResources}. */
     void setOutOfResources(boolean exceeded);
 
     /** {@code online}: servers not called offline, among which a leader that removes itself looks for its successor. */

@@ -1,5 +1,7 @@
 package wavetank.core.raft;
 
+import wavetank.core.raft.log.EntryBatch;
+
 /** What one node tells another, as people and tests see it: immutable, equal by value. Nodes themselves exchange {@link Message} cells. */
 public sealed interface RaftMessage {
     /** Live, to all; a heartbeat when there are no entries. */

@@ -1,5 +1,10 @@
 package wavetank.core.raft;
 
+import wavetank.core.raft.node.ConcurrentMembershipProtocol;
+import wavetank.core.raft.node.MembershipProtocol;
+import wavetank.core.raft.node.SpeculativeMembershipProtocol;
+import wavetank.core.raft.node.TextbookMembershipProtocol;
+
 /**
  * How a version of the server goes about what versions do differently: which rules it has, which it lacks. All differences are here, as data
  * and as strategies; what is not here is the same in all. A run has one profile for all its members, unless a server is upgraded.
@@ -10,9 +15,9 @@ package wavetank.core.raft;
  *   <tr><td>newest snapshot damaged at start</td><td>the node does not start</td><td>goes on without it</td><td>starts over as a member that has lost its log</td></tr>
  *   <tr><td>vote that cannot be written</td><td>refused</td><td>granted</td><td>refused</td></tr>
  *   <tr><td>change of the peer set</td><td>{@link SpeculativeMembershipProtocol}</td><td>{@link ConcurrentMembershipProtocol}</td><td>{@link TextbookMembershipProtocol}</td></tr>
- *   <tr><td>peers that the layer above decrees</td><td>are in force at once</td><td>the same</td><td>{@link MembershipReconciler}: the leader adds and removes them one by one</td></tr>
+ *   <tr><td>peers that the layer above decrees</td><td>are in force at once</td><td>the same</td><td>{@code MembershipReconciler}: the leader adds and removes them one by one</td></tr>
  *   <tr><td>overrun protection</td><td>yes</td><td>no</td><td>no</td></tr>
- *   <tr><td>member that has lost its log</td><td>its vote counts if all vote</td><td>the same</td><td>{@link LogLossRecovery}: neither votes nor acknowledges until the others have gone on without it</td></tr>
+ *   <tr><td>member that has lost its log</td><td>its vote counts if all vote</td><td>the same</td><td>{@link wavetank.core.raft.state.LogLossRecovery}: neither votes nor acknowledges until the others have gone on without it</td></tr>
  *   <tr><td>log writes</td><td>synced by timer</td><td>the same</td><td>synced before anything is said of them</td></tr>
  *   <tr><td>delete of a message that is not there yet</td><td>goes into the log, and strikes whoever replays that later</td><td>the same</td><td>refused</td></tr>
  *   <tr><td>request for a stored message</td><td>answered by whoever believes to lead, or has a replica</td><td>the same</td><td>answered by the leader when its log has said that it leads</td></tr>
@@ -21,7 +26,7 @@ package wavetank.core.raft;
  */
 public final class RaftProfile {
     /** What a node does that finds its last snapshot damaged. */
-    enum CorruptSnapshotPolicy {
+    public enum CorruptSnapshotPolicy {
         /** It is not started. */
         REFUSE_TO_START,
         /** It deletes the file and takes the log as it is, whether it begins at the beginning or not. */
@@ -43,14 +48,14 @@ public final class RaftProfile {
             "textbook", CorruptSnapshotPolicy.DISCARD_REPLICA, new TextbookMembershipProtocol(), false, false, true);
 
     private final String name;
-    final CorruptSnapshotPolicy corruptSnapshotPolicy;
-    final MembershipProtocol membershipProtocol;
+    public final CorruptSnapshotPolicy corruptSnapshotPolicy;
+    public final MembershipProtocol membershipProtocol;
 
     /** Whether a vote is given even if it could not be written. */
-    final boolean grantsUnpersistedVotes;
+    public final boolean grantsUnpersistedVotes;
 
     /** Whether a node that applies too slowly turns deaf, or steps down (NATS {@code pauseQuorumThreshold}). */
-    final boolean protectsFromOverrun;
+    public final boolean protectsFromOverrun;
 
     /** Whether a member that has lost its log waits until it is known to be whole, and all writes are synced at once. */
     private final boolean textbook;
@@ -105,7 +110,7 @@ public final class RaftProfile {
         return this == V2_14_5;
     }
 
-    boolean guardsAgainstLogLoss() {
+    public boolean guardsAgainstLogLoss() {
         return textbook;
     }
 

@@ -1,5 +1,8 @@
 package wavetank.core.raft;
 
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.state.Membership;
+
 /** What may be seen of a node from outside: by the layer above, reports, checkers, traces. Reading changes nothing. */
 public interface RaftView {
     /** No peer, no leader, no vote. */

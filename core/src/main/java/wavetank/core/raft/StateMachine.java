@@ -1,5 +1,8 @@
 package wavetank.core.raft;
 
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.storage.RaftSnapshot;
+
 /** The layer above one node (NATS: the monitor of the meta group, a stream or a consumer). */
 public interface StateMachine {
     /** The entries of that index are committed; indices come in order, each once. */

@@ -1,5 +1,5 @@
 /**
- * RAFT as nats-server v2.14.5 does it (its NRG layer): one {@link wavetank.core.raft.RaftNode} per peer and group, a plain object with one
+ * RAFT as nats-server v2.14.5 does it (its NRG layer): one {@link wavetank.core.raft.node.RaftNode} per peer and group, a plain object with one
  * short method per rule. It takes (now, message) and puts consequences into a {@link wavetank.core.raft.RaftEffects}; it knows
  * neither network nor disk nor what its entries mean.
  *

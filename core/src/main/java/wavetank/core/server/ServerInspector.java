@@ -3,7 +3,7 @@ package wavetank.core.server;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.Storage;
+import wavetank.core.api.stream.Storage;
 import wavetank.core.consumer.ConsumerNode;
 import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.meta.MetaState;
@@ -11,6 +11,14 @@ import wavetank.core.meta.StreamAssignment;
 import wavetank.core.placement.ServerView;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.NodeInfo;
+import wavetank.core.server.env.NodeRegistry;
+import wavetank.core.server.handler.ApiContext;
+import wavetank.core.server.meta.LeaderClusterView;
+import wavetank.core.server.meta.MetaController;
+import wavetank.core.server.replica.HostedConsumer;
+import wavetank.core.server.replica.HostedStream;
+import wavetank.core.server.replica.StreamManager;
 import wavetank.core.stream.StreamNode;
 
 /** A read-only look into one server, for conditions, checkers and explanations. The tool never uses it. */

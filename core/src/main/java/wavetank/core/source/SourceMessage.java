@@ -1,7 +1,7 @@
 package wavetank.core.source;
 
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.Delivery;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.Delivery;
 
 /** What a copying stream's leader and the consumer that feeds it say to each other. The consumer's deliver subject tells attempts apart. */
 public sealed interface SourceMessage {

@@ -2,11 +2,11 @@ package wavetank.core.source;
 
 import wavetank.core.api.Advisory;
 import wavetank.core.api.ApiResponse;
-import wavetank.core.api.Delivery;
-import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.Outbox;
-import wavetank.core.api.Payload;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.Delivery;
 
 /** Where a consumer puts what a copy shall get: all goes to the one server that asked for it. */
 public final class SourceOutbox implements Outbox {

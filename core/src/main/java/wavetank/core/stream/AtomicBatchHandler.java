@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiResponse;
-import wavetank.core.api.DigitParser;
-import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.DigitParser;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.stream.store.StoredMessage;
 
 /**
  * Messages that a stream stores all together or not at all: its leader keeps them until the last one comes (NATS

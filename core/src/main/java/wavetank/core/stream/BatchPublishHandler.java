@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.kernel.Micros;
 
 /** Messages that clients send as parts of a batch, of either kind. */

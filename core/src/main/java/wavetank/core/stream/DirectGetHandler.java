@@ -3,12 +3,15 @@ package wavetank.core.stream;
 import java.time.Instant;
 import java.util.List;
 import wavetank.core.api.ApiRequest;
-import wavetank.core.api.ApiTime;
-import wavetank.core.api.Delivery;
-import wavetank.core.api.Headers;
-import wavetank.core.api.Payload;
-import wavetank.core.api.Storage;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.core.api.stream.Storage;
 import wavetank.core.kernel.WallClock;
+import wavetank.core.stream.store.MessageSearch;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
 
 /**
  * Answers requests for messages with the messages themselves, from any replica (NATS {@code getDirectRequest}, {@code getDirectMulti}; section 13.5

@@ -1,8 +1,10 @@
 package wavetank.core.stream;
 
-import wavetank.core.api.Discard;
-import wavetank.core.api.Headers;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.stream.Discard;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
 
 /** Whether a stream that refuses what it has no room for (discard new) has room for one more message. */
 final class DiscardNewCheck {

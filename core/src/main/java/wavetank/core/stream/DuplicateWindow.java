@@ -3,8 +3,10 @@ package wavetank.core.stream;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.kernel.Micros;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
 
 /** The message ids of the duplicate window. */
 final class DuplicateWindow {

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.stream.StreamConfig;
 
 /**
  * Messages that clients send without waiting for each one's acknowledgment: now and then the leader says how far it has come, and at the end it acknowledges all (NATS

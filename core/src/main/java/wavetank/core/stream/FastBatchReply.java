@@ -1,8 +1,8 @@
 package wavetank.core.stream;
 
 import java.util.List;
-import wavetank.core.api.DigitParser;
 import wavetank.core.api.Inbox;
+import wavetank.core.api.common.DigitParser;
 
 /**
  * What a message's reply subject says of the fast batch that it is part of: {@code <prefix>.<id>.<flow>.<gap mode>.<sequence>.<operation>.$FI}.

@@ -3,7 +3,7 @@ package wavetank.core.stream;
 import it.unimi.dsi.fastutil.objects.Object2IntOpenHashMap;
 import java.util.HashSet;
 import java.util.Set;
-import wavetank.core.api.Headers;
+import wavetank.core.api.common.Headers;
 
 /**
  * Messages on their way into a store: those that a leader has proposed and not applied yet (NATS {@code mset.inflight}), or those of a batch that is being looked at. What

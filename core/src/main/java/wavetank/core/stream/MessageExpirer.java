@@ -3,13 +3,15 @@ package wavetank.core.stream;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.Payload;
 import wavetank.core.api.ServerContext;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.kernel.DurationStrings;
 import wavetank.core.kernel.Micros;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
 
 /**
  * Lets go of messages that are older than their stream keeps them, or than they say themselves; each replica does that by its own clock. Where a subject

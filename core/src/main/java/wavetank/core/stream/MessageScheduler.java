@@ -9,15 +9,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
-import wavetank.core.api.ApiTime;
-import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
-import wavetank.core.api.StreamConfig;
-import wavetank.core.api.Subjects;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.subject.Subjects;
 import wavetank.core.kernel.Micros;
+import wavetank.core.stream.schedule.SchedulePattern;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
 
 /**
  * Messages that wait in a stream to be published under another subject (NATS {@code MsgScheduling}). Every replica knows when; what a leader publishes

@@ -3,10 +3,11 @@ package wavetank.core.stream;
 import static wavetank.core.kernel.Micros.SECOND;
 
 import java.util.regex.Pattern;
-import wavetank.core.api.Headers;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.kernel.DurationStrings;
 import wavetank.core.kernel.Micros;
+import wavetank.core.stream.store.StoredMessage;
 
 /** How long a single message may stay, as its publisher says: seconds, a duration, or {@code never} (NATS {@code parseMessageTTL}). */
 final class MessageTtl {

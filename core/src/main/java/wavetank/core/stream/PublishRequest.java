@@ -1,9 +1,9 @@
 package wavetank.core.stream;
 
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.Payload;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
 
 /**
  * A message on its way into a stream.

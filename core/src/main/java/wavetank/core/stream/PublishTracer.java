@@ -3,12 +3,12 @@ package wavetank.core.stream;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.stream.StreamConfig;
 
 /** Tells those who follow a message what the stream makes of it: the leader that has taken it does, when it is applied (NATS {@code mset.mt}). */
 final class PublishTracer {

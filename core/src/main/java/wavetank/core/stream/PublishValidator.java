@@ -3,14 +3,17 @@ package wavetank.core.stream;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiResponse;
-import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
-import wavetank.core.api.Storage;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.stream.store.MessageSearch;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
 
 /**
  * What a leader looks at before it takes a message, in the real server's order. That is another one where there are replicas (NATS {@code processClusteredInboundMsg},

@@ -2,6 +2,8 @@ package wavetank.core.stream;
 
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.ServerContext;
+import wavetank.core.stream.store.PurgeResult;
+import wavetank.core.stream.store.StreamStore;
 
 /** What takes messages out of a replica's store because its group has decided so: purges, deletions, roll-ups. */
 final class RemovalHandler {

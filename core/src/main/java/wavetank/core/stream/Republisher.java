@@ -1,15 +1,17 @@
 package wavetank.core.stream;
 
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiTime;
-import wavetank.core.api.Headers;
 import wavetank.core.api.Outbox;
-import wavetank.core.api.Payload;
-import wavetank.core.api.Republish;
-import wavetank.core.api.SubjectMapping;
-import wavetank.core.api.SubjectTransform;
-import wavetank.core.api.Subjects;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.stream.Republish;
+import wavetank.core.api.subject.SubjectMapping;
+import wavetank.core.api.subject.SubjectTransform;
+import wavetank.core.api.subject.Subjects;
 import wavetank.core.kernel.WallClock;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
 
 /** Publishes what is stored once more, for clients that just listen, with a word on where it is (NATS {@code RePublish}). */
 final class Republisher {

@@ -1,5 +1,8 @@
 package wavetank.core.stream;
 
+import wavetank.core.stream.store.PurgeResult;
+import wavetank.core.stream.store.StoredMessage;
+
 /** Who is told what happens in a replica. */
 public interface StreamListener {
     /** Whether this server may store more. If not, it says so, and if this replica leads, it hands over. */
@@ -17,7 +20,7 @@ public interface StreamListener {
     /** A message has been stored here. */
     void onStored(StreamNode stream, StoredMessage message);
 
-    /** Messages have gone: below {@link StreamStore#firstSeq()} there are none any more. */
+    /** Messages have gone: below {@link wavetank.core.stream.store.StreamStore#firstSeq()} there are none any more. */
     void onRemoved(StreamNode stream);
 
     /** One message has gone by itself: deleted, or let go of by a limit. */

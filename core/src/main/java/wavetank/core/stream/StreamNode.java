@@ -1,23 +1,30 @@
 package wavetank.core.stream;
 
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiError;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.Retention;
 import wavetank.core.api.ServerContext;
-import wavetank.core.api.StreamConfig;
-import wavetank.core.api.StreamState;
-import wavetank.core.api.SubjectMapping;
-import wavetank.core.raft.Entry;
-import wavetank.core.raft.EntryBatch;
-import wavetank.core.raft.Operation;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamState;
+import wavetank.core.api.subject.SubjectMapping;
 import wavetank.core.raft.RaftMember;
-import wavetank.core.raft.RaftSnapshot;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.StateMachine;
+import wavetank.core.raft.log.Entry;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.log.Operation;
+import wavetank.core.raft.storage.RaftSnapshot;
+import wavetank.core.stream.catchup.StreamCatchupReceiver;
+import wavetank.core.stream.catchup.StreamCatchupSender;
+import wavetank.core.stream.catchup.StreamSync;
+import wavetank.core.stream.catchup.SyncChannel;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamSnapshot;
+import wavetank.core.stream.store.StreamStore;
 
 /**
  * One replica of a stream (NATS {@code stream}, {@code monitorStream}). With a RAFT node: follower until told to lead, then takes what is

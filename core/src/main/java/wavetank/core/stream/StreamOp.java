@@ -1,10 +1,11 @@
 package wavetank.core.stream;
 
 import java.util.List;
-import wavetank.core.api.Headers;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.Payload;
-import wavetank.core.raft.Operation;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.raft.log.Operation;
+import wavetank.core.stream.store.StoredMessage;
 
 /** An operation of a stream group's log; sizes as the real server encodes them. */
 public sealed interface StreamOp extends Operation {

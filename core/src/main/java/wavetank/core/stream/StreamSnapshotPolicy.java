@@ -7,6 +7,7 @@ import wavetank.core.api.ServerContext;
 import wavetank.core.kernel.RandomStream;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.SnapshotResult;
+import wavetank.core.stream.store.StreamSnapshot;
 
 /** When a replica gives its group a snapshot: now and then, when the log is large, and when a new leader needs one (section 13.4 of the spec). */
 final class StreamSnapshotPolicy {

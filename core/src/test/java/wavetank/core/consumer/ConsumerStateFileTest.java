@@ -9,9 +9,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import wavetank.core.api.AckPolicy;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.raft.FileCorruption;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.raft.storage.FileCorruption;
 
 /** What a server makes of a consumer's state when its file is damaged: most of it is believed. */
 final class ConsumerStateFileTest {

@@ -7,8 +7,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import wavetank.core.api.AckPolicy;
-import wavetank.core.api.ConsumerConfig;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
 
 /** Which messages a consumer still needs (NATS {@code needAck}), by what it has given out and what came back. */
 final class ConsumerStateTest {

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import wavetank.core.api.AckPolicy;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.Headers;
-import wavetank.core.api.Payload;
-import wavetank.core.api.StreamConfig;
-import wavetank.core.stream.StoredMessage;
-import wavetank.core.stream.StreamStore;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
 
 /** What a leader gives out next, after what clients said and did not say. */
 final class PendingMessagesTest implements PendingMessages.ChangeListener {

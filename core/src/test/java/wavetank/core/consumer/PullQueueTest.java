@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import wavetank.core.api.ApiRequest;
-import wavetank.core.api.ConsumerConfig;
-import wavetank.core.api.Delivery;
 import wavetank.core.api.Inbox;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.Delivery;
 
 /** Who gets the next message, and what those are told who get none. */
 final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Position {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import wavetank.core.api.ClientInfo;
-import wavetank.core.api.ConsumerConfig;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.Storage;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ClientInfo;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
 
 /** What is counted along the way is what there is. */
 class MetaStateTest {

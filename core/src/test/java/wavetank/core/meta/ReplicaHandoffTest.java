@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import wavetank.core.api.ClientInfo;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.Storage;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.common.ClientInfo;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
 
 /** In the textbook no replica is given up before the log of its group has let it go. */
 class ReplicaHandoffTest {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import wavetank.core.raft.log.Entry;
+import wavetank.core.raft.log.EntryBatch;
 
 class MessageTest {
     private static final List<RaftMessage> ALL = List.of(

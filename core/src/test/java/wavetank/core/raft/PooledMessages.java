@@ -1,10 +1,12 @@
 package wavetank.core.raft;
 
+import wavetank.core.raft.log.EntryBatch;
+
 /** From the printable form of a message to a cell. */
-final class PooledMessages {
+public final class PooledMessages {
     private PooledMessages() {}
 
-    static Message of(RaftMessage message) {
+    public static Message of(RaftMessage message) {
         Message m = new Message();
         if (message instanceof RaftMessage.AppendEntry a) {
             return entry(

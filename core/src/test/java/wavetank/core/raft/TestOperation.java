@@ -1,16 +1,20 @@
 package wavetank.core.raft;
 
+import wavetank.core.raft.log.Entry;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.log.Operation;
+
 /** An operation that is no more than its name. */
-record TestOperation(String name, int size) implements Operation {
-    TestOperation(String name) {
+public record TestOperation(String name, int size) implements Operation {
+    public TestOperation(String name) {
         this(name, name.length());
     }
 
-    static Operation command(String name) {
+    public static Operation command(String name) {
         return new TestOperation(name);
     }
 
-    static EntryBatch batch(String... names) {
+    public static EntryBatch batch(String... names) {
         Entry[] entries = new Entry[names.length];
         for (int i = 0; i < names.length; i++) {
             entries[i] = command(names[i]);

@@ -5,7 +5,7 @@ import static wavetank.core.kernel.Micros.SECOND;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import wavetank.core.api.StreamConfig;
+import wavetank.core.api.stream.StreamConfig;
 
 /** How long message ids are remembered: two minutes here. */
 final class DuplicateWindowTest {

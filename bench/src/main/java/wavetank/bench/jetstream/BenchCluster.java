@@ -1,0 +1,89 @@
+package wavetank.bench.jetstream;
+
+import static wavetank.core.kernel.Micros.MINUTE;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import wavetank.bench.support.RaftSimulations;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.sim.cluster.ClusterSpec;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.client.SimClient;
+
+/** A whole cluster of servers {@code n1} and so on, and a client that makes requests and counts the answers. */
+final class BenchCluster {
+    private static final class ResponseCounter implements ResponseListener {
+        long count;
+
+        @Override
+        public void onResponse(Headers headers, Payload response) {
+            if (response.text().contains("\"error\"")) {
+                throw new IllegalStateException(response.text());
+            }
+            count++;
+        }
+
+        @Override
+        public void onNoResponders() {
+            throw new IllegalStateException("nobody answers");
+        }
+    }
+
+    private final SimCluster simulated;
+    private final ResponseCounter responses = new ResponseCounter();
+
+    BenchCluster(int servers) {
+        simulated = new SimCluster(ClusterSpec.of(
+                RaftSimulations.SEED,
+                IntStream.rangeClosed(1, servers)
+                        .mapToObj(i -> ClusterSpec.server("n" + i, "C1"))
+                        .toList()));
+        simulated.startAll();
+        advance(15 * SECOND);
+    }
+
+    SimCluster simulated() {
+        return simulated;
+    }
+
+    /** A client of the first server. */
+    SimClient client(String account) {
+        return simulated.connect(simulated.servers().get(0), account, "bench");
+    }
+
+    void advance(long micros) {
+        simulated.loop().runUntil(simulated.now() + micros);
+    }
+
+    /** Runs until that is so, looking after each event. */
+    void await(String description, BooleanSupplier condition) {
+        if (!simulated.loop().runUntil(simulated.now() + 10 * MINUTE, condition)) {
+            throw new IllegalStateException("waited in vain for " + description);
+        }
+    }
+
+    /** Sends a request whose answer {@link #awaitResponses} waits for; gives its number. */
+    long sendRequest(SimClient client, String subject, String body) {
+        return client.request(subject, Headers.NONE, Payload.of(body), responses);
+    }
+
+    /** Answers so far. */
+    long responseCount() {
+        return responses.count;
+    }
+
+    void awaitResponses(long count) {
+        await(count + " answers", () -> responses.count >= count);
+    }
+
+    /** Makes a request and waits for its answer. */
+    void request(SimClient client, String subject, String body) {
+        long expected = responses.count + 1;
+        long requestId = sendRequest(client, subject, body);
+        awaitResponses(expected);
+        client.cancelRequest(requestId);
+    }
+}

@@ -1,0 +1,95 @@
+package wavetank.bench.jetstream;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.client.SimClient;
+
+/**
+ * So many messages an operation, from a client's pull to the answers to its acknowledgments: each is given out and acknowledged through the RAFT group of a consumer of
+ * three replicas. They are published before, outside of what is timed; so this is wall time. Good: 30 µs a message, for 1,000 as for 100.
+ */
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(NANOSECONDS)
+public class DeliveryBench extends BenchmarkDefaults {
+    @Param({"100", "1000"})
+    public int messages = 100;
+
+    private BenchCluster cluster = new BenchCluster(3);
+    private SimClient client = cluster.client("APP");
+
+    @Setup
+    public void setUp() {
+        cluster = new BenchCluster(3);
+        client = cluster.client("APP");
+        cluster.request(
+                client,
+                "$JS.API.STREAM.CREATE.ORDERS",
+                "{\"name\":\"ORDERS\",\"subjects\":[\"orders\"],\"num_replicas\":3,\"max_msgs\":10000,"
+                        + "\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}");
+        cluster.request(
+                client,
+                "$JS.API.CONSUMER.CREATE.ORDERS.NEW",
+                "{\"stream_name\":\"ORDERS\",\"config\":{\"durable_name\":\"NEW\",\"name\":\"NEW\","
+                        + "\"ack_policy\":\"explicit\",\"max_ack_pending\":10000}}");
+        cluster.advance(10 * SECOND);
+    }
+
+    @Setup(Level.Invocation)
+    public void publish() {
+        List<Long> requests = new ArrayList<>();
+        long expected = cluster.responseCount() + messages;
+        for (int i = 0; i < messages; i++) {
+            requests.add(cluster.sendRequest(client, "orders", "hello"));
+        }
+        cluster.awaitResponses(expected);
+        requests.forEach(client::cancelRequest);
+        cluster.advance(
+                SECOND); // disks are synced every two minutes, and keep until then what a power failure would bring
+        // back
+    }
+
+    @Benchmark
+    public long pullAndAcknowledge() {
+        List<Long> requests = new ArrayList<>();
+        long expected = cluster.responseCount() + messages;
+        ResponseListener puller = new ResponseListener() {
+            @Override
+            public void onResponse(Headers headers, Payload payload) {
+                throw new IllegalStateException(payload.text());
+            }
+
+            @Override
+            public void onNoResponders() {
+                throw new IllegalStateException("no consumer");
+            }
+
+            @Override
+            public void onDelivery(Delivery delivery) {
+                requests.add(cluster.sendRequest(client, delivery.reply(), "+ACK"));
+            }
+        };
+        requests.add(client.request(
+                "$JS.API.CONSUMER.MSG.NEXT.ORDERS.NEW",
+                Headers.NONE,
+                Payload.of("{\"batch\":" + messages + ",\"expires\":60000000000}"),
+                puller));
+        cluster.awaitResponses(expected);
+        requests.forEach(client::cancelRequest);
+        return cluster.simulated().digest();
+    }
+}

@@ -1,0 +1,55 @@
+package wavetank.bench.jetstream;
+
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.sim.cluster.client.SimClient;
+
+/**
+ * Entries of the meta group's log, from beginning to end: from the request until all three servers have applied it and the client knows. Streams are made, all of them in a new
+ * cluster, or one among them is edited. Good: ten times as many streams take ten times as long to make, and editing one takes as long as before.
+ */
+public class MetaEntryBench extends BenchmarkDefaults {
+    private static final int SERVERS = 3;
+
+    /** A prime: from one stream to another that is far away. */
+    private static final int STRIDE = 7_919;
+
+    @Param({"1000", "10000"})
+    public int assignments = 1_000;
+
+    private BenchCluster cluster = new BenchCluster(SERVERS);
+    private SimClient client = cluster.client("APP");
+    private long edits;
+
+    @Setup
+    public void setUp() {
+        cluster = new BenchCluster(SERVERS);
+        client = cluster.client("APP");
+        for (int i = 0; i < assignments; i++) {
+            request("CREATE", i, "");
+        }
+    }
+
+    private void request(String verb, int stream, String description) {
+        cluster.request(
+                client,
+                "$JS.API.STREAM." + verb + ".S" + stream,
+                "{\"name\":\"S" + stream + "\",\"description\":\"" + description + "\",\"subjects\":[\"s" + stream
+                        + "\"],\"num_replicas\":1,\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}");
+    }
+
+    @Benchmark
+    public long streamsMade() {
+        setUp();
+        return cluster.responseCount();
+    }
+
+    @Benchmark
+    public long streamEdited() {
+        edits++;
+        request("UPDATE", (int) (edits * STRIDE % assignments), "edit " + edits);
+        return edits;
+    }
+}

@@ -1,0 +1,77 @@
+package wavetank.bench.jetstream;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.common.ClientInfo;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.GroupAssignment;
+import wavetank.core.meta.MetaSnapshot;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+
+/**
+ * What the meta group agrees on, half of it streams of three replicas, half their consumers. An operation is a stream and its consumer assigned again, or a snapshot of all.
+ * Good: a million of the former and 500 of the latter a second with 10,000 assignments; an assignment costs about the same among ten times fewer.
+ */
+public class MetaStateBench extends BenchmarkDefaults {
+    private static final int SERVERS = 9;
+
+    @Param({"1000", "10000"})
+    public int assignments = 1_000;
+
+    private final List<StreamAssignment> streams = new ArrayList<>();
+    private final List<ConsumerAssignment> consumers = new ArrayList<>();
+    private MetaState state = new MetaState();
+    private int next;
+
+    @Setup
+    public void setUp() {
+        ClientInfo client = new ClientInfo("APP", "app", "C1", List.of());
+        streams.clear();
+        consumers.clear();
+        state = new MetaState();
+        next = 0;
+        for (int i = 0; i < assignments / 2; i++) {
+            StreamConfig.Builder config = StreamConfig.builder();
+            config.name = "ORDERS_" + i;
+            config.subjects = List.of("orders." + i + ".>");
+            config.numReplicas = 3;
+            List<Integer> peers = List.of(i % SERVERS, (i + 1) % SERVERS, (i + 2) % SERVERS);
+            GroupAssignment group = new GroupAssignment("S-R3F-" + i, peers, Storage.FILE, "C1");
+            streams.add(
+                    new StreamAssignment(client, Instant.EPOCH, config.build(), group, "$JSC.SYNC." + i, Inbox.NONE));
+            consumers.add(new ConsumerAssignment(
+                    client, Instant.EPOCH, "NEW", config.name, ConsumerConfig.NONE, group, Inbox.NONE, false));
+            state.put(streams.get(i));
+            state.put(consumers.get(i));
+        }
+    }
+
+    @Benchmark
+    public int assignment() {
+        next = next + 1 == streams.size() ? 0 : next + 1;
+        state.put(streams.get(next));
+        if (!state.put(consumers.get(next))) {
+            throw new IllegalStateException("the stream is gone");
+        }
+        return state.streamsOn(0);
+    }
+
+    @Benchmark
+    public MetaSnapshot snapshot() {
+        MetaSnapshot snapshot = state.snapshot();
+        if (snapshot.streams().size() + snapshot.consumers().size() != assignments) {
+            throw new IllegalStateException("not all is in the snapshot");
+        }
+        return snapshot;
+    }
+}

@@ -1,0 +1,141 @@
+package wavetank.bench.jetstream;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.ClusterInfo;
+import wavetank.core.api.common.Page;
+import wavetank.core.api.common.PeerInfo;
+import wavetank.core.api.monitor.ApiStats;
+import wavetank.core.api.monitor.JetStreamConfig;
+import wavetank.core.api.monitor.JetStreamInfo;
+import wavetank.core.api.monitor.JetStreamLimits;
+import wavetank.core.api.monitor.JetStreamUsage;
+import wavetank.core.api.monitor.MetaClusterInfo;
+import wavetank.core.api.monitor.ServerInfo;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.core.api.stream.StreamState;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.natscli.format.ReportContext;
+import wavetank.sim.natscli.server.JetStreamReport;
+import wavetank.sim.natscli.stream.StreamReport;
+
+/**
+ * One {@code nats stream report} and one {@code nats server report jetstream} an operation, from answers to text: streams of three replicas on nine
+ * servers. Good: half a second for 10,000 streams, so two a second, and ten times that for 1,000: a row costs the same in a long table.
+ */
+public class ReportBench extends BenchmarkDefaults {
+    private static final int SERVERS = 9;
+    private static final int REPLICAS = 3;
+    private static final int MESSAGE_BYTES = 140;
+    private static final Instant NOW = Instant.parse("2026-11-23T06:48:00Z");
+
+    @Param({"1000", "10000"})
+    public int streams = 1_000;
+
+    private final ReportContext context = ReportContext.of(CliStyle.MODERN);
+    private ApiResponse.StreamList list = listOf(1);
+    private List<ApiResponse.Jsz> servers = jszResponses(1);
+
+    @Setup
+    public void setUp() {
+        list = listOf(streams);
+        servers = jszResponses(streams);
+    }
+
+    @Benchmark
+    public int bothReports() {
+        int length =
+                StreamReport.render(list, StreamReport.Options.DEFAULT, context).length()
+                        + JetStreamReport.render(servers, JetStreamReport.Options.DEFAULT, context)
+                                .length();
+        if (length < streams) {
+            throw new IllegalStateException("not a row for each stream");
+        }
+        return length;
+    }
+
+    private static ApiResponse.StreamList listOf(int streams) {
+        List<StreamInfo> all = new ArrayList<>();
+        for (int i = 0; i < streams; i++) {
+            all.add(stream(i));
+        }
+        return new ApiResponse.StreamList(new Page(streams, 0, streams), all, List.of(), new TreeMap<>());
+    }
+
+    /** Sizes are in no order, so that the report has to sort them. */
+    private static StreamInfo stream(int i) {
+        StreamConfig.Builder config = StreamConfig.builder();
+        config.name = "ORDERS_" + i;
+        config.subjects = List.of("orders." + i + ".>");
+        config.numReplicas = REPLICAS;
+        long messages = i * 7_919L % 100_003;
+        StreamState state = new StreamState(
+                messages,
+                messages * MESSAGE_BYTES,
+                1,
+                NOW,
+                messages,
+                NOW,
+                1,
+                new TreeMap<>(),
+                0,
+                List.of(),
+                null,
+                i % REPLICAS);
+        List<PeerInfo> followers = List.of(peer(i + 1), peer(i + 2));
+        ClusterInfo cluster = new ClusterInfo("C1", "S-R3F-" + i, name(i), NOW, false, "", followers);
+        return new StreamInfo(config.build(), NOW, state, "", cluster, null, List.of(), List.of(), NOW);
+    }
+
+    private static String name(int server) {
+        return "n" + (server % SERVERS + 1) + "-c1";
+    }
+
+    private static PeerInfo peer(int server) {
+        return new PeerInfo(name(server), true, false, 250_000_000, 0, "peer" + server % SERVERS);
+    }
+
+    private static List<ApiResponse.Jsz> jszResponses(int streams) {
+        List<PeerInfo> followers = new ArrayList<>();
+        for (int server = 1; server < SERVERS; server++) {
+            followers.add(peer(server));
+        }
+        int streamsPerServer = streams * REPLICAS / SERVERS;
+        JetStreamUsage usage =
+                new JetStreamUsage(0, 1L << 30, 0, 0, 1, streamsPerServer, new ApiStats(4, streams, 0, 0));
+        List<ApiResponse.Jsz> replies = new ArrayList<>();
+        for (int server = 0; server < SERVERS; server++) {
+            String id = "N" + server;
+            MetaClusterInfo meta =
+                    new MetaClusterInfo("C1", name(0), "peer0", server == 0 ? followers : null, SERVERS, 0, 0, 0, null);
+            JetStreamInfo data = new JetStreamInfo(
+                    usage,
+                    id,
+                    NOW,
+                    false,
+                    new JetStreamConfig(1L << 30, 1L << 40, "", 0, false, "", true, "", false),
+                    JetStreamLimits.NONE,
+                    streamsPerServer,
+                    0,
+                    0,
+                    0,
+                    streamsPerServer * 50_000L,
+                    streamsPerServer * 50_000L * MESSAGE_BYTES,
+                    meta,
+                    List.of(),
+                    1);
+            replies.add(new ApiResponse.Jsz(
+                    new ServerInfo(name(server), "127.0.0.1", id, "C1", "", "2.14.5", List.of(), true, 7, 1, NOW),
+                    data));
+        }
+        return replies;
+    }
+}

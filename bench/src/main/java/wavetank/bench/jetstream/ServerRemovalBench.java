@@ -1,0 +1,129 @@
+package wavetank.bench.jetstream;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.core.meta.MetaState;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.cluster.ClusterSpec;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.SimClient;
+
+/**
+ * A server an operation that is removed from a cluster of six: until each of the streams of three replicas that it held has a new replica on the sixth, which was empty, and a
+ * leader. The removed one then comes back empty and is the next one's spare, outside of what is timed; so this is wall time. Good: 1 ms a stream, for 1,000 as for 100.
+ */
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(NANOSECONDS)
+public class ServerRemovalBench extends BenchmarkDefaults {
+    private static final int LOADED_SERVERS = 5;
+    private static final int REPLICAS = 3;
+
+    /** Streams that each of the five servers holds that are not empty. */
+    @Param({"100", "1000"})
+    public int held = 100;
+
+    private BenchCluster cluster = new BenchCluster(LOADED_SERVERS);
+    private @Nullable SimServer removed;
+
+    @Setup
+    public void setUp() {
+        cluster = new BenchCluster(LOADED_SERVERS);
+        SimClient client = cluster.client("APP");
+        int streams = held * LOADED_SERVERS / REPLICAS;
+        for (int i = 0; i < streams; i++) {
+            cluster.request(
+                    client,
+                    "$JS.API.STREAM.CREATE.S" + i,
+                    "{\"name\":\"S" + i + "\",\"subjects\":[\"s" + i + "\"],\"num_replicas\":3,"
+                            + "\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}");
+        }
+        removed = null;
+        cluster.simulated().add(ClusterSpec.server("n6", "C1"));
+        cluster.advance(15 * SECOND);
+    }
+
+    /** The one that was removed last is started again with an empty disk. */
+    @Setup(Level.Invocation)
+    public void restartRemovedServer() {
+        SimServer server = removed;
+        if (server != null) {
+            cluster.simulated().exitNow(server);
+            cluster.simulated().wipe(server);
+            cluster.simulated().start(server);
+            cluster.advance(15 * SECOND);
+        }
+    }
+
+    @Benchmark
+    public long serverRemoved() {
+        SimServer victim = mostLoadedServer();
+        int moving = assignments().streamsOn(victim.index());
+        removed = victim;
+        cluster.request(cluster.client("$SYS"), "$JS.API.SERVER.REMOVE", "{\"peer\":\"" + victim.name() + "\"}");
+        while (!isMoved(victim)) {
+            cluster.advance(SECOND);
+        }
+        return moving;
+    }
+
+    private ServerInspector leader() {
+        for (SimServer server : cluster.simulated().servers()) {
+            ServerInspector insight = server.insightOrNull();
+            if (insight != null && insight.isMetaLeader()) {
+                return insight;
+            }
+        }
+        throw new IllegalStateException("no meta leader");
+    }
+
+    private MetaState assignments() {
+        return leader().assignments();
+    }
+
+    /** Neither the client's server nor the meta leader. */
+    private SimServer mostLoadedServer() {
+        SimServer mostLoaded = null;
+        for (SimServer server : cluster.simulated().servers()) {
+            ServerInspector insight = server.insightOrNull();
+            boolean excluded = server.index() == 0 || insight == null || insight.isMetaLeader();
+            boolean moreLoaded = mostLoaded == null
+                    || assignments().streamsOn(server.index()) > assignments().streamsOn(mostLoaded.index());
+            if (!excluded && moreLoaded) {
+                mostLoaded = server;
+            }
+        }
+        if (mostLoaded == null) {
+            throw new IllegalStateException("nobody to remove");
+        }
+        return mostLoaded;
+    }
+
+    private boolean isMoved(SimServer victim) {
+        MetaState state = assignments();
+        boolean isMoved = state.streamsOn(victim.index()) == 0;
+        for (SimServer server : cluster.simulated().servers()) {
+            ServerInspector insight = server.insightOrNull();
+            if (server != victim && insight != null) {
+                isMoved &= insight.streams().size() == state.streamsOn(server.index())
+                        && insight.streams().stream().allMatch(ServerRemovalBench::hasLeader);
+            }
+        }
+        return isMoved;
+    }
+
+    private static boolean hasLeader(StreamNode stream) {
+        return !stream.isCatchingUp() && stream.member().view().leader() != RaftView.NO_PEER;
+    }
+}

@@ -1,0 +1,112 @@
+package wavetank.bench.jetstream;
+
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.util.List;
+import java.util.Locale;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.run.command.CommandResult;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.file.ScenarioReader;
+
+/**
+ * Three clusters of three servers with 1,000 streams of three replicas and three replicated consumers each. They are made and settle; the cluster of the meta leader is lost
+ * and all else goes on; the tool reports. All rules are held against it. Prints how long each part takes, by the wall clock and of processor time, and the heap. Good: a minute
+ * and 2 GiB. {@code java -Xmx2g -XX:+UseSerialGC -cp bench/target/benchmarks.jar wavetank.bench.Supercluster}.
+ */
+public final class SuperclusterLoad {
+    private static final int CLUSTERS = 3;
+    private static final int STREAMS = 1_000;
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final double MIB = 1 << 20;
+
+    private SuperclusterLoad() {}
+
+    public static void main(String[] args) {
+        int streams = args.length == 0 ? STREAMS : Integer.parseInt(args[0]);
+        ScenarioRun run = new ScenarioRun(
+                ScenarioReader.read("supercluster.yaml", scenario(streams)), 1, CliStyle.MODERN, new NoOpOutput());
+        timed("made and settled", run::setUp);
+        timed("a cluster lost", () -> loseCluster(run, streams));
+        timed("reported", () -> {
+            report(run, "stream report");
+            report(run, "server report jetstream");
+        });
+        System.out.printf(
+                Locale.ROOT,
+                "in all %.1f s, of processor time %.1f s; heap at most %.0f MiB%n",
+                ManagementFactory.getRuntimeMXBean().getUptime() / 1e3,
+                cpuNanos() / NANOS_PER_SECOND,
+                peakHeap() / MIB);
+    }
+
+    static String scenario(int streams) {
+        StringBuilder text = new StringBuilder(
+                """
+                scenario: a supercluster
+                clusters: [{name: C1, servers: 3}, {name: C2, servers: 3}, {name: C3, servers: 3}]
+                meta leader: n1-c1
+                streams:
+                """);
+        for (int i = 0; i < streams; i++) {
+            text.append("  - {name: S" + i + ", subjects: [s" + i + "], replicas: 3, placement: {cluster: C"
+                    + (i % CLUSTERS + 1) + "}, consumers: [{name: A}, {name: B}, {name: C}]}\n");
+        }
+        return text.toString();
+    }
+
+    private static void timed(String description, Runnable phase) {
+        long wall = System.nanoTime();
+        long cpu = cpuNanos();
+        phase.run();
+        System.out.printf(
+                Locale.ROOT,
+                "%-17s %5.1f s, of processor time %5.1f s%n",
+                description,
+                (System.nanoTime() - wall) / NANOS_PER_SECOND,
+                (cpuNanos() - cpu) / NANOS_PER_SECOND);
+    }
+
+    /** The first cluster, that of the meta leader: half a minute later there is another one, and the streams elsewhere are led. */
+    static void loseCluster(ScenarioRun run, int streams) {
+        List<SimServer> lost = run.cluster().servers().subList(0, CLUSTERS);
+        lost.forEach(run.cluster()::kill);
+        run.cluster().loop().runUntil(run.cluster().now() + 30 * SECOND);
+        require(run.inspector().leader(new GroupRef.Meta()).isPresent(), "a meta leader");
+        for (int i = 0; i < streams; i++) {
+            boolean hasLeader =
+                    run.inspector().leader(new GroupRef.Stream("S" + i)).isPresent();
+            require(hasLeader == (i % CLUSTERS != 0), "a leader of S" + i + " if its cluster is there");
+        }
+    }
+
+    private static void report(ScenarioRun run, String command) {
+        CommandResult result = run.nats(command);
+        require(result.exit() == 0, command + ": " + result.text());
+    }
+
+    private static void require(boolean condition, String description) {
+        if (!condition) {
+            throw new IllegalStateException("there must be " + description);
+        }
+    }
+
+    private static long cpuNanos() {
+        return ((com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
+                .getProcessCpuTime();
+    }
+
+    private static double peakHeap() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .map(MemoryPoolMXBean::getPeakUsage)
+                .mapToLong(usage -> usage.getUsed())
+                .sum();
+    }
+}

@@ -1,0 +1,160 @@
+package wavetank.bench.jetstream;
+
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.Locale;
+
+/**
+ * What a piece of work of JetStream's clustered layer costs where there is ten times as much. Both sizes take turns in one process, for a process that has done more is quicker, and
+ * others use the machine, too; what counts is the median of the ratios of a round. Time is that of the thread alone. {@code java -Xms1g -Xmx1g -XX:+UseParallelGC
+ * -XX:+UseTransparentHugePages -cp bench/target/benchmarks.jar wavetank.bench.TenfoldScalingReport}; that collector puts together what belongs together.
+ */
+public final class TenfoldScalingReport {
+    private static final int ROUNDS = 25;
+    private static final int WARM_UP = 10;
+
+    private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+    /**
+     * One side of a measurement.
+     *
+     * @param size how much there is
+     * @param repetitions how often it is prepared and timed in a round
+     */
+    private record Variant(int size, int repetitions, Runnable preparation, Runnable work) {
+        /** Needs no preparation, and is timed as a whole. */
+        static Variant of(int size, int repetitions, Runnable work) {
+            return new Variant(size, 1, () -> {}, () -> {
+                for (int i = 0; i < repetitions; i++) {
+                    work.run();
+                }
+            });
+        }
+    }
+
+    private TenfoldScalingReport() {}
+
+    public static void main(String[] args) {
+        System.out.println("| time of a | ns | times | bytes allocated | among |");
+        System.out.println("|---|---|---|---|---|");
+        measure("server looked at by a placement", 100_000, "servers", placements(10), placements(100));
+        measure("meta entry put into its place", 20_000, "assignments", assignments(1_000), assignments(10_000));
+        measure("assignment in a meta snapshot", 100_000, "assignments", snapshots(1_000), snapshots(10_000));
+        MetaEntryBench small = cluster(1_000);
+        MetaEntryBench large = cluster(10_000);
+        measure("stream made, API to answer", 10_000, "streams", creations(small), creations(large));
+        measure("stream edited, API to answer", 1_000, "streams", updates(small), updates(large));
+        measure("stream of a removed server", 1_000, "streams held", removals(100), removals(1_000));
+        measure("publish R3, API to PubAck", 10_000, "bytes of payload", publishes(100), publishes(1_000));
+        measure("delivery R3 and its acknowledgment", 1_000, "messages a pull", deliveries(100), deliveries(1_000));
+    }
+
+    private static Variant placements(int servers) {
+        PlacementBench bench = new PlacementBench();
+        bench.servers = servers;
+        bench.setUp();
+        return Variant.of(servers, 100_000 / servers, bench::decision);
+    }
+
+    private static Variant assignments(int count) {
+        return Variant.of(count, 10_000, meta(count)::assignment);
+    }
+
+    private static Variant snapshots(int count) {
+        return Variant.of(count, 100_000 / count, meta(count)::snapshot);
+    }
+
+    private static MetaStateBench meta(int assignments) {
+        MetaStateBench bench = new MetaStateBench();
+        bench.assignments = assignments;
+        bench.setUp();
+        return bench;
+    }
+
+    private static MetaEntryBench cluster(int streams) {
+        MetaEntryBench bench = new MetaEntryBench();
+        bench.assignments = streams;
+        bench.setUp();
+        return bench;
+    }
+
+    private static Variant creations(MetaEntryBench bench) {
+        return Variant.of(bench.assignments, 10_000 / bench.assignments, bench::setUp);
+    }
+
+    private static Variant updates(MetaEntryBench bench) {
+        return Variant.of(bench.assignments, 1_000, bench::streamEdited);
+    }
+
+    private static Variant removals(int held) {
+        ServerRemovalBench bench = new ServerRemovalBench();
+        bench.held = held;
+        bench.setUp();
+        return new Variant(held, 1_000 / held, bench::restartRemovedServer, bench::serverRemoved);
+    }
+
+    private static Variant publishes(int bytes) {
+        PublishBench bench = new PublishBench();
+        bench.replicas = 3;
+        bench.payload = bytes;
+        bench.setUp();
+        return Variant.of(bytes, 10_000, bench::oneByOne);
+    }
+
+    private static Variant deliveries(int messages) {
+        DeliveryBench bench = new DeliveryBench();
+        bench.messages = messages;
+        bench.setUp();
+        return new Variant(messages, 1_000 / messages, bench::publish, bench::pullAndAcknowledge);
+    }
+
+    // ---- in turns
+
+    private static void measure(String label, int units, String parameter, Variant small, Variant large) {
+        Variant[] variants = {small, large};
+        double[][] nanos = new double[2][ROUNDS];
+        double[] ratios = new double[ROUNDS];
+        long[] bytes = new long[2];
+        for (int round = -WARM_UP; round < ROUNDS; round++) {
+            for (int position = 0; position < 2; position++) {
+                int variant = Math.floorMod(round + position, 2);
+                long time = 0;
+                long allocated = 0;
+                for (int i = 0; i < variants[variant].repetitions; i++) {
+                    variants[variant].preparation.run();
+                    allocated -= THREAD.getCurrentThreadAllocatedBytes();
+                    time -= THREAD.getCurrentThreadCpuTime();
+                    variants[variant].work.run();
+                    time += THREAD.getCurrentThreadCpuTime();
+                    allocated += THREAD.getCurrentThreadAllocatedBytes();
+                }
+                if (round >= 0) {
+                    nanos[variant][round] = time / (double) units;
+                    bytes[variant] = allocated / units;
+                }
+            }
+            if (round >= 0) {
+                ratios[round] = nanos[1][round] / nanos[0][round];
+            }
+        }
+        System.out.printf(
+                Locale.ROOT,
+                "| %s | %,.0f · %,.0f | %.2f | %,d · %,d | %s %,d · %,d |%n",
+                label,
+                median(nanos[0]),
+                median(nanos[1]),
+                median(ratios),
+                bytes[0],
+                bytes[1],
+                parameter,
+                small.size,
+                large.size);
+    }
+
+    private static double median(double[] values) {
+        double[] sorted = values.clone();
+        Arrays.sort(sorted);
+        return sorted[sorted.length / 2];
+    }
+}

@@ -1,0 +1,56 @@
+package wavetank.bench.microraft;
+
+import java.util.Arrays;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.bench.support.RaftSimulations;
+
+/**
+ * One replicated entry of MicroRaft an operation, from the request at the leader until all members have applied it: the peer of {@link
+ * wavetank.bench.raft.ReplicationBench}. Good is that the product does 2.4 times as many one by one and 7 times as many in batches of 64.
+ */
+public class MicroRaftReplicationBench extends BenchmarkDefaults {
+    private static final int BATCH = 64;
+    private static final int PAYLOAD = 128;
+    private static final int VARIANTS = 256;
+
+    @Param({"3", "5"})
+    public int peers = 3;
+
+    private MicroRaftGroup group = new MicroRaftGroup(RaftSimulations.SEED, peers);
+    private final byte[][] payloads = new byte[VARIANTS][PAYLOAD];
+    private int next;
+
+    @Setup
+    public void setUp() {
+        group = new MicroRaftGroup(RaftSimulations.SEED, peers);
+        for (int i = 0; i < VARIANTS; i++) {
+            Arrays.fill(payloads[i], (byte) i);
+        }
+    }
+
+    /** One entry in flight at a time. */
+    @Benchmark
+    public long oneByOne() {
+        return replicate(1);
+    }
+
+    /** 64 entries in flight at a time, asked for at one instant. */
+    @Benchmark
+    @OperationsPerInvocation(BATCH)
+    public long batch64() {
+        return replicate(BATCH);
+    }
+
+    private long replicate(int entries) {
+        long applied = group.applied();
+        for (int i = 0; i < entries; i++) {
+            group.replicate(payloads[next++ & (VARIANTS - 1)]);
+        }
+        group.awaitApplied(applied + (long) entries * peers);
+        return group.now();
+    }
+}

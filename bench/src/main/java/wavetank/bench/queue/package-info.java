@@ -1,0 +1,5 @@
+/** TODO: describe the package. */
+@NullMarked
+package wavetank.bench.queue;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,62 @@
+package wavetank.bench.raft;
+
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.bench.support.RaftSimulations;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.log.Operation;
+import wavetank.sim.cluster.RaftSimulation;
+import wavetank.sim.cluster.RaftSimulationGroup;
+
+/**
+ * One whole catch-up an operation: a follower comes back with an empty disk and the leader, which has no snapshot, sends it a log of a million
+ * indices, 128 B each, in bursts of 2 MiB. Good: an operation a second, which is 1 µs an entry, its write at the follower and its applying there
+ * included.
+ */
+public class CatchupBench extends BenchmarkDefaults {
+    private static final int PAYLOAD = 128;
+    private static final int VARIANTS = 256;
+
+    @Param("3")
+    public int peers = 3;
+
+    @Param("1000000")
+    public int entries = 1_000_000;
+
+    private RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, peers));
+    private RaftSimulationGroup group = simulation.addGroup(1);
+
+    @Setup
+    public void setUp() {
+        simulation = new RaftSimulation(
+                RaftSimulation.Spec.of(RaftSimulations.SEED, peers).withSnapshotEvery(Integer.MAX_VALUE));
+        group = simulation.addGroup(RaftSimulations.firstServers(peers));
+        RaftSimulations.awaitLeaders(simulation);
+        RaftSimulations.replicate(simulation, group, batches(), entries);
+    }
+
+    private static EntryBatch[] batches() {
+        EntryBatch[] batches = new EntryBatch[VARIANTS];
+        for (int i = 0; i < VARIANTS; i++) {
+            int size = PAYLOAD + i % 8;
+            batches[i] = (Operation) () -> size;
+        }
+        return batches;
+    }
+
+    @Benchmark
+    public long diskReplaced() {
+        int leader = group.leader();
+        int follower = (leader + 1) % peers;
+        simulation.kill(follower);
+        simulation.wipe(follower);
+        simulation.restart(follower);
+        RaftSimulations.awaitAppliedBy(simulation, group, follower);
+        if (group.leader() != leader) {
+            throw new IllegalStateException("the leader did not stay");
+        }
+        return simulation.digest();
+    }
+}

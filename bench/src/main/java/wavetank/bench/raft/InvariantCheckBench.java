@@ -1,0 +1,71 @@
+package wavetank.bench.raft;
+
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.bench.support.RaftSimulations;
+import wavetank.core.kernel.Micros;
+import wavetank.core.raft.log.Operation;
+import wavetank.sim.check.raft.RaftChecker;
+import wavetank.sim.cluster.RaftSimulation;
+import wavetank.sim.cluster.RaftSimulationGroup;
+
+/**
+ * What it costs to hold every rule of RAFT against a group of three after each of its events: elections, entries one by one and a second of
+ * a hundred idle groups, each with and without. Good: 2.5 times the time at most.
+ */
+public class InvariantCheckBench extends BenchmarkDefaults {
+    private static final int PEERS = 3;
+    private static final int SERVERS = 5;
+    private static final int GROUPS = 100;
+    private static final Operation ENTRY = () -> 128;
+
+    @Param({"off", "on"})
+    public String checks = "off";
+
+    private RaftSimulation simulation = RaftSimulations.of(PEERS);
+    private RaftSimulationGroup group = simulation.addGroup(1);
+    private RaftSimulation idle = simulation;
+
+    @Setup
+    public void setUp() {
+        simulation = RaftSimulations.of(PEERS);
+        attachChecker(simulation, PEERS);
+        group = simulation.addGroup(RaftSimulations.firstServers(PEERS));
+        RaftSimulations.awaitLeaders(simulation);
+        idle = RaftSimulations.of(SERVERS);
+        attachChecker(idle, SERVERS);
+        RaftSimulations.addGroupsWithLeaders(idle, SERVERS, GROUPS);
+        idle.skipHeartbeats(false);
+    }
+
+    private void attachChecker(RaftSimulation target, int servers) {
+        if (checks.equals("on")) {
+            target.setObserver(new RaftChecker(servers, violation -> {
+                throw new IllegalStateException(violation.toString());
+            }));
+        }
+    }
+
+    /** As {@link ElectionBench#leaderDisconnected}. */
+    @Benchmark
+    public long election() {
+        RaftSimulations.failOver(simulation, group);
+        return simulation.digest();
+    }
+
+    /** As {@link ReplicationBench#oneByOne}. */
+    @Benchmark
+    public long entry() {
+        RaftSimulations.replicate(simulation, group, ENTRY, PEERS);
+        return simulation.now();
+    }
+
+    /** As {@link IdleBench#stretch}, a second of it. */
+    @Benchmark
+    public long idleSecond() {
+        idle.runUntil(idle.now() + Micros.SECOND);
+        return idle.eventCount();
+    }
+}

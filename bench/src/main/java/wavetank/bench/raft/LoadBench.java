@@ -1,0 +1,64 @@
+package wavetank.bench.raft;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.List;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.bench.support.RaftSimulations;
+import wavetank.core.raft.log.Operation;
+import wavetank.sim.cluster.RaftSimulation;
+import wavetank.sim.cluster.RaftSimulationGroup;
+
+/**
+ * Ten simulated seconds an operation: five servers, groups of three peers, an entry each every 100 ms, which is proposed at the leader, written,
+ * acknowledged, committed and applied everywhere. Good: 1,500 simulated seconds a second with 100 groups.
+ */
+public class LoadBench extends BenchmarkDefaults {
+    /** Simulated seconds in an operation. */
+    public static final int SECONDS = 10;
+
+    private static final int SERVERS = 5;
+    private static final long PERIOD = 100 * MILLISECOND;
+    private static final Operation ENTRY = () -> 128;
+
+    @Param({"100", "1000"})
+    public int groups = 100;
+
+    /** Whether one group is played after the other. */
+    @Param({"true", "false"})
+    public boolean apart = true;
+
+    private RaftSimulation simulation = RaftSimulations.of(SERVERS);
+    private List<RaftSimulationGroup> raftGroups = List.of();
+
+    @Setup
+    public void setUp() {
+        simulation = RaftSimulations.of(SERVERS);
+        raftGroups = RaftSimulations.addGroupsWithLeaders(simulation, SERVERS, groups);
+        simulation.playApart(apart);
+        long first = simulation.now() + 1;
+        for (int i = 0; i < groups; i++) {
+            RaftSimulationGroup group = raftGroups.get(i);
+            group.every(first + i * PERIOD / groups, PERIOD, () -> group.proposeBatch(ENTRY));
+        }
+        long applied = applied();
+        simulation.runUntil(first + SECOND);
+        if (applied() - applied < 9L * 3 * groups) {
+            throw new IllegalStateException("too few entries: " + (applied() - applied));
+        }
+    }
+
+    private long applied() {
+        return raftGroups.stream().mapToLong(RaftSimulationGroup::applied).sum();
+    }
+
+    @Benchmark
+    public long stretch() {
+        simulation.runUntil(simulation.now() + SECONDS * SECOND);
+        return simulation.now();
+    }
+}

@@ -1,0 +1,24 @@
+package wavetank.bench.raft;
+
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.bench.support.RaftSimulations;
+import wavetank.sim.cluster.RaftSimulation;
+import wavetank.sim.cluster.RaftSimulationGroup;
+
+/** A benchmark of one group that elects, all by itself in its tank. */
+public abstract class SingleGroupBenchmark extends BenchmarkDefaults {
+    @Param({"3", "5", "7"})
+    public int peers = 3;
+
+    RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, peers));
+    RaftSimulationGroup group = simulation.addGroup(1);
+
+    @Setup
+    public void setUp() {
+        simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, peers));
+        group = simulation.addGroup(RaftSimulations.firstServers(peers));
+        RaftSimulations.awaitLeaders(simulation);
+    }
+}

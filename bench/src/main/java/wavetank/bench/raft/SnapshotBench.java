@@ -1,0 +1,62 @@
+package wavetank.bench.raft;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import wavetank.bench.support.BenchmarkDefaults;
+import wavetank.bench.support.RaftSimulations;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.log.Operation;
+import wavetank.sim.cluster.RaftSimulation;
+import wavetank.sim.cluster.RaftSimulationGroup;
+
+/**
+ * One snapshot an operation, after which the member's log holds nothing: what was in it is {@code entries} indices. Before each, outside of
+ * what is timed, the logs are filled again; so this is wall time, and the processor time of the profiler means nothing. Good: 25 ns an index
+ * dropped, a twentieth of what its replication costs: 25 µs for 1,000, 2.5 ms for 100,000.
+ */
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(NANOSECONDS)
+public class SnapshotBench extends BenchmarkDefaults {
+    private static final int PEERS = 3;
+    private static final int PAYLOAD = 128;
+
+    @Param({"1000", "100000"})
+    public int entries = 1_000;
+
+    private final EntryBatch[] batches = {(Operation) () -> PAYLOAD};
+    private RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(RaftSimulations.SEED, PEERS));
+    private RaftSimulationGroup group = simulation.addGroup(1);
+
+    @Setup
+    public void setUp() {
+        simulation = new RaftSimulation(
+                RaftSimulation.Spec.of(RaftSimulations.SEED, PEERS).withSnapshotEvery(Integer.MAX_VALUE));
+        group = simulation.addGroup(RaftSimulations.firstServers(PEERS));
+        RaftSimulations.awaitLeaders(simulation);
+    }
+
+    @Setup(Level.Invocation)
+    public void fillLogs() {
+        RaftSimulations.replicate(simulation, group, batches, entries);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(PEERS)
+    public long snapshotAndCompact() {
+        for (int server = 0; server < PEERS; server++) {
+            group.snapshot(server);
+            if (group.node(server).snapshotIndex() != group.node(server).applied()) {
+                throw new IllegalStateException("no snapshot of all that is applied");
+            }
+        }
+        return simulation.digest();
+    }
+}

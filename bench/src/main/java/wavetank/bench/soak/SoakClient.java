@@ -1,0 +1,143 @@
+package wavetank.bench.soak;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import wavetank.sim.serve.ServedCluster;
+
+/** One of the clients of {@link SoakRunner}: connects to one server after the other, and behaves differently each time. */
+final class SoakClient {
+    private static final String LOGIN = "CONNECT"
+            + " {\"user\":\"app\",\"pass\":\"app\",\"verbose\":false,\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\nPING\r\n";
+    private static final String PULL = "{\"batch\":5,\"expires\":1000000000}";
+    private static final int SUBJECTS = 50;
+    private static final int TIMEOUT_MILLIS = 2_000;
+
+    private final ServedCluster cluster;
+    private final Random random;
+    private final String inbox;
+    private final Thread thread = new Thread(this::run, "client");
+    private final byte[] readBuffer = new byte[8 << 10];
+    private volatile boolean stopped;
+    private final AtomicLong connections = new AtomicLong();
+    private final AtomicLong messages = new AtomicLong();
+
+    SoakClient(ServedCluster cluster, long seed) {
+        this.cluster = cluster;
+        this.random = new Random(seed);
+        this.inbox = "in." + Long.toHexString(seed) + ".";
+        thread.setDaemon(true);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    void stop() throws InterruptedException {
+        stopped = true;
+        thread.join();
+    }
+
+    /** How many it has had. */
+    long connections() {
+        return connections.get();
+    }
+
+    /** How many it has published. */
+    long messages() {
+        return messages.get();
+    }
+
+    private void run() {
+        while (!stopped) {
+            try (Socket socket = new Socket()) {
+                int port = URI.create(
+                                cluster.url(random.nextInt(cluster.servers().size())))
+                        .getPort();
+                socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
+                socket.setSoTimeout(TIMEOUT_MILLIS);
+                connections.incrementAndGet();
+                runSession(socket, random.nextInt(10));
+                if (random.nextInt(3) == 0) {
+                    socket.setSoLinger(true, 0);
+                }
+            } catch (IOException e) {
+                sleep(20); // its server is down, silent, or has had enough
+            }
+        }
+    }
+
+    private void runSession(Socket socket, int behavior) throws IOException {
+        OutputStream out = socket.getOutputStream();
+        switch (behavior) {
+            case 0 -> sendRandomBytes(out);
+            case 1 -> send(out, LOGIN + "PUB soak.a 100000000\r\nx");
+            case 2 -> send(out, LOGIN + "PUB soak.a 500\r\nhalf");
+            case 3 -> sendTraffic(socket, false);
+            default -> sendTraffic(socket, true);
+        }
+    }
+
+    private void sendRandomBytes(OutputStream out) throws IOException {
+        byte[] bytes = new byte[1 + random.nextInt(6_000)];
+        random.nextBytes(bytes);
+        if (random.nextBoolean()) {
+            send(out, LOGIN);
+        }
+        out.write(bytes);
+    }
+
+    /** {@code reads}: whether it reads what it is sent. */
+    private void sendTraffic(Socket socket, boolean reads) throws IOException {
+        send(socket.getOutputStream(), LOGIN + "SUB " + inbox + "* 1\r\nSUB " + randomSubject() + " 2\r\n");
+        int steps = 10 + random.nextInt(100);
+        for (int i = 0; i < steps && !stopped; i++) {
+            send(socket.getOutputStream(), nextCommand());
+            if (reads) {
+                drain(socket.getInputStream());
+            }
+            sleep(10 + random.nextInt(190));
+        }
+    }
+
+    /** Most want one subject, some want all. */
+    private String randomSubject() {
+        return random.nextInt(20) == 0 ? "soak.>" : "soak." + random.nextInt(SUBJECTS);
+    }
+
+    private String nextCommand() {
+        messages.incrementAndGet();
+        return switch (random.nextInt(8)) {
+            case 0 -> "PUB $JS.API.STREAM.INFO.SOAK " + inbox + "i 0\r\n\r\n";
+            case 1 -> "PUB $JS.API.CONSUMER.MSG.NEXT.SOAK.C " + inbox + "n " + PULL.length() + "\r\n" + PULL + "\r\n";
+            case 2 -> "PUB talk " + inbox + "t 2\r\nhi\r\n";
+            case 3 -> "UNSUB 2\r\nSUB " + randomSubject() + " 2\r\n";
+            default -> "PUB soak." + random.nextInt(SUBJECTS) + " " + inbox + "a 64\r\n" + "x".repeat(64) + "\r\n";
+        };
+    }
+
+    private void drain(InputStream in) throws IOException {
+        while (in.available() > 0 && in.read(readBuffer) > 0) {
+            // all of it
+        }
+    }
+
+    private static void send(OutputStream out, String text) throws IOException {
+        out.write(text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private static void sleep(int millis) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

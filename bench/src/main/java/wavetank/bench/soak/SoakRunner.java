@@ -1,0 +1,150 @@
+package wavetank.bench.soak;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import wavetank.sim.serve.ControlResponse;
+import wavetank.sim.serve.ServedCluster;
+import wavetank.sim.serve.SessionRecording;
+
+/**
+ * A served cluster under clients that behave well and badly, while servers are killed, stopped, paused and cut off: a line each tenth of the time with the heap that is left after
+ * a collection and the longest time that an operator's order took. Good: it ends with "flat", and with "the same" when the session is played again.
+ * {@code java -cp bench/target/benchmarks.jar wavetank.bench.Soak 600 200 10x 1} takes seconds, clients, speed and seed; {@code replay} behind it
+ * records the session, in memory, and plays it again.
+ */
+public final class SoakRunner {
+    private static final int LINES = 10;
+    private static final double MAX_HEAP_GROWTH = 1.25;
+    private static final double MILLION = 1e6;
+    private static final String TOPOLOGY = "C1:3";
+    private static final List<String> STREAMS = List.of(
+            "nats stream add SOAK --subjects soak.> --replicas 3 --max-msgs 5000 --defaults",
+            "nats consumer add SOAK C --pull --defaults");
+
+    private final ServedCluster cluster;
+    private final Random random;
+    private String undoCommand = "";
+    private int faults;
+    private long slowestCommandNanos;
+
+    private SoakRunner(ServedCluster cluster, long seed) {
+        this.cluster = cluster;
+        this.random = new Random(seed);
+    }
+
+    /** See above. */
+    public static void main(String[] args) throws InterruptedException, SessionRecording.InvalidRecordingException {
+        long seconds = Long.parseLong(args[0]);
+        int clients = Integer.parseInt(args[1]);
+        long seed = Long.parseLong(args[3]);
+        List<String> lines = new ArrayList<>();
+        Optional<Consumer<String>> record = args.length > 4 ? Optional.of(lines::add) : Optional.empty();
+        ServedCluster cluster = ServedCluster.start(new ServedCluster.Settings(
+                new SessionRecording.Source(TOPOLOGY, ""),
+                seed,
+                List.of(),
+                List.of(),
+                args[2],
+                record,
+                Optional.empty()));
+        boolean passed;
+        try (cluster) {
+            passed = new SoakRunner(cluster, seed).run(seconds, clients);
+        }
+        if (record.isPresent()) {
+            SessionRecording.ReplayResult outcome = SessionRecording.replay(lines, Optional.empty());
+            System.out.printf(
+                    Locale.ROOT,
+                    "played again, %,d inputs: %s%n",
+                    outcome.inputs(),
+                    outcome.matches() ? "the same" : "DIFFERENT");
+            passed &= outcome.matches();
+        }
+        System.exit(passed ? 0 : 1);
+    }
+
+    private boolean run(long seconds, int count) throws InterruptedException {
+        STREAMS.forEach(this::control);
+        List<SoakClient> clients = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            clients.add(new SoakClient(cluster, random.nextLong()));
+        }
+        clients.forEach(SoakClient::start);
+        List<Double> heaps = new ArrayList<>();
+        long begin = System.nanoTime();
+        for (int i = 1; i <= LINES && cluster.failure() == null; i++) {
+            slowestCommandNanos = 0;
+            injectFaultsUntil(begin + TimeUnit.SECONDS.toNanos(seconds) * i / LINES);
+            heaps.add(heapMebibytes());
+            System.out.printf(
+                    Locale.ROOT,
+                    "%4d s  heap %5.1f MiB  connections %,7d  messages %,10d  faults %4d  slowest order %.0f ms  %s%n",
+                    seconds * i / LINES,
+                    heaps.get(i - 1),
+                    clients.stream().mapToLong(SoakClient::connections).sum(),
+                    clients.stream().mapToLong(SoakClient::messages).sum(),
+                    faults,
+                    slowestCommandNanos / MILLION,
+                    control("status").text());
+        }
+        for (SoakClient client : clients) {
+            client.stop();
+        }
+        Throwable failure = cluster.failure();
+        if (failure != null) {
+            failure.printStackTrace();
+            return false;
+        }
+        boolean stable = max(heaps.subList(LINES / 2, LINES)) <= MAX_HEAP_GROWTH * max(heaps.subList(1, LINES / 2));
+        System.out.println(stable ? "flat" : "GROWING");
+        return stable;
+    }
+
+    private static double max(List<Double> values) {
+        return values.stream().mapToDouble(Double::doubleValue).max().orElse(0);
+    }
+
+    private static double heapMebibytes() {
+        System.gc();
+        Runtime runtime = Runtime.getRuntime();
+        return (runtime.totalMemory() - runtime.freeMemory()) / (double) (1 << 20);
+    }
+
+    /** A fault, and its end, each second or so. */
+    private void injectFaultsUntil(long end) throws InterruptedException {
+        while (System.nanoTime() < end && cluster.failure() == null) {
+            Thread.sleep(Math.min(200 + random.nextInt(1_500), Math.max(1, (end - System.nanoTime()) / 1_000_000)));
+            if (undoCommand.isEmpty()) {
+                String server =
+                        cluster.servers().get(random.nextInt(cluster.servers().size()));
+                switch (random.nextInt(4)) {
+                    case 0 -> injectFault("kill " + server, "start " + server);
+                    case 1 -> injectFault("pause " + server, "resume " + server);
+                    case 2 -> injectFault("isolate " + server, "heal all");
+                    default -> injectFault("stop " + server, "start " + server);
+                }
+            } else if (control(undoCommand).isOk()) {
+                undoCommand = "";
+            }
+        }
+    }
+
+    private void injectFault(String line, String undo) {
+        if (control(line).isOk()) {
+            faults++;
+            undoCommand = undo;
+        }
+    }
+
+    private ControlResponse control(String line) {
+        long begin = System.nanoTime();
+        ControlResponse response = cluster.execute(line);
+        slowestCommandNanos = Math.max(slowestCommandNanos, System.nanoTime() - begin);
+        return response;
+    }
+}

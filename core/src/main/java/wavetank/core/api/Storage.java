@@ -1,7 +1,0 @@
-package wavetank.core.api;
-
-/** Where messages and the RAFT log of an asset live. */
-public enum Storage {
-    FILE,
-    MEMORY
-}

@@ -1,0 +1,7 @@
+package wavetank.core.api.consumer;
+
+/** How fast a consumer gets old messages. */
+public enum ReplayPolicy {
+    INSTANT,
+    ORIGINAL
+}

@@ -1,0 +1,4 @@
+package wavetank.core.api.monitor;
+
+/** Name of a consumer and of its RAFT group. */
+public record ConsumerRaftGroup(String name, String raftGroup) {}

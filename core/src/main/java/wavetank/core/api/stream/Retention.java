@@ -1,0 +1,8 @@
+package wavetank.core.api.stream;
+
+/** When a stream lets go of a message. */
+public enum Retention {
+    LIMITS,
+    INTEREST,
+    WORK_QUEUE
+}

@@ -1,0 +1,43 @@
+package wavetank.core.api.stream;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.ClusterInfo;
+import wavetank.core.api.common.Page;
+
+/** Everything that {@code STREAM.INFO} tells. {@code ts}: the answering server's clock. */
+public record StreamInfo(
+        StreamConfig config,
+        Instant created,
+        StreamState state,
+        String domain,
+        @Nullable ClusterInfo cluster,
+        @Nullable StreamSourceInfo mirror,
+        List<StreamSourceInfo> sources,
+        List<StreamAlternate> alternates,
+        Instant ts) {
+    public StreamInfo with(ClusterInfo newCluster, List<StreamAlternate> newAlternates) {
+        return new StreamInfo(config, created, state, domain, newCluster, mirror, sources, newAlternates, ts);
+    }
+
+    public StreamInfo with(StreamConfig newConfig) {
+        return new StreamInfo(newConfig, created, state, domain, cluster, mirror, sources, alternates, ts);
+    }
+
+    /** With those of its subjects that are on this page of them. */
+    public StreamInfo withSubjectsPage(Page page) {
+        if (page.offset() == 0 && page.total() <= page.limit()) {
+            return this;
+        }
+        SortedMap<String, Long> pageSubjects = new TreeMap<>();
+        state.subjects().entrySet().stream()
+                .skip(page.offset())
+                .limit(page.limit())
+                .forEach(subject -> pageSubjects.put(subject.getKey(), subject.getValue()));
+        return new StreamInfo(
+                config, created, state.withSubjects(pageSubjects), domain, cluster, mirror, sources, alternates, ts);
+    }
+}

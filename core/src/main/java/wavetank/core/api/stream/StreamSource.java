@@ -1,0 +1,34 @@
+package wavetank.core.api.stream;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.subject.SubjectTransform;
+
+/** A stream that is mirrored or sourced from. {@code startTime} is {@link ApiTime#ZERO} when there is none. */
+public record StreamSource(
+        String name,
+        long startSeq,
+        Instant startTime,
+        String filterSubject,
+        List<SubjectTransform> subjectTransforms,
+        @Nullable ExternalStream external,
+        @Nullable SourceConsumer consumer) {
+    /** The origin's consumer that is to feed the copy. */
+    public record SourceConsumer(String name, String deliverSubject) {}
+
+    public StreamSource(
+            String name,
+            long startSeq,
+            Instant startTime,
+            String filterSubject,
+            List<SubjectTransform> subjectTransforms,
+            @Nullable ExternalStream external) {
+        this(name, startSeq, startTime, filterSubject, subjectTransforms, external, null);
+    }
+
+    public static StreamSource of(String name) {
+        return new StreamSource(name, 0, ApiTime.ZERO, "", List.of(), null);
+    }
+}

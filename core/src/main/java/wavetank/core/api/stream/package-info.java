@@ -1,0 +1,5 @@
+/** TODO: describe the package. */
+@NullMarked
+package wavetank.core.api.stream;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,239 @@
+package wavetank.core.api.subject;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes other subjects of those that fall under a pattern (NATS {@code subjectTransform}). The destination may name what stands for the pattern's
+ * wildcards, whole ({@code $1}, <code>{{wildcard(1)}}</code>), cut, or as the number of a partition.
+ */
+public final class SubjectMapping {
+    /** A token of the destination, made of a subject and what stands for the wildcards in it. */
+    private interface Token {
+        String render(String subject, List<String> wildcards);
+    }
+
+    private static final Pattern FUNCTION_CALL = Pattern.compile("\\{\\{\\s*(\\w+)\\s*\\((.*)\\)\\s*}}");
+    private static final Pattern NUMBERS = Pattern.compile("\\s*\\d{1,9}\\s*(,\\s*\\d{1,9}\\s*)*");
+    private static final int FNV_OFFSET = 0x811c9dc5;
+    private static final int FNV_PRIME = 0x01000193;
+
+    /** Leaves all subjects as they are. */
+    private static final SubjectMapping NONE = new SubjectMapping(new SubjectTransform("", ""));
+
+    private final String source;
+    private final int wildcards;
+    private final List<Token> tokens = new ArrayList<>();
+    private String error = "";
+
+    public SubjectMapping(SubjectTransform transform) {
+        source = transform.src().isEmpty() ? ">" : transform.src();
+        wildcards = (int)
+                List.of(source.split("\\.", -1)).stream().filter("*"::equals).count();
+        if (!Subjects.isValid(source)) {
+            error = "invalid subject " + source;
+        } else if (!transform.dest().isEmpty()) {
+            parse(transform.dest());
+        }
+    }
+
+    /** What a configuration says of subjects, which may be nothing. */
+    public static SubjectMapping of(@Nullable SubjectTransform transform) {
+        return transform == null ? NONE : new SubjectMapping(transform);
+    }
+
+    /** Why there cannot be such a mapping, or empty. */
+    public String error() {
+        return error;
+    }
+
+    /** What becomes of that subject; others than those under the pattern stay as they are. */
+    public String map(String subject) {
+        assert error.isEmpty() : error;
+        if (tokens.isEmpty() || !Subjects.matches(source, subject)) {
+            return subject;
+        }
+        List<String> captures = captureWildcards(subject);
+        return tokens.stream().map(token -> token.render(subject, captures)).collect(Collectors.joining("."));
+    }
+
+    /** What stands for each {@code *}, and after these for {@code >}. */
+    private List<String> captureWildcards(String subject) {
+        String[] pattern = source.split("\\.");
+        String[] subjectTokens = subject.split("\\.", pattern.length);
+        List<String> captures = new ArrayList<>();
+        for (int i = 0; i < pattern.length; i++) {
+            if (pattern[i].equals("*") || pattern[i].equals(">")) {
+                captures.add(subjectTokens[i]);
+            }
+        }
+        return captures;
+    }
+
+    // ---- the destination
+
+    private void parse(String dest) {
+        String[] parts = dest.split("\\.", -1);
+        error = validateShape(List.of(parts));
+        for (int i = 0; i < parts.length && error.isEmpty(); i++) {
+            tokens.add(parts[i].equals(">") ? (subject, captures) -> captures.get(wildcards) : parseToken(parts[i]));
+        }
+    }
+
+    /** The rest of a subject, {@code >}, is kept or not in both. */
+    private String validateShape(List<String> parts) {
+        int fullWildcardIndex = parts.indexOf(">");
+        if (parts.contains("") || fullWildcardIndex >= 0 && fullWildcardIndex < parts.size() - 1) {
+            return "invalid mapping destination: invalid transform"
+                    + (fullWildcardIndex >= 0 ? " in " + parts.get(fullWildcardIndex + 1) : "");
+        }
+        boolean hasFullWildcard = source.equals(">") || source.endsWith(".>");
+        return hasFullWildcard != fullWildcardIndex >= 0 || parts.contains("*") ? "invalid subject" : "";
+    }
+
+    private Token parseToken(String text) {
+        if (text.matches("\\$\\d{1,9}")) {
+            return wildcard(Integer.parseInt(text.substring(1)), text);
+        }
+        if (text.length() <= 4 || !text.startsWith("{{") || !text.endsWith("}}")) {
+            return (subject, captures) -> text;
+        }
+        Matcher call = FUNCTION_CALL.matcher(text);
+        if (!call.matches()) {
+            return reject("unknown function", text);
+        }
+        String arguments = call.group(2);
+        return switch (call.group(1).toLowerCase(Locale.ROOT)) {
+            case "wildcard" -> hasNumbers(arguments, 1, text) ? wildcard(number(arguments, 0), text) : reject();
+            case "partition" -> hasNumbers(arguments, 0, text) ? partition(arguments, text) : reject();
+            case "split" -> split(arguments, text);
+            case "splitfromleft" -> splitAt(arguments, text, (length, at) -> at, false);
+            case "splitfromright" -> splitAt(arguments, text, (length, at) -> length - at, false);
+            case "slicefromleft" -> splitAt(arguments, text, (length, size) -> size, true);
+            case "slicefromright" -> splitAt(arguments, text, (length, size) -> length % size, true);
+            default -> reject("unknown function", text);
+        };
+    }
+
+    private Token wildcard(int index, String text) {
+        if (index > wildcards) {
+            return outOfRange(index, text);
+        }
+        return index == 0
+                ? (subject, captures) -> subject.split("\\.")[0]
+                : (subject, captures) -> captures.get(index - 1);
+    }
+
+    /** Which of so many partitions some wildcards fall into, or the whole subject if none are named. */
+    private Token partition(String arguments, String text) {
+        int partitions = number(arguments, 0);
+        int[] indexes = new int[arguments.split(",").length - 1];
+        for (int i = 0; i < indexes.length; i++) {
+            indexes[i] = number(arguments, i + 1);
+            if (indexes[i] > wildcards) {
+                return outOfRange(indexes[i], text);
+            }
+        }
+        return (subject, captures) -> {
+            StringBuilder key = new StringBuilder(indexes.length == 0 ? subject : "");
+            for (int index : indexes) {
+                key.append(captures.get(index - 1));
+            }
+            return partitions == 0 ? "0" : Integer.toString(Integer.remainderUnsigned(hash(key), partitions));
+        };
+    }
+
+    /** FNV-1a, 32 bits. */
+    private static int hash(CharSequence key) {
+        int hash = FNV_OFFSET;
+        for (byte b : key.toString().getBytes(StandardCharsets.UTF_8)) {
+            hash = (hash ^ (b & 0xff)) * FNV_PRIME;
+        }
+        return hash;
+    }
+
+    private Token split(String arguments, String text) {
+        String[] parts = arguments.split(",", -1);
+        if (parts.length != 2 || !hasNumbers(parts[0], 1, text)) {
+            return parts.length == 2 ? reject() : reject(countError(parts.length), text);
+        }
+        String separator = parts[1].trim();
+        Token wildcardToken = wildcard(number(parts[0], 0), text);
+        return (subject, captures) ->
+                List.of(wildcardToken.render(subject, captures).split(Pattern.quote(separator))).stream()
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining("."));
+    }
+
+    /** Where the first cut is, for a token of that length. */
+    private interface FirstSplit {
+        int position(int length, int argument);
+    }
+
+    /** Cuts a token once, or into pieces of one size. */
+    private Token splitAt(String arguments, String text, FirstSplit first, boolean isRepeated) {
+        if (!hasNumbers(arguments, 2, text)) {
+            return reject();
+        }
+        int argument = number(arguments, 1);
+        Token wildcardToken = wildcard(number(arguments, 0), text);
+        return (subject, captures) -> {
+            String token = wildcardToken.render(subject, captures);
+            if (argument == 0 || argument >= token.length()) {
+                return token;
+            }
+            StringBuilder result = new StringBuilder(token);
+            int inserted = 0;
+            for (int at = first.position(token.length(), argument); at < token.length(); at += argument) {
+                if (at > 0) {
+                    result.insert(at + inserted++, '.');
+                }
+                if (!isRepeated) {
+                    break;
+                }
+            }
+            return result.toString();
+        };
+    }
+
+    // ---- arguments
+
+    /** Whether there are so many numbers, 0 = any; notes the error if not. */
+    private boolean hasNumbers(String arguments, int count, String text) {
+        int argumentCount = arguments.isBlank() ? 0 : arguments.split(",", -1).length;
+        if (argumentCount == 0 || count > 0 && argumentCount != count) {
+            reject(argumentCount < Math.max(count, 1) ? countError(argumentCount) : countError(count + 2), text);
+        } else if (!NUMBERS.matcher(arguments).matches()) {
+            reject("function argument is invalid or in the wrong format", text);
+        }
+        return error.isEmpty();
+    }
+
+    private static String countError(int argumentCount) {
+        return (argumentCount < 2 ? "not enough" : "too many") + " arguments passed to the function";
+    }
+
+    private static int number(String arguments, int index) {
+        return Integer.parseInt(arguments.split(",")[index].trim());
+    }
+
+    private Token reject(String reason, String tokenText) {
+        error = "invalid mapping destination: " + reason + " in " + tokenText;
+        return reject();
+    }
+
+    private Token outOfRange(int index, String text) {
+        boolean isLiteral = wildcards == 0 && !source.endsWith(">");
+        return reject("wildcard index out of range", isLiteral ? text : text + ": [" + index + "]");
+    }
+
+    private static Token reject() {
+        return (subject, captures) -> "";
+    }
+}

@@ -1,0 +1,262 @@
+package wavetank.core.api.subject;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Values under subjects with wildcards, a level for each token; found for a subject in the order: literal, {@code *}, {@code >}, then as added. Finding makes
+ * no objects: a subject's tokens are compared where they stand.
+ */
+public final class SubjectTree<T> {
+    private static final int INITIAL_SLOTS = 2;
+
+    private static final class Node<T> {
+        /** What stands at this level; not looked at for wildcards. */
+        final String token;
+
+        final int hash;
+
+        /** Another literal below the same node, in the same slot. */
+        @Nullable
+        Node<T> nextInSlot;
+
+        /** Literal tokens below it, by hash; a power of two. */
+        @Nullable
+        Node<T>[] slots = slots(INITIAL_SLOTS);
+
+        int literals;
+
+        @Nullable
+        Node<T> partialWildcard;
+
+        @Nullable
+        Node<T> fullWildcard;
+
+        final List<T> values = new ArrayList<>(1);
+
+        Node(String token) {
+            this.token = token;
+            this.hash = hash(token, 0, token.length());
+        }
+
+        @SuppressWarnings("unchecked") // an array of a generic type
+        private static <T> @Nullable Node<T>[] slots(int size) {
+            return (Node<T>[]) new Node<?>[size];
+        }
+
+        private static int hash(String text, int from, int to) {
+            int hash = 0;
+            for (int i = from; i < to; i++) {
+                hash = hash * 31 + text.charAt(i);
+            }
+            return hash ^ hash >>> 15;
+        }
+
+        @Nullable
+        Node<T> literal(String subject, int from, int to) {
+            int tokenHash = literals == 0 ? 0 : hash(subject, from, to);
+            Node<T> child = slots[tokenHash & slots.length - 1];
+            while (child != null && !child.matchesToken(subject, from, to, tokenHash)) {
+                child = child.nextInSlot;
+            }
+            return child;
+        }
+
+        private boolean matchesToken(String subject, int from, int to, int tokenHash) {
+            return hash == tokenHash && token.length() == to - from && subject.regionMatches(from, token, 0, to - from);
+        }
+
+        void put(Node<T> child) {
+            if (literals == slots.length) {
+                @Nullable Node<T>[] old = slots;
+                slots = slots(2 * old.length);
+                for (Node<T> first : old) {
+                    for (Node<T> current = first; current != null; ) {
+                        Node<T> next = current.nextInSlot;
+                        link(current);
+                        current = next;
+                    }
+                }
+            }
+            link(child);
+            literals++;
+        }
+
+        private void link(Node<T> child) {
+            int slot = child.hash & slots.length - 1;
+            child.nextInSlot = slots[slot];
+            slots[slot] = child;
+        }
+
+        void unlink(Node<T> child) {
+            int slot = child.hash & slots.length - 1;
+            Node<T> previous = null;
+            for (Node<T> current = slots[slot]; current != child && current != null; current = current.nextInSlot) {
+                previous = current;
+            }
+            if (previous == null) {
+                slots[slot] = child.nextInSlot;
+            } else {
+                previous.nextInSlot = child.nextInSlot;
+            }
+            literals--;
+        }
+
+        void forEachLiteral(Consumer<Node<T>> visitor) {
+            for (Node<T> first : slots) {
+                for (Node<T> current = first; current != null; current = current.nextInSlot) {
+                    visitor.accept(current);
+                }
+            }
+        }
+
+        boolean isEmpty() {
+            return literals == 0 && partialWildcard == null && fullWildcard == null && values.isEmpty();
+        }
+    }
+
+    private final Node<T> root = new Node<>("");
+
+    // ---- changes
+
+    public void add(String pattern, T value) {
+        Node<T> node = root;
+        for (int from = 0; from <= pattern.length(); from = tokenEnd(pattern, from) + 1) {
+            node = getOrCreateChild(node, pattern.substring(from, tokenEnd(pattern, from)));
+        }
+        node.values.add(value);
+    }
+
+    private static <T> Node<T> getOrCreateChild(Node<T> node, String token) {
+        Node<T> child = child(node, token);
+        if (child == null) {
+            child = new Node<>(token);
+            switch (token) {
+                case "*" -> node.partialWildcard = child;
+                case ">" -> node.fullWildcard = child;
+                default -> node.put(child);
+            }
+        }
+        return child;
+    }
+
+    private static <T> @Nullable Node<T> child(Node<T> node, String token) {
+        return switch (token) {
+            case "*" -> node.partialWildcard;
+            case ">" -> node.fullWildcard;
+            default -> node.literal(token, 0, token.length());
+        };
+    }
+
+    /** Takes a value away that was added under that pattern. */
+    public void remove(String pattern, T value) {
+        remove(root, pattern, 0, value);
+    }
+
+    private static <T> void remove(Node<T> node, String pattern, int from, T value) {
+        if (from > pattern.length()) {
+            node.values.remove(value);
+            return;
+        }
+        int end = tokenEnd(pattern, from);
+        String token = pattern.substring(from, end);
+        Node<T> child = child(node, token);
+        if (child == null) {
+            return;
+        }
+        remove(child, pattern, end + 1, value);
+        if (child.isEmpty()) {
+            switch (token) {
+                case "*" -> node.partialWildcard = null;
+                case ">" -> node.fullWildcard = null;
+                default -> node.unlink(child);
+            }
+        }
+    }
+
+    // ---- finding
+
+    /** Gives out what lies under patterns that the subject falls under. A subject's own {@code *} and {@code >} are tokens like others. */
+    public void match(String subject, Consumer<T> visitor) {
+        match(root, subject, 0, visitor);
+    }
+
+    private static <T> void match(Node<T> node, String subject, int from, Consumer<T> visitor) {
+        if (from > subject.length()) {
+            emitValues(node, visitor);
+            return;
+        }
+        int end = tokenEnd(subject, from);
+        Node<T> literalChild = node.literal(subject, from, end);
+        if (literalChild != null) {
+            match(literalChild, subject, end + 1, visitor);
+        }
+        if (node.partialWildcard != null) {
+            match(node.partialWildcard, subject, end + 1, visitor);
+        }
+        if (node.fullWildcard != null) {
+            emitValues(node.fullWildcard, visitor);
+        }
+    }
+
+    /** Gives out what lies under patterns that some subject falls under which falls under this one, too (see {@link Subjects#overlap}); in no order to rely on. */
+    public void overlap(String pattern, Consumer<T> visitor) {
+        overlap(root, pattern, 0, visitor);
+    }
+
+    private static <T> void overlap(Node<T> node, String pattern, int from, Consumer<T> visitor) {
+        if (from > pattern.length()) {
+            emitValues(node, visitor);
+            return;
+        }
+        int end = tokenEnd(pattern, from);
+        String token = pattern.substring(from, end);
+        if (token.equals(">")) {
+            emitDescendants(node, visitor);
+            return;
+        }
+        if (token.equals("*")) {
+            node.forEachLiteral(child -> overlap(child, pattern, end + 1, visitor));
+        } else {
+            Node<T> literalChild = node.literal(pattern, from, end);
+            if (literalChild != null) {
+                overlap(literalChild, pattern, end + 1, visitor);
+            }
+        }
+        if (node.partialWildcard != null) {
+            overlap(node.partialWildcard, pattern, end + 1, visitor);
+        }
+        if (node.fullWildcard != null) {
+            emitValues(node.fullWildcard, visitor);
+        }
+    }
+
+    private static <T> void emitDescendants(Node<T> node, Consumer<T> visitor) {
+        node.forEachLiteral(child -> emitSubtree(child, visitor));
+        if (node.partialWildcard != null) {
+            emitSubtree(node.partialWildcard, visitor);
+        }
+        if (node.fullWildcard != null) {
+            emitSubtree(node.fullWildcard, visitor);
+        }
+    }
+
+    private static <T> void emitSubtree(Node<T> node, Consumer<T> visitor) {
+        emitValues(node, visitor);
+        emitDescendants(node, visitor);
+    }
+
+    private static <T> void emitValues(Node<T> node, Consumer<T> visitor) {
+        for (int i = 0; i < node.values.size(); i++) {
+            visitor.accept(node.values.get(i));
+        }
+    }
+
+    /** Where the token that begins at {@code from} ends. */
+    private static int tokenEnd(String subject, int from) {
+        int dot = subject.indexOf('.', from);
+        return dot < 0 ? subject.length() : dot;
+    }
+}

@@ -1,0 +1,50 @@
+package wavetank.core.raft.log;
+
+import java.util.function.Consumer;
+
+/**
+ * What a layer above proposes and gets back when it is committed (NATS {@code EntryNormal}). Immutable; RAFT looks only at its {@link #size}. It is also the batch of
+ * itself alone.
+ */
+public non-sealed interface Operation extends Entry, EntryBatch {
+    @Override
+    default int entryCount() {
+        return 1;
+    }
+
+    @Override
+    default Entry entry(int i) {
+        assert i == 0 : i;
+        return this;
+    }
+
+    @Override
+    default int encodedSize() {
+        return EntryArray.framingSize(1) + size();
+    }
+
+    @Override
+    default boolean operationsOnly() {
+        return true;
+    }
+
+    @Override
+    default void forEachOperation(Consumer<Operation> action) {
+        action.accept(this);
+    }
+
+    @Override
+    default boolean addsPeers() {
+        return false;
+    }
+
+    @Override
+    default long applyMembershipChanges(long peers) {
+        return peers;
+    }
+
+    @Override
+    default int membershipChangeCount() {
+        return 0;
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO: describe the package. */
+@NullMarked
+package wavetank.core.raft.log;
+
+import org.jspecify.annotations.NullMarked;

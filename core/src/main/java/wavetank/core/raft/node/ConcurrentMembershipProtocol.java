@@ -1,0 +1,62 @@
+package wavetank.core.raft.node;
+
+import wavetank.core.raft.MembershipResult;
+import wavetank.core.raft.RaftEffects;
+import wavetank.core.raft.log.Entry;
+
+/**
+ * nats-server v2.12.1: any number of changes at once. Peers come in when it is committed; they go when it is committed, at the leader as
+ * soon as it is proposed, and there for good, committed or not. A leader counts whoever acknowledges, member or not, and always itself.
+ */
+public final class ConcurrentMembershipProtocol implements MembershipProtocol {
+    @Override
+    public MembershipResult validate(RaftNode node, int peer, boolean removal) {
+        return MembershipResult.PROPOSED;
+    }
+
+    /** NATS {@code ProposeAddPeer}, {@code ProposeRemovePeer} with {@code doRemovePeerAsLeader}. */
+    @Override
+    public void propose(RaftNode node, long now, int peer, boolean removal, RaftEffects out) {
+        if (!removal) {
+            node.leaderState.proposals.add(new Entry.AddPeer(peer));
+            return;
+        }
+        node.leaderState.proposals.add(new Entry.RemovePeer(peer));
+        MembershipHandler.recordRemoval(node, now, peer, true);
+        MembershipHandler.apply(node, now, peer, true);
+    }
+
+    @Override
+    public void onStored(RaftNode node, long now, int peer, boolean removal, RaftEffects out) {
+        // nothing until it is committed
+    }
+
+    /** NATS {@code applyCommit}. */
+    @Override
+    public void onCommitted(RaftNode node, long now, long index, int peer, boolean removal, RaftEffects out) {
+        MembershipHandler.recordRemoval(node, now, peer, removal);
+        MembershipHandler.apply(node, now, peer, removal);
+        boolean noPeersLeft = node.members.peers == 0;
+        if (!noPeersLeft) {
+            node.persistPeers(out);
+        }
+    }
+
+    /** It steps down in favour of the most advanced of the others, and stays. */
+    @Override
+    public boolean onLeaderRemoved(RaftNode node, long now, RaftEffects out) {
+        node.becomeFollower(now, node.members.mostAdvanced(node.self), out);
+        return false;
+    }
+
+    @Override
+    public boolean countsAcksFrom(RaftNode node, int peer) {
+        return true;
+    }
+
+    /** NATS {@code trackResponse}. */
+    @Override
+    public int countReplicas(RaftNode node, long index) {
+        return node.leaderState.acks.count(index, node.commit) + 1;
+    }
+}

@@ -1,0 +1,247 @@
+package wavetank.core.raft.node;
+
+import static java.util.Objects.requireNonNull;
+
+import org.jspecify.annotations.Nullable;
+import wavetank.core.raft.RaftProfile;
+import wavetank.core.raft.RaftTimings;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.Role;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.log.RaftLog;
+
+/**
+ * A member as its host keeps it: a {@link RaftNode} while it is awake, a sixth of that while its group is at {@link Quiescence}. It looks the same either way, and
+ * looking does not wake it; so this is the view that others may keep. The host says what the {@link SkippedHeartbeats} is.
+ */
+public abstract class HostedNode implements RaftView, SkippedHeartbeats {
+    /** One of the two is null. */
+    private @Nullable RaftNode node;
+
+    private @Nullable QuiescedNode quiesced;
+
+    protected HostedNode(RaftNode node) {
+        this.node = node;
+    }
+
+    /** The node of a member that is awake; after a rest it is another object, and so is its storage. */
+    public final RaftNode node() {
+        assert node != null : "the member rests";
+        return node;
+    }
+
+    /** It rests from now on, as do all of {@code running}, a set of peers; {@link Quiescence} has said that they may. */
+    public final void quiesce(QuiescedGroup group, long running) {
+        quiesced = new QuiescedNode(node(), group, running);
+        node = null;
+    }
+
+    /** It is awake again; all members of its group must be before one of them acts. */
+    public final void wake() {
+        node = quiescedNode().wake(this);
+        quiesced = null;
+    }
+
+    private QuiescedNode quiescedNode() {
+        return requireNonNull(quiesced, "the member is awake");
+    }
+
+    private QuiescedGroup quiescedGroup() {
+        return quiescedNode().group;
+    }
+
+    private RaftLog log() {
+        return node != null ? node.log : quiescedNode().log;
+    }
+
+    // ---- as seen from outside
+
+    /** See {@link RaftNode#needsSnapshot}. */
+    public final boolean needsSnapshot() {
+        return SnapshotHandler.isNeeded(node != null ? node.storage.snapshot : quiescedNode().snapshot, applied());
+    }
+
+    @Override
+    public final int self() {
+        return node != null ? node.self : quiescedNode().self;
+    }
+
+    @Override
+    public final RaftProfile profile() {
+        return node != null ? node.profile : quiescedNode().profile;
+    }
+
+    @Override
+    public final RaftTimings timings() {
+        return node != null ? node.timings : quiescedGroup().timings;
+    }
+
+    @Override
+    public final Role role() {
+        return node != null ? node.role : quiescedNode().role();
+    }
+
+    @Override
+    public final boolean isLeader() {
+        return node != null ? node.announced : quiescedNode().isLeader();
+    }
+
+    @Override
+    public final long leaderSince() {
+        return node != null ? node.leaderSince() : quiescedGroup().leaderSince;
+    }
+
+    @Override
+    public final int leader() {
+        return node != null ? node.leader : quiescedGroup().leader;
+    }
+
+    @Override
+    public final boolean hadLeader() {
+        return node == null || node.hadLeader;
+    }
+
+    @Override
+    public final long startedAt() {
+        return node != null ? node.created : quiescedNode().created;
+    }
+
+    @Override
+    public final long deadline() {
+        return node != null ? node.deadline() : quiescedNode().deadline(this);
+    }
+
+    @Override
+    public final long term() {
+        return node != null ? node.term : quiescedGroup().term;
+    }
+
+    @Override
+    public final int votedFor() {
+        return node != null ? node.vote : quiescedNode().vote;
+    }
+
+    @Override
+    public final long voters() {
+        return node != null ? node.voters() : quiescedNode().voters();
+    }
+
+    @Override
+    public final long commit() {
+        return node != null ? node.commit : quiescedGroup().index;
+    }
+
+    @Override
+    public final long highestKnownCommit() {
+        return node != null ? node.highestKnownCommit() : quiescedGroup().index;
+    }
+
+    @Override
+    public final long processed() {
+        return node != null ? node.processed : quiescedGroup().index;
+    }
+
+    @Override
+    public final long applied() {
+        return node != null ? node.applied : quiescedGroup().index;
+    }
+
+    @Override
+    public final long appliedAt() {
+        return node != null ? node.appliedAt : quiescedNode().appliedAt;
+    }
+
+    @Override
+    public final long lastIndex() {
+        return node != null ? node.lastIndex : quiescedGroup().index;
+    }
+
+    @Override
+    public final long lastTerm() {
+        return node != null ? node.lastTerm : quiescedGroup().term;
+    }
+
+    @Override
+    public final long snapshotIndex() {
+        return node != null ? node.snapshotIndex : quiescedNode().snapshotIndex();
+    }
+
+    @Override
+    public final long peers() {
+        return node != null ? node.peers() : quiescedGroup().peers;
+    }
+
+    @Override
+    public final long desiredPeers() {
+        return node != null
+                ? node.desiredPeers()
+                : profile()
+                        .membershipProtocol
+                        .desiredPeers(peers(), quiescedNode().extra.rare());
+    }
+
+    @Override
+    public final int clusterSize() {
+        return node != null ? node.clusterSize() : quiescedGroup().clusterSize;
+    }
+
+    @Override
+    public final boolean isObserver() {
+        return node != null ? node.observer : quiescedNode().extra.observer();
+    }
+
+    @Override
+    public final boolean isPaused() {
+        return node != null && node.paused;
+    }
+
+    @Override
+    public final boolean isCatchingUp() {
+        return node != null && node.isCatchingUp();
+    }
+
+    @Override
+    public final boolean isOutOfResources() {
+        return node != null && node.isOutOfResources();
+    }
+
+    @Override
+    public final long lastContact(int peer) {
+        return node != null ? node.lastContact(peer) : quiescedNode().lastContact(peer, this);
+    }
+
+    @Override
+    public final long replicated(int peer) {
+        return node != null ? node.replicated(peer) : quiescedNode().replicated(peer, this);
+    }
+
+    @Override
+    public final boolean hasPendingChange(int peer) {
+        return node != null && node.hasPendingChange(peer);
+    }
+
+    @Override
+    public final boolean hasPendingChange() {
+        return node != null && node.hasPendingChange();
+    }
+
+    @Override
+    public final long logBytes() {
+        return log().bytes();
+    }
+
+    @Override
+    public final long firstIndex() {
+        return log().first();
+    }
+
+    @Override
+    public final long termAt(long index) {
+        return log().termAt(index);
+    }
+
+    @Override
+    public final EntryBatch entriesAt(long index) {
+        return log().entriesAt(index);
+    }
+}

@@ -1,0 +1,79 @@
+package wavetank.core.raft.node;
+
+import wavetank.core.raft.LogLevel;
+import wavetank.core.raft.Message;
+import wavetank.core.raft.RaftEffects;
+import wavetank.core.raft.Role;
+import wavetank.core.raft.storage.RaftSnapshot;
+
+/**
+ * What a follower does with an append entry that does not go on from its last one (NATS {@code processAppendEntry}; Raft §5.3). Nothing is
+ * answered but a request for catch-up: success would count for entries that are not there.
+ */
+final class LogConflictResolver {
+    private LogConflictResolver() {}
+
+    /** True when, after cutting back, the entry goes on from the last one after all. */
+    static boolean resolve(RaftNode node, long now, Message message, boolean live, RaftEffects out) {
+        if (message.prevIndex <= node.lastIndex) {
+            return resolveOverlap(node, now, message, live, out);
+        }
+        if (node.catchup == null) {
+            AppendEntryHandler.requestCatchup(node, now, message, out);
+        } else if (SnapshotHandler.isSnapshotAndPeers(message.batch())) {
+            SnapshotHandler.receive(node, now, message, out);
+        } else {
+            out.log(LogLevel.WARN, "Expected first catchup entry to be a snapshot and peerstate, will retry");
+            node.endCatchup(out);
+        }
+        return false;
+    }
+
+    /** The entry's place lies at or before the last entry here. */
+    private static boolean resolveOverlap(RaftNode node, long now, Message message, boolean live, RaftEffects out) {
+        if (message.prevIndex < node.commit) {
+            return false;
+        }
+        long localTerm = node.log.termAt(message.prevIndex);
+        if (localTerm == message.prevTerm && localTerm != 0) {
+            return truncateTo(node, now, message.prevTerm, message.prevIndex, out);
+        }
+        if (localTerm == 0) {
+            return resolveUnknownPredecessor(node, now, message, live, out);
+        }
+        if (message.prevIndex - 1 >= node.commit) {
+            LogTruncator.truncate(node, now, node.log.prevTermAt(message.prevIndex), message.prevIndex - 1, out);
+            node.endCatchup(out);
+        }
+        return false;
+    }
+
+    /** The log does not hold the entry's predecessor, so its term cannot be compared. */
+    private static boolean resolveUnknownPredecessor(
+            RaftNode node, long now, Message message, boolean live, RaftEffects out) {
+        if (live && message.prevTerm == node.lastTerm) {
+            return false;
+        }
+        if (message.prevIndex == node.lastIndex) {
+            LogTruncator.truncate(node, now, message.prevTerm, message.prevIndex, out);
+        } else if (followsSnapshot(node, message)) {
+            if (truncateTo(node, now, message.prevTerm, message.prevIndex, out)) {
+                return true;
+            }
+        } else {
+            LogTruncator.reset(node, now, out);
+        }
+        node.endCatchup(out);
+        return false;
+    }
+
+    private static boolean followsSnapshot(RaftNode node, Message message) {
+        RaftSnapshot snapshot = node.storage.snapshot;
+        return snapshot != null && snapshot.index() == message.prevIndex && snapshot.term() == message.prevTerm;
+    }
+
+    private static boolean truncateTo(RaftNode node, long now, long term, long index, RaftEffects out) {
+        LogTruncator.truncate(node, now, term, index, out);
+        return node.role != Role.CLOSED;
+    }
+}

@@ -1,0 +1,61 @@
+package wavetank.core.raft.state;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.raft.log.Entry;
+import wavetank.core.raft.log.EntryBatch;
+
+/** What has been proposed to a leader and is not yet in its log. */
+public final class ProposalQueue {
+    /** NATS {@code runAsLeader maxBatch}: 256 KiB, each entry counted with its type. */
+    static final int MAX_BATCH_BYTES = 262_144;
+
+    /** NATS {@code runAsLeader maxEntries}. */
+    static final int MAX_BATCH_ENTRIES = 512;
+
+    /** A longer queue is not kept for the next turn. */
+    private static final int MAX_RETAINED_CAPACITY = 1024;
+
+    private static final Entry[] EMPTY = {};
+
+    private Entry[] queue = EMPTY;
+    private int count;
+
+    public boolean isEmpty() {
+        return count == 0;
+    }
+
+    public int size() {
+        return count;
+    }
+
+    public void add(Entry entry) {
+        if (count == queue.length) {
+            queue = Arrays.copyOf(queue, Math.max(8, count * 2));
+        }
+        queue[count++] = entry;
+    }
+
+    /** The next batch from {@code from} on: up to where a threshold is reached, that entry included. Null when there is none. */
+    public @Nullable EntryBatch nextBatch(int from) {
+        if (from >= count) {
+            return null;
+        }
+        int to = from;
+        int bytes = 0;
+        while (to < count && to - from < MAX_BATCH_ENTRIES && bytes < MAX_BATCH_BYTES) {
+            bytes += queue[to].size() + 1;
+            to++;
+        }
+        return EntryBatch.copyOf(queue, from, to);
+    }
+
+    public void clear() {
+        if (count > MAX_RETAINED_CAPACITY) {
+            queue = EMPTY;
+        } else {
+            Arrays.fill(queue, 0, count, null);
+        }
+        count = 0;
+    }
+}

@@ -1,0 +1,45 @@
+package wavetank.core.raft.storage;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.function.DoubleSupplier;
+
+/**
+ * What stands in the file with a member's peer set (NATS {@code peers.idx}): 4 bytes for the cluster size, 4 for the number of peers, 8 for the name of
+ * each, 2 about domains, and no checksum.
+ */
+record PeerFile(long peers, int clusterSize) {
+    /** It ends before the last peer that it should have: the server takes it for one that is not there. */
+    static final PeerFile UNREADABLE = new PeerFile(0, RaftStorage.MISSING);
+
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
+
+    /** How it reads after that (NATS {@code decodePeerState}). Who has another name then is no peer; the highest bit of the cluster size stays. */
+    PeerFile corrupt(FileCorruption corruption, DoubleSupplier random) {
+        int count = Long.bitCount(peers);
+        ByteBuffer file = ByteBuffer.allocate(HEADER_BYTES + count * Long.BYTES + Short.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(clusterSize)
+                .putInt(count);
+        for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
+            file.putLong(Long.numberOfTrailingZeros(remaining));
+        }
+        ByteBuffer corrupted =
+                ByteBuffer.wrap(corruption.apply(file.array(), random)).order(ByteOrder.LITTLE_ENDIAN);
+        if (corrupted.remaining() < HEADER_BYTES) {
+            return UNREADABLE;
+        }
+        int decodedSize = corrupted.getInt() & Integer.MAX_VALUE;
+        int decodedCount = corrupted.getInt();
+        if (decodedCount < 0 || decodedCount > corrupted.remaining() / Long.BYTES) {
+            return UNREADABLE;
+        }
+        long decodedPeers = 0;
+        long remaining = peers;
+        for (int i = 0; i < decodedCount; i++, remaining &= remaining - 1) {
+            int peer = Long.numberOfTrailingZeros(remaining);
+            decodedPeers |= corrupted.getLong() == peer ? 1L << peer : 0;
+        }
+        return new PeerFile(decodedPeers, decodedSize);
+    }
+}

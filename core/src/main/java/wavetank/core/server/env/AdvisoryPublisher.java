@@ -1,0 +1,223 @@
+package wavetank.core.server.env;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import wavetank.core.api.Advisory;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.AuditedRequest;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.Outbox;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.common.PeerInfo;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.core.kernel.NameHash;
+import wavetank.core.kernel.RandomSource;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.kernel.WallClock;
+
+/**
+ * What this server tells without being asked (NATS {@code jetstream_events.go}; section 14 of the spec): built only where somebody listens, so that
+ * nothing else depends on who does.
+ */
+public final class AdvisoryPublisher {
+    public static final String SYSTEM_ACCOUNT = "$SYS";
+
+    /** Coordinate of the draws of ids: no other draws of this purpose have it. */
+    private static final int ID_DRAW_KEY = 7;
+
+    private final ServerSpec spec;
+    private final ServerRuntime runtime;
+    private final WallClock clock;
+    private final RandomSource random;
+
+    /** Number of the last id; a process that is started again begins with numbers that the one before has not reached. */
+    private long idCounter;
+
+    public AdvisoryPublisher(ServerSpec spec, ServerRuntime runtime, WallClock clock, RandomSource random) {
+        this.spec = spec;
+        this.runtime = runtime;
+        this.clock = clock;
+        this.random = random;
+        this.idCounter = runtime.now();
+    }
+
+    /** The world's outbox, but for answers to be audited, which are. */
+    public Outbox auditingOutbox() {
+        return new Outbox() {
+            @Override
+            public void reply(Inbox to, ApiResponse response) {
+                runtime.reply(to, response);
+                AuditedRequest call = to.audit();
+                if (call != null) {
+                    audit(call, response);
+                }
+            }
+
+            @Override
+            public boolean deliver(Inbox to, Delivery delivery) {
+                return runtime.deliver(to, delivery);
+            }
+
+            @Override
+            public Inbox inbox(String account, String subject) {
+                return runtime.inbox(account, subject);
+            }
+
+            @Override
+            public boolean hasExactInterest(Interest subscription) {
+                return runtime.hasExactInterest(subscription);
+            }
+
+            @Override
+            public void publish(String account, String subject, Headers headers, Payload payload) {
+                runtime.publish(account, subject, headers, payload);
+            }
+
+            @Override
+            public void addInterestListener(Interest subscription, Runnable listener) {
+                runtime.addInterestListener(subscription, listener);
+            }
+
+            @Override
+            public void removeInterestListener(Interest subscription, Runnable listener) {
+                runtime.removeInterestListener(subscription, listener);
+            }
+
+            @Override
+            public boolean hasInterest(String account, String subject) {
+                return runtime.hasInterest(account, subject);
+            }
+
+            @Override
+            public boolean hasGateways() {
+                return runtime.hasGateways();
+            }
+
+            @Override
+            public boolean isConnected(Inbox to) {
+                return runtime.isConnected(to);
+            }
+
+            @Override
+            public void publish(String account, Advisory.Event notice) {
+                runtime.publish(account, notice);
+            }
+        };
+    }
+
+    private void audit(AuditedRequest call, ApiResponse response) {
+        publish(call.client().account(), new Advisory.ApiAudit(spec.name(), call, response, spec.domain()));
+    }
+
+    public void domainLeaderElected(String leader, Supplier<List<PeerInfo>> replicas) {
+        Advisory.DomainLeaderElected subjectProbe =
+                new Advisory.DomainLeaderElected(leader, List.of(), spec.cluster(), spec.domain());
+        if (runtime.hasInterest(SYSTEM_ACCOUNT, subjectProbe.subject())) {
+            publish(
+                    SYSTEM_ACCOUNT,
+                    new Advisory.DomainLeaderElected(leader, replicas.get(), spec.cluster(), spec.domain()));
+        }
+    }
+
+    public void streamLeaderElected(String account, String stream, Supplier<List<PeerInfo>> replicas) {
+        publishToBothAccounts(
+                account,
+                replicas,
+                to -> peers -> new Advisory.StreamLeaderElected(to, stream, spec.name(), peers, spec.domain()));
+    }
+
+    public void streamQuorumLost(String account, String stream, Supplier<List<PeerInfo>> replicas) {
+        publishToBothAccounts(
+                account, replicas, to -> peers -> new Advisory.StreamQuorumLost(to, stream, peers, spec.domain()));
+    }
+
+    public void batchAbandoned(String account, String stream, String batch, String reason) {
+        publishToBothAccounts(
+                account,
+                List::of,
+                to -> peers -> new Advisory.BatchAbandoned(to, stream, spec.domain(), batch, reason));
+    }
+
+    public void consumerLeaderElected(
+            String account, String stream, String consumer, Supplier<List<PeerInfo>> replicas) {
+        publishToBothAccounts(
+                account,
+                replicas,
+                to -> peers ->
+                        new Advisory.ConsumerLeaderElected(to, stream, consumer, spec.name(), peers, spec.domain()));
+    }
+
+    public void consumerQuorumLost(String account, String stream, String consumer, Supplier<List<PeerInfo>> replicas) {
+        publishToBothAccounts(
+                account,
+                replicas,
+                to -> peers -> new Advisory.ConsumerQuorumLost(to, stream, consumer, peers, spec.domain()));
+    }
+
+    public void streamAction(String account, String stream, Advisory.ActionType action) {
+        publish(account, new Advisory.StreamAction(stream, action, spec.domain()));
+    }
+
+    public void consumerAction(String account, String stream, String consumer, Advisory.ActionType action) {
+        publish(account, new Advisory.ConsumerAction(stream, consumer, action, spec.domain()));
+    }
+
+    public void serverRemoved() {
+        publish(SYSTEM_ACCOUNT, new Advisory.ServerRemoved(spec.name(), spec.id(), spec.cluster(), spec.domain()));
+    }
+
+    public void outOfStorage(String stream) {
+        publish(
+                SYSTEM_ACCOUNT,
+                new Advisory.ServerOutOfSpace(spec.name(), spec.id(), stream, spec.cluster(), spec.domain()));
+    }
+
+    /** Tells an account what is known already. */
+    public void publish(String account, Advisory advisory) {
+        if (runtime.hasInterest(account, advisory.subject())) {
+            runtime.publish(account, notice(advisory));
+        }
+    }
+
+    /** The same for one who has asked. */
+    public Advisory.Event notice(Advisory advisory) {
+        return notice(nextId(), advisory);
+    }
+
+    /** Under one id: the system account, to which the asset's account is named, and the asset's own. */
+    private void publishToBothAccounts(
+            String account,
+            Supplier<List<PeerInfo>> replicas,
+            Function<String, Function<List<PeerInfo>, Advisory>> factory) {
+        String subject = factory.apply("").apply(List.of()).subject();
+        boolean systemHasInterest = runtime.hasInterest(SYSTEM_ACCOUNT, subject);
+        boolean ownerHasInterest = runtime.hasInterest(account, subject);
+        if (!systemHasInterest && !ownerHasInterest) {
+            return;
+        }
+        String id = nextId();
+        List<PeerInfo> peers = replicas.get();
+        if (systemHasInterest) {
+            runtime.publish(SYSTEM_ACCOUNT, notice(id, factory.apply(account).apply(peers)));
+        }
+        if (ownerHasInterest) {
+            runtime.publish(account, notice(id, factory.apply("").apply(peers)));
+        }
+    }
+
+    private Advisory.Event notice(String id, Advisory advisory) {
+        return new Advisory.Event(id, clock.at(runtime.now()), advisory);
+    }
+
+    /** 22 letters and digits, as the real server's. */
+    public String nextId() {
+        idCounter++;
+        return idPart(10, 0) + idPart(10, 1) + idPart(2, 2);
+    }
+
+    private String idPart(int length, int partIndex) {
+        return NameHash.random(random.bits(RandomStream.IDS, spec.index(), idCounter, ID_DRAW_KEY + partIndex), length);
+    }
+}

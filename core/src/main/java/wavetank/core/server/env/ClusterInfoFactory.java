@@ -1,0 +1,115 @@
+package wavetank.core.server.env;
+
+import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntToLongFunction;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ServerContext;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.ClusterInfo;
+import wavetank.core.api.common.PeerInfo;
+import wavetank.core.meta.GroupAssignment;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+
+/** The {@code cluster} blocks of infos (NATS {@code clusterInfo}; section 17.3 of the spec). */
+public final class ClusterInfoFactory {
+    /** A replica silent for so long is not current, whatever else is known. */
+    private static final long STALE_AFTER = 10 * SECOND;
+
+    private final ServerSpec spec;
+    private final ServerContext env;
+    private final NodeRegistry nodes;
+    private final ServerDirectory directory;
+
+    public ClusterInfoFactory(ServerSpec spec, ServerContext env, NodeRegistry nodes, ServerDirectory directory) {
+        this.spec = spec;
+        this.env = env;
+        this.nodes = nodes;
+        this.directory = directory;
+    }
+
+    /** Of an asset without RAFT node: who answers leads. Null where there is no cluster to speak of. */
+    public @Nullable ClusterInfo forUnreplicated() {
+        return spec.isClustered() ? withSelfAsLeader() : null;
+    }
+
+    /** Without anything but the leader: this server. */
+    public ClusterInfo withSelfAsLeader() {
+        return new ClusterInfo(spec.cluster(), "", spec.name(), ApiTime.ZERO, false, "", List.of());
+    }
+
+    /** Of a replicated asset. {@code catchupLag}: messages that a stream's catch-up has still to send to a peer. */
+    public ClusterInfo forReplicated(RaftMember member, GroupAssignment group, IntToLongFunction catchupLag) {
+        RaftView view = member.view();
+        int leader = view.leader();
+        long shown = view.peers() & group.peerSet();
+        if (leader != RaftView.NO_PEER) {
+            shown &= ~(1L << spec.index());
+        }
+        List<PeerInfo> replicas = peerInfos(view, shown, catchupLag);
+        Instant since = view.isLeader() ? env.clock().at(view.leaderSince()) : ApiTime.ZERO;
+        return new ClusterInfo(spec.cluster(), member.group(), leaderName(view), since, true, "$SYS", replicas);
+    }
+
+    /** The other members of the meta group. */
+    public List<PeerInfo> metaReplicas(RaftView view) {
+        return peerInfos(view, view.peers() & ~(1L << spec.index()), peer -> 0);
+    }
+
+    /** All members as advisories list them, itself included and always current (NATS {@code replicas}; captured). */
+    public List<PeerInfo> members(RaftView view) {
+        List<PeerInfo> members = new ArrayList<>(peerInfos(view, view.peers() & ~(1L << spec.index()), peer -> 0));
+        if ((view.peers() & (1L << spec.index())) != 0) {
+            long active = view.isLeader() ? env.now() - view.leaderSince() : 0;
+            members.add(
+                    new PeerInfo(spec.name(), true, false, active * NANOS_PER_MICRO, 0, directory.id(spec.index())));
+            members.sort(PeerInfo::compareByName);
+        }
+        return List.copyOf(members);
+    }
+
+    /** Name of the known leader, empty when there is none. */
+    public String leaderName(RaftView view) {
+        return view.leader() == RaftView.NO_PEER || nodes.get(view.leader()) == null ? "" : nodes.nameOf(view.leader());
+    }
+
+    /** Of an asset all of whose servers are offline. */
+    public ClusterInfo forOffline(GroupAssignment group) {
+        List<PeerInfo> replicas = new ArrayList<>();
+        for (int peer : group.peers()) {
+            replicas.add(new PeerInfo(nodes.nameOf(peer), false, true, 0, 0, directory.id(peer)));
+        }
+        replicas.sort(PeerInfo::compareByName);
+        return new ClusterInfo(group.cluster(), group.name(), "", ApiTime.ZERO, false, "", List.copyOf(replicas));
+    }
+
+    private List<PeerInfo> peerInfos(RaftView view, long peers, IntToLongFunction catchupLag) {
+        List<PeerInfo> infos = new ArrayList<>();
+        for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
+            infos.add(peerInfo(view, Long.numberOfTrailingZeros(remaining), catchupLag));
+        }
+        infos.sort(PeerInfo::compareByName);
+        return List.copyOf(infos);
+    }
+
+    private PeerInfo peerInfo(RaftView view, int peer, IntToLongFunction catchupLag) {
+        long now = env.now();
+        long lastContact = view.lastContact(peer);
+        long active = lastContact < 0 ? 0 : Math.max(1, now - lastContact); // 0: never.
+        boolean known = nodes.get(peer) != null;
+        boolean current = view.isPeerCurrent(peer, now) && active <= STALE_AFTER;
+        long lag = known ? view.lag(peer) : 0;
+        long missing = catchupLag.applyAsLong(peer);
+        if (missing > 0) {
+            current = false;
+            lag = missing;
+        }
+        return new PeerInfo(
+                nodes.nameOf(peer), current, nodes.isOffline(peer), active * NANOS_PER_MICRO, lag, directory.id(peer));
+    }
+}

@@ -1,0 +1,27 @@
+package wavetank.core.server.env;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.monitor.JetStreamConfig;
+import wavetank.core.api.monitor.JetStreamUsage;
+
+/**
+ * What a server knows of a server (NATS {@code nodeInfo}).
+ *
+ * @param config its JetStream configuration, null until its first report
+ * @param stats its JetStream usage, null until its first report
+ * @param lastSeenAt time of its last report or connection, virtual µs
+ */
+public record NodeInfo(
+        int peer,
+        String name,
+        String cluster,
+        List<String> tags,
+        @Nullable JetStreamConfig config,
+        @Nullable JetStreamUsage stats,
+        boolean offline,
+        long lastSeenAt) {
+    NodeInfo withOffline(boolean value) {
+        return new NodeInfo(peer, name, cluster, tags, config, stats, value, lastSeenAt);
+    }
+}

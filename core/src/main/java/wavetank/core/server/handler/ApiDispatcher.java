@@ -1,0 +1,213 @@
+package wavetank.core.server.handler;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+
+import java.util.List;
+import wavetank.core.server.env.ApiCall;
+import wavetank.core.server.monitor.ConnectionEvents;
+import wavetank.core.server.replica.RestoreManager;
+
+/** Finds the handler of a request by its subject. */
+public final class ApiDispatcher {
+    private static final String API_PREFIX = "$JS.API.";
+    /** After that, news that are on their way through the log are applied, or the next look tells. */
+    private static final long BARRIER_RETRY_DELAY = 5 * MILLISECOND;
+
+    public static final String SERVER_PREFIX = "$SYS.REQ.SERVER.";
+
+    private static final String ACCOUNT_PREFIX = "$SYS.REQ.ACCOUNT.";
+
+    private static final String CONNECTIONS = "CONNS";
+    private static final List<String> ACCOUNT_SERVICES =
+            List.of("SUBSZ", "CONNZ", "LEAFZ", "JSZ", "INFO", "STATZ", CONNECTIONS);
+    public static final List<String> SERVICES = List.of(
+            "IDZ",
+            "STATSZ",
+            "VARZ",
+            "SUBSZ",
+            "CONNZ",
+            "ROUTEZ",
+            "GATEWAYZ",
+            "LEAFZ",
+            "ACCOUNTZ",
+            "JSZ",
+            "HEALTHZ",
+            "PROFILEZ",
+            "EXPVARZ",
+            "IPQUEUESZ",
+            "RAFTZ");
+
+    private final ApiContext api;
+    private final StreamApi streams;
+    private final ConsumerApi consumers;
+    private final ConsumerControlApi controls;
+    private final SystemApi system;
+    private final ConnectionEvents connections;
+    private final OperatorApi operators;
+    private final StandaloneFilter standalone;
+    private final BackupApi backups;
+    private final RestoreManager restores;
+
+    public ApiDispatcher(
+            ApiContext api,
+            StreamApi streams,
+            ConsumerApi consumers,
+            SystemApi system,
+            ConnectionEvents connections,
+            BackupApi backups,
+            RestoreManager restores) {
+        this.api = api;
+        this.streams = streams;
+        this.consumers = consumers;
+        this.controls = new ConsumerControlApi(api);
+        this.system = system;
+        this.connections = connections;
+        this.operators = new OperatorApi(api);
+        this.standalone = new StandaloneFilter(api);
+        this.backups = backups;
+        this.restores = restores;
+    }
+
+    public void dispatch(ApiCall call) {
+        String subject = call.subject();
+        if (subject.startsWith(SERVER_PREFIX)) {
+            if (call.system()) {
+                onServer(call, subject.substring(SERVER_PREFIX.length()));
+            }
+        } else if (subject.startsWith(ACCOUNT_PREFIX)) {
+            if (call.system()) {
+                onAccount(call, subject.substring(ACCOUNT_PREFIX.length()));
+            }
+        } else if (subject.startsWith(API_PREFIX) && api.meta.readBarrier().hasUnappliedHandoff()) {
+            api.env.scheduler().schedule(BARRIER_RETRY_DELAY, () -> dispatch(call));
+        } else if (subject.startsWith(API_PREFIX) && api.meta.memberOrNull() != null) {
+            onJetStream(call, subject.substring(API_PREFIX.length()));
+        }
+    }
+
+    /** Whether somebody here answers, or would if the filter let it. */
+    public boolean hasService(String subject) {
+        int dot = subject.lastIndexOf('.');
+        String service = subject.substring(dot + 1);
+        if (subject.startsWith(ACCOUNT_PREFIX)) {
+            return dot > ACCOUNT_PREFIX.length() && ACCOUNT_SERVICES.contains(service);
+        }
+        if (subject.equals(SERVER_PREFIX + "PING")) {
+            return true;
+        }
+        String target = dot > SERVER_PREFIX.length() ? subject.substring(SERVER_PREFIX.length(), dot) : "";
+        return target.equals("PING") && SERVICES.contains(service)
+                || target.equals(api.spec.id()) && (SERVICES.contains(service) || service.equals("KICK"));
+    }
+
+    private void onAccount(ApiCall call, String suffix) {
+        int dot = suffix.lastIndexOf('.');
+        String account = suffix.substring(0, Math.max(0, dot));
+        if (suffix.endsWith("." + CONNECTIONS)) {
+            connections.respond(call.reply(), account);
+        } else {
+            system.accountService(call, account);
+        }
+    }
+
+    private void onServer(ApiCall call, String suffix) {
+        String serverId = api.spec.id();
+        if (suffix.equals("PING") || suffix.equals("PING.STATSZ") || suffix.equals(serverId + ".STATSZ")) {
+            system.statsz(call);
+        } else if (suffix.equals("PING.JSZ") || suffix.equals(serverId + ".JSZ")) {
+            system.jsz(call);
+        } else if (suffix.startsWith("PING.") || suffix.startsWith(serverId + ".")) {
+            system.monitor(call);
+        }
+    }
+
+    private void onJetStream(ApiCall call, String suffix) {
+        if (standalone.intercept(call, suffix)) {
+            return;
+        }
+        if (suffix.equals("META.LEADER.STEPDOWN")) {
+            system.metaStepDown(call);
+        } else if (suffix.equals("SERVER.REMOVE")) {
+            system.removeServer(call);
+        } else if (suffix.startsWith("ACCOUNT.")) {
+            operators.handle(call, stripPrefix(suffix, "ACCOUNT."));
+        } else if (suffix.equals("INFO")) {
+            system.accountInfo(call);
+        } else if (call.system()) {
+            system.rejectForSystemAccount(call);
+        } else if (suffix.startsWith("DIRECT.GET.")) {
+            String[] names = stripPrefix(suffix, "DIRECT.GET.").split("\\.", 2);
+            api.streamManager.directGets().respond(call, names[0], names.length > 1 ? names[1] : "");
+        } else if (suffix.startsWith("STREAM.")) {
+            onStream(call, suffix.substring("STREAM.".length()));
+        } else if (suffix.startsWith("CONSUMER.")) {
+            onConsumer(call, suffix.substring("CONSUMER.".length()));
+        }
+    }
+
+    /** A call names one stream; where there are more tokens nobody answers. */
+    private void onStream(ApiCall call, String suffix) {
+        int dot = suffix.lastIndexOf('.');
+        String stream = suffix.substring(dot + 1);
+        switch (suffix.substring(0, Math.max(0, dot))) {
+            case "" -> onStreams(call, suffix);
+            case "CREATE" -> streams.create(call, stream);
+            case "UPDATE" -> streams.update(call, stream);
+            case "DELETE" -> streams.delete(call, stream);
+            case "INFO" -> streams.info(call, stream);
+            case "PURGE" -> streams.purge(call, stream);
+            case "MSG.GET" -> streams.getMessage(call, stream);
+            case "MSG.DELETE" -> streams.deleteMessage(call, stream);
+            case "PEER.REMOVE" -> streams.removePeer(call, stream);
+            case "LEADER.STEPDOWN" -> streams.stepDown(call, stream);
+            case "SNAPSHOT" -> backups.backUp(call, stream);
+            case "RESTORE" -> restores.restore(call, stream);
+            default -> {}
+        }
+    }
+
+    private void onStreams(ApiCall call, String suffix) {
+        if (suffix.equals("NAMES")) {
+            streams.names(call);
+        } else if (suffix.equals("LIST")) {
+            streams.list(call);
+        }
+    }
+
+    /** Only who creates a consumer may say more than its stream and its name. */
+    private void onConsumer(ApiCall call, String suffix) {
+        int dot = suffix.lastIndexOf('.');
+        int previousDot = suffix.lastIndexOf('.', dot - 1);
+        if (suffix.startsWith("CREATE.")) {
+            consumers.create(call, ConsumerCreateSubject.parse(stripPrefix(suffix, "CREATE.")));
+        } else if (suffix.startsWith("NAMES.") && previousDot < 0) {
+            consumers.names(call, stripPrefix(suffix, "NAMES."));
+        } else if (suffix.startsWith("LIST.") && previousDot < 0) {
+            consumers.list(call, stripPrefix(suffix, "LIST."));
+        } else if (previousDot > 0) {
+            onConsumer(
+                    call,
+                    suffix.substring(0, previousDot),
+                    suffix.substring(previousDot + 1, dot),
+                    suffix.substring(dot + 1));
+        }
+    }
+
+    private void onConsumer(ApiCall call, String verb, String stream, String consumer) {
+        switch (verb) {
+            case "MSG.NEXT" -> consumers.next(call, stream, consumer);
+            case "DURABLE.CREATE" -> consumers.create(call, new ConsumerCreateSubject(true, stream, consumer, ""));
+            case "DELETE" -> consumers.delete(call, stream, consumer);
+            case "INFO" -> consumers.info(call, stream, consumer);
+            case "PAUSE" -> controls.pause(call, stream, consumer);
+            case "UNPIN" -> controls.unpin(call, stream, consumer);
+            case "RESET" -> controls.reset(call, stream, consumer);
+            case "LEADER.STEPDOWN" -> consumers.stepDown(call, stream, consumer);
+            default -> {}
+        }
+    }
+
+    private static String stripPrefix(String text, String prefix) {
+        return text.substring(prefix.length());
+    }
+}

@@ -1,0 +1,333 @@
+package wavetank.core.server.handler;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.ClientInfo;
+import wavetank.core.api.common.Page;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.meta.ApiResult;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.ConsumerPlanner;
+import wavetank.core.meta.MetaEntry;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.ApiCall;
+import wavetank.core.server.replica.HostedConsumer;
+
+/** Requests about consumers (sections 4.3, 8, 12, 17.2 of the spec). */
+public final class ConsumerApi {
+    private static final int NAMES_PAGE = 1_024;
+    private static final int LIST_PAGE = 256;
+
+    private final ApiContext api;
+    private final ConsumerPlanner admin;
+    private final InfoGatherer gatherer;
+    private final StreamApi streams;
+
+    public ConsumerApi(ApiContext api, InfoGatherer gatherer, StreamApi streams) {
+        this.api = api;
+        this.admin = new ConsumerPlanner(api.clusterView);
+        this.gatherer = gatherer;
+        this.streams = streams;
+    }
+
+    void create(ApiCall call, ConsumerCreateSubject names) {
+        String type = "consumer_create_response";
+        ApiError malformed = api.malformedError(call);
+        if (malformed != null && api.meta.isLeader()) {
+            api.fail(call, type, malformed);
+            return;
+        }
+        if (!api.checkMetaLeader(call, type, null)) {
+            return;
+        }
+        if (!(call.request() instanceof ApiRequest.ConsumerCreate request)) {
+            api.fail(call, type, ApiErrors.BAD_REQUEST);
+            return;
+        }
+        ApiResult<ApiRequest.ConsumerCreate> validated = names.validate(request);
+        if (validated instanceof ApiResult.Failed<ApiRequest.ConsumerCreate> failed) {
+            api.fail(call, type, failed.error());
+        } else if (validated instanceof ApiResult.Ok<ApiRequest.ConsumerCreate> ok) {
+            create(call, ok.value());
+        }
+    }
+
+    /** A copy of a stream whose messages go when they are acknowledged wants a consumer, or wants its own to deliver elsewhere. */
+    public void createSourcingConsumer(String account, String stream, ConsumerConfig durable) {
+        StreamAssignment origin = api.meta.isLeader() ? api.meta.inflight().stream(account, stream) : null;
+        if (origin == null || origin.config().retention() == Retention.LIMITS) {
+            return;
+        }
+        ConsumerAssignment existing = api.meta.inflight().consumer(account, stream, durable.name());
+        ConsumerConfig config = existing == null ? durable : withStartPositionOf(existing.config(), durable);
+        ApiResult<List<MetaEntry>> decision = admin.create(
+                new ClientInfo(account, "", origin.group().cluster(), List.of()),
+                new ApiRequest.ConsumerCreate(stream, config, "", false),
+                api.limits(account),
+                RaftView.NO_PEER,
+                Inbox.NONE);
+        if (decision instanceof ApiResult.Ok<List<MetaEntry>> ok) {
+            api.meta.propose(ok.value());
+        }
+    }
+
+    /** Whoever leads the copy next wants to go on elsewhere; the consumer keeps what it was made with [measured]. */
+    private static ConsumerConfig withStartPositionOf(ConsumerConfig old, ConsumerConfig next) {
+        ConsumerConfig.Builder builder = next.toBuilder();
+        builder.deliverPolicy = old.deliverPolicy();
+        builder.optStartSeq = old.optStartSeq();
+        builder.optStartTime = old.optStartTime();
+        return builder.build();
+    }
+
+    private void create(ApiCall call, ApiRequest.ConsumerCreate request) {
+        String account = call.client().account();
+        if (!isOffline(account, request) && admin.needsLeader(account, request)) {
+            String name = request.config().effectiveName();
+            gatherer.gather(
+                    account,
+                    request.stream(),
+                    List.of(name),
+                    StreamApi.LEADER_LOOKUP_TIMEOUT,
+                    found -> proposeCreate(
+                            call, request, leader(found.consumers().get(name))));
+        } else {
+            proposeCreate(call, request, RaftView.NO_PEER);
+        }
+    }
+
+    private int leader(@Nullable ConsumerInfo info) {
+        return info == null || info.cluster() == null
+                ? RaftView.NO_PEER
+                : api.directory.indexOfName(info.cluster().leader());
+    }
+
+    private void proposeCreate(ApiCall call, ApiRequest.ConsumerCreate request, int leader) {
+        String type = "consumer_create_response";
+        ApiResult<List<MetaEntry>> decision = admin.create(
+                call.client(),
+                request,
+                api.limits(call.client().account()),
+                leader,
+                call.reply().withoutAuditBody());
+        if (decision instanceof ApiResult.Failed<List<MetaEntry>> failed) {
+            api.fail(call, type, failed.error());
+        } else if (isOffline(call.client().account(), request)) {
+            api.failLater(call, type, ApiErrors.CONSUMER_OFFLINE, null, null);
+        } else if (decision instanceof ApiResult.Ok<List<MetaEntry>> ok) {
+            api.meta.propose(ok.value());
+        }
+    }
+
+    /** Whether the consumer is there and none of its servers is. */
+    private boolean isOffline(String account, ApiRequest.ConsumerCreate request) {
+        String name = request.config().effectiveName();
+        ConsumerAssignment existing = api.meta.inflight().consumer(account, request.stream(), name);
+        return existing != null && api.meta.isOffline(existing.group().peerSet());
+    }
+
+    void delete(ApiCall call, String stream, String consumer) {
+        String type = "consumer_delete_response";
+        if (!api.checkMetaLeader(call, type, null)) {
+            return;
+        }
+        ApiError notEmpty = api.emptyBodyError(call);
+        if (notEmpty != null) {
+            api.fail(call, type, notEmpty);
+            return;
+        }
+        ApiResult<List<MetaEntry>> decision =
+                admin.delete(call.client(), stream, consumer, call.reply().withoutAuditBody());
+        if (decision instanceof ApiResult.Failed<List<MetaEntry>> failed) {
+            api.fail(call, type, failed.error());
+        } else if (decision instanceof ApiResult.Ok<List<MetaEntry>> ok) {
+            api.meta.propose(ok.value());
+        }
+    }
+
+    void names(ApiCall call, String stream) {
+        String type = "consumer_names_response";
+        if (!api.checkMetaLeader(call, type, Page.NONE)) {
+            return;
+        }
+        String account = call.client().account();
+        if (api.meta.state().stream(account, stream) == null) {
+            api.fail(call, type, ApiErrors.STREAM_NOT_FOUND, Page.NONE);
+            return;
+        }
+        List<String> names = new ArrayList<>();
+        for (ConsumerAssignment consumer : api.meta.state().consumers(account, stream)) {
+            names.add(consumer.name());
+        }
+        Page page = Page.at(offset(call), names.size(), NAMES_PAGE);
+        api.respond(call, new ApiResponse.ConsumerNames(page, page.slice(names)));
+    }
+
+    private static int offset(ApiCall call) {
+        return call.request() instanceof ApiRequest.ConsumerPage page ? page.offset() : 0;
+    }
+
+    void list(ApiCall call, String stream) {
+        String type = "consumer_list_response";
+        if (!api.checkMetaLeader(call, type, Page.NONE)) {
+            return;
+        }
+        String account = call.client().account();
+        if (!api.spec.isClustered() && api.meta.state().stream(account, stream) == null) {
+            api.fail(call, type, ApiErrors.STREAM_NOT_FOUND, Page.NONE);
+            return;
+        }
+        List<String> online = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
+        List<ConsumerInfo> infos = new ArrayList<>();
+        List<ConsumerAssignment> all = new ArrayList<>(api.meta.state().consumers(account, stream));
+        Page page = Page.at(offset(call), all.size(), LIST_PAGE);
+        for (ConsumerAssignment consumer : page.slice(all)) {
+            if (api.meta.isOffline(consumer.group().peerSet())) {
+                missing.add(consumer.name());
+                infos.add(api.infos.offlineConsumer(consumer));
+            } else {
+                online.add(consumer.name());
+            }
+        }
+        gatherer.gather(account, stream, online, found -> {
+            missing.addAll(found.missing());
+            infos.addAll(found.consumers().values());
+            api.respond(
+                    call,
+                    new ApiResponse.ConsumerList(
+                            api.detailsPage(page), List.copyOf(infos), List.copyOf(missing), new TreeMap<>()));
+        });
+    }
+
+    /** Section 17.2 of the spec. */
+    void info(ApiCall call, String stream, String consumer) {
+        String type = "consumer_info_response";
+        String account = call.client().account();
+        ApiError requestError = api.emptyBodyError(call);
+        requestError = requestError == null ? api.levelError(call) : requestError;
+        StreamAssignment parent = api.meta.state().stream(account, stream);
+        ConsumerAssignment assignment = api.meta.state().consumer(account, stream, consumer);
+        if (assignment == null) {
+            respondForUnknownConsumer(call, type, parent);
+            return;
+        }
+        if (api.meta.isLeader() && api.meta.isOffline(assignment.group().peerSet())) {
+            api.failLater(call, type, ApiErrors.CONSUMER_OFFLINE, null, null);
+            return;
+        }
+        HostedConsumer hosted = api.streamManager.consumer(account, stream, consumer);
+        if (hosted == null && assignment.creationError() != null) {
+            respondForFailedConsumer(call, type, assignment);
+            return;
+        }
+        RaftMember member = hosted == null ? null : hosted.node.memberOrNull();
+        if (api.isGroupLeaderless(member)) {
+            api.fail(call, type, ApiErrors.NOT_AVAILABLE);
+        } else if (hosted != null && hosted.node.isLeader()) {
+            if (requestError == null) {
+                hosted.node.sweepPulls();
+                api.respond(call, new ApiResponse.Consumer(type, api.infos.consumer(hosted, true)));
+            } else {
+                api.fail(call, type, requestError);
+            }
+        } else if (api.meta.isLeaderless()) {
+            api.failLater(call, type, ApiErrors.NOT_AVAILABLE, null, member);
+        } else if (hosted != null && api.isPreferredLeaderOfNewGroup(assignment.group(), member)) {
+            api.respond(call, new ApiResponse.Consumer(type, api.infos.consumer(hosted, true)));
+        }
+    }
+
+    /** No server could make it: who should have led it knows of its group, if there should have been one, and takes it for new. */
+    private void respondForFailedConsumer(ApiCall call, String type, ConsumerAssignment assignment) {
+        if (assignment.group().isSoleMember(api.spec.index())) {
+            api.fail(call, type, ApiErrors.CONSUMER_NOT_FOUND);
+        } else if (assignment.group().preferred() == api.spec.index()) {
+            api.respond(call, new ApiResponse.Consumer(type, api.infos.failedConsumer(assignment)));
+        }
+    }
+
+    private void respondForUnknownConsumer(ApiCall call, String type, @Nullable StreamAssignment parent) {
+        if (api.meta.isLeader()) {
+            ApiError requestError = api.emptyBodyError(call);
+            requestError = requestError == null && !api.spec.isClustered() ? api.levelError(call) : requestError;
+            if (requestError != null) {
+                api.fail(call, type, requestError);
+            } else if (!api.isEnabled(call.client().account())) {
+                api.fail(call, type, ApiErrors.NOT_ENABLED_FOR_ACCOUNT);
+            } else {
+                api.fail(call, type, parent == null ? ApiErrors.STREAM_NOT_FOUND : ApiErrors.CONSUMER_NOT_FOUND);
+            }
+        } else if (api.meta.isLeaderless()) {
+            api.failLater(call, type, ApiErrors.NOT_AVAILABLE, null, api.meta.memberOrNull());
+        }
+    }
+
+    /** Section 12 of the spec. */
+    void stepDown(ApiCall call, String stream, String consumer) {
+        String type = "consumer_leader_stepdown_response";
+        if (api.meta.isLeaderless()) {
+            api.fail(call, type, ApiErrors.NOT_AVAILABLE);
+            return;
+        }
+        String account = call.client().account();
+        StreamAssignment parent = api.meta.state().stream(account, stream);
+        if (parent == null) {
+            if (api.meta.isLeader()) {
+                boolean enabled = api.isEnabled(account);
+                api.fail(call, type, enabled ? ApiErrors.STREAM_NOT_FOUND : ApiErrors.NOT_ENABLED_FOR_ACCOUNT);
+            }
+            return;
+        }
+        ApiError level = api.levelError(call);
+        ConsumerAssignment assignment = api.meta.state().consumer(account, stream, consumer);
+        if (level != null || assignment == null) {
+            api.fail(call, type, level == null ? ApiErrors.CONSUMER_NOT_FOUND : level);
+            return;
+        }
+        HostedConsumer hosted = api.streamManager.consumer(account, stream, consumer);
+        if (hosted == null) {
+            if (assignment.creationError() != null && assignment.group().isSoleMember(api.spec.index())) {
+                api.fail(call, type, ApiErrors.CONSUMER_NOT_FOUND);
+            }
+            return;
+        }
+        RaftMember member = hosted.node.memberOrNull();
+        if (!hosted.node.isLeader()) {
+            if (api.isGroupLeaderless(member)) {
+                api.fail(call, type, ApiErrors.NOT_AVAILABLE);
+            }
+        } else if (member == null) {
+            api.respond(call, new ApiResponse.Success(type));
+        } else {
+            streams.stepDown(call, type, member);
+        }
+    }
+
+    /** A pull request; only the consumer's leader hears it. */
+    void next(ApiCall call, String stream, String consumer) {
+        HostedConsumer hosted = api.streamManager.consumer(call.client().account(), stream, consumer);
+        if (hosted == null || !hosted.node.isLeader()) {
+            return;
+        }
+        if (api.levelError(call) != null) {
+            hosted.node.rejectPull(call.reply(), 412, "Required Api Level");
+        } else if (call.request() instanceof ApiRequest.Malformed malformed) {
+            hosted.node.rejectPull(call.reply(), 400, "Bad Request - " + malformed.error());
+        } else {
+            hosted.node.onNext(
+                    call.request() instanceof ApiRequest.Next next ? next : ApiRequest.Next.ONE, call.reply());
+        }
+    }
+}

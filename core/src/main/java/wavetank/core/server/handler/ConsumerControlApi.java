@@ -1,0 +1,127 @@
+package wavetank.core.server.handler;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.ConsumerPlanner;
+import wavetank.core.meta.MetaEntry;
+import wavetank.core.server.env.ApiCall;
+import wavetank.core.server.replica.HostedConsumer;
+
+/** Requests that steer a consumer: rest until then, begin again, let go of a client (NATS {@code jsConsumerPauseRequest}, {@code processResetReq}, {@code jsConsumerUnpinRequest}). */
+final class ConsumerControlApi {
+    private static final String GROUP_NAME_PATTERN = "[a-zA-Z0-9/_=-]{1,16}";
+
+    private final ApiContext api;
+
+    ConsumerControlApi(ApiContext api) {
+        this.api = api;
+    }
+
+    /** The meta leader answers at once; the consumer's leader follows when the group has agreed, and answers once more to who created it. */
+    void pause(ApiCall call, String stream, String consumer) {
+        String type = "consumer_pause_response";
+        ApiError malformed = api.malformedError(call);
+        if (malformed != null || api.meta.isLeaderless()) {
+            api.fail(call, type, malformed == null ? ApiErrors.NOT_AVAILABLE : malformed);
+            return;
+        }
+        if (!api.meta.isLeader()) {
+            return;
+        }
+        ApiError error = pauseError(call, stream, consumer);
+        ConsumerAssignment found = api.meta.state().consumer(call.client().account(), stream, consumer);
+        if (error != null || found == null) {
+            api.fail(call, type, error == null ? ApiErrors.CONSUMER_NOT_FOUND : error);
+            return;
+        }
+        Instant until = call.request() instanceof ApiRequest.Pause pause ? pause.until() : ApiTime.ZERO;
+        api.meta.propose(List.of(
+                new MetaEntry.AssignConsumer(found.withConfig(ConsumerPlanner.withPauseUntil(found.config(), until)))));
+        Instant now = api.env.clock().at(api.env.now());
+        api.respond(
+                call, new ApiResponse.ConsumerPause(until, now.isBefore(until) ? ApiTime.nanosBetween(now, until) : 0));
+    }
+
+    private @Nullable ApiError pauseError(ApiCall call, String stream, String consumer) {
+        String account = call.client().account();
+        ApiError level = api.levelError(call);
+        if (level != null) {
+            return level;
+        }
+        if (!api.isEnabled(account)) {
+            return ApiErrors.NOT_ENABLED_FOR_ACCOUNT;
+        }
+        if (api.meta.state().stream(account, stream) == null) {
+            return ApiErrors.STREAM_NOT_FOUND;
+        }
+        return api.meta.state().consumer(account, stream, consumer) == null ? ApiErrors.CONSUMER_NOT_FOUND : null;
+    }
+
+    /** Only the consumer's leader hears it, and does nothing for who does not want to know. */
+    void reset(ApiCall call, String stream, String consumer) {
+        String type = "consumer_reset_response";
+        HostedConsumer hosted = api.streamManager.consumer(call.client().account(), stream, consumer);
+        if (hosted == null || !hosted.node.isLeader() || call.reply().isNone()) {
+            return;
+        }
+        ApiError error = api.requestError(call);
+        if (error != null) {
+            api.fail(call, type, error);
+            return;
+        }
+        long seq = call.request() instanceof ApiRequest.Reset reset ? reset.seq() : 0;
+        String rejection = hosted.node.reset(seq, call.reply());
+        if (!rejection.isEmpty()) {
+            api.fail(call, type, ApiErrors.consumerInvalidReset(rejection));
+        }
+    }
+
+    void unpin(ApiCall call, String stream, String consumer) {
+        String type = "consumer_unpin_response";
+        String account = call.client().account();
+        ApiError error = unpinError(call);
+        if (error != null && !api.spec.isClustered()) {
+            api.fail(call, type, error); // it reads the request before it looks for the consumer
+            return;
+        }
+        if (api.meta.state().consumer(account, stream, consumer) == null) {
+            boolean streamExists = api.meta.state().stream(account, stream) != null;
+            api.fail(call, type, streamExists ? ApiErrors.CONSUMER_NOT_FOUND : ApiErrors.STREAM_NOT_FOUND);
+            return;
+        }
+        HostedConsumer hosted = api.streamManager.consumer(account, stream, consumer);
+        if (hosted == null || !hosted.node.isLeader()) {
+            return;
+        }
+        boolean hasGroup = hosted.assignment.config().priorityGroups().contains(group(call));
+        if (error != null || !hasGroup) {
+            api.fail(call, type, error == null ? ApiErrors.CONSUMER_INVALID_PRIORITY_GROUP : error);
+        } else {
+            hosted.node.unpin(group(call));
+            api.respond(call, new ApiResponse.Unpinned());
+        }
+    }
+
+    private static String group(ApiCall call) {
+        return call.request() instanceof ApiRequest.Unpin unpin ? unpin.group() : "";
+    }
+
+    private @Nullable ApiError unpinError(ApiCall call) {
+        ApiError error = api.requestError(call);
+        if (error != null) {
+            return error;
+        }
+        String group = group(call);
+        if (group.isEmpty()) {
+            return ApiErrors.invalidJson("consumer group not specified");
+        }
+        return group.matches(GROUP_NAME_PATTERN) ? null : ApiErrors.CONSUMER_INVALID_GROUP_NAME;
+    }
+}

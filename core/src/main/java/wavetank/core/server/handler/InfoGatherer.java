@@ -1,0 +1,137 @@
+package wavetank.core.server.handler;
+
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.core.server.env.SystemMessage;
+import wavetank.core.server.replica.HostedConsumer;
+import wavetank.core.server.replica.HostedStream;
+
+/** Asks the leaders of many assets for their state and collects what comes within 4 s (section 17.5 of the spec). */
+public final class InfoGatherer {
+    /** What came: infos by name, and the names of which nothing came. */
+    record GatherResult(
+            SortedMap<String, StreamInfo> streams, SortedMap<String, ConsumerInfo> consumers, List<String> missing) {}
+
+    private static final class PendingQuery {
+        final TreeSet<String> outstanding;
+        final SortedMap<String, StreamInfo> streams = new TreeMap<>();
+        final SortedMap<String, ConsumerInfo> consumers = new TreeMap<>();
+        final Consumer<GatherResult> callback;
+
+        PendingQuery(List<String> names, Consumer<GatherResult> callback) {
+            this.outstanding = new TreeSet<>(names);
+            this.callback = callback;
+        }
+    }
+
+    private static final long DEFAULT_TIMEOUT = 4 * SECOND;
+
+    private final ApiContext api;
+    private final Map<Long, PendingQuery> queries = new HashMap<>();
+    private long lastId;
+
+    public InfoGatherer(ApiContext api) {
+        this.api = api;
+    }
+
+    /** {@code parentStream} empty: {@code names} are streams. */
+    void gather(
+            String account, String parentStream, List<String> names, long timeout, Consumer<GatherResult> callback) {
+        PendingQuery pending = new PendingQuery(names, callback);
+        if (names.isEmpty()) {
+            finish(pending);
+            return;
+        }
+        long id = ++lastId;
+        queries.put(id, pending);
+        SystemMessage.InfoQuery query = new SystemMessage.InfoQuery(id, account, parentStream, names);
+        api.runtime.broadcast(query);
+        api.env.scheduler().schedule(timeout, () -> onTimeout(id));
+        respond(query, response -> onResponse(response));
+    }
+
+    void gather(String account, String parentStream, List<String> names, Consumer<GatherResult> callback) {
+        gather(account, parentStream, names, DEFAULT_TIMEOUT, callback);
+    }
+
+    public void onResponse(SystemMessage.InfoResponse response) {
+        PendingQuery pending = queries.get(response.id());
+        if (pending == null) {
+            return;
+        }
+        for (StreamInfo info : response.streams()) {
+            if (pending.outstanding.remove(info.config().name())) {
+                pending.streams.put(info.config().name(), info);
+            }
+        }
+        for (ConsumerInfo info : response.consumers()) {
+            if (pending.outstanding.remove(info.name())) {
+                pending.consumers.put(info.name(), info);
+            }
+        }
+        if (pending.outstanding.isEmpty()) {
+            queries.remove(response.id());
+            finish(pending);
+        }
+    }
+
+    private void onTimeout(long id) {
+        PendingQuery pending = queries.remove(id);
+        if (pending != null) {
+            finish(pending);
+        }
+    }
+
+    private static void finish(PendingQuery pending) {
+        pending.callback.accept(new GatherResult(pending.streams, pending.consumers, List.copyOf(pending.outstanding)));
+    }
+
+    /** Answers a query with what this server leads; what is leaderless is answered half a second later, by every member. */
+    public void respond(SystemMessage.InfoQuery query, Consumer<SystemMessage.InfoResponse> sink) {
+        List<StreamInfo> streams = new ArrayList<>();
+        List<ConsumerInfo> consumers = new ArrayList<>();
+        List<HostedStream> leaderless = new ArrayList<>();
+        for (String name : query.names()) {
+            if (query.parentStream().isEmpty()) {
+                HostedStream hosted = api.streamManager.stream(query.account(), name);
+                if (hosted != null && hosted.node.isLeader()) {
+                    streams.add(api.infos.forList(hosted));
+                } else if (hosted != null && api.isGroupLeaderless(hosted.node.memberOrNull())) {
+                    leaderless.add(hosted);
+                }
+            } else {
+                HostedConsumer hosted = api.streamManager.consumer(query.account(), query.parentStream(), name);
+                if (hosted != null && hosted.node.isLeader()) {
+                    consumers.add(api.infos.consumer(hosted, false));
+                }
+            }
+        }
+        if (!streams.isEmpty() || !consumers.isEmpty()) {
+            sink.accept(new SystemMessage.InfoResponse(query.id(), streams, consumers));
+        }
+        if (!leaderless.isEmpty()) {
+            api.env
+                    .scheduler()
+                    .schedule(ApiContext.DELAYED_RESPONSE_WAIT, () -> respondForLeaderless(query, leaderless, sink));
+        }
+    }
+
+    private void respondForLeaderless(
+            SystemMessage.InfoQuery query, List<HostedStream> hosted, Consumer<SystemMessage.InfoResponse> sink) {
+        List<StreamInfo> streams = new ArrayList<>();
+        for (HostedStream stream : hosted) {
+            streams.add(api.infos.forList(stream));
+        }
+        sink.accept(new SystemMessage.InfoResponse(query.id(), streams, List.of()));
+    }
+}

@@ -1,0 +1,158 @@
+package wavetank.core.server.handler;
+
+import java.util.ArrayList;
+import java.util.List;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.meta.ApiResult;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.MetaEntry;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.meta.StreamMovePlanner;
+import wavetank.core.meta.StreamPlanner;
+import wavetank.core.raft.LogLevel;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.ApiCall;
+
+/**
+ * Calls of operators on another account's assets, {@code $JS.API.ACCOUNT.…} (sections 2.7, 9.3 of the spec). Only the meta leader listens; calls
+ * from an account that may not make them are not answered.
+ */
+final class OperatorApi {
+    private final ApiContext api;
+    private final StreamMovePlanner moves;
+
+    OperatorApi(ApiContext api) {
+        this.api = api;
+        this.moves = new StreamMovePlanner(api.clusterView, new StreamPlanner(api.clusterView));
+    }
+
+    /** {@code suffix}: the subject behind {@code $JS.API.ACCOUNT.}. */
+    void handle(ApiCall call, String suffix) {
+        String[] tokens = suffix.split("\\.", -1);
+        if (!api.meta.isLeader()) {
+            return;
+        }
+        if (tokens.length == 2 && tokens[0].equals("PURGE") && call.system()) {
+            purge(call, tokens[1]);
+        } else if (tokens.length == 4
+                && tokens[0].equals("STREAM")
+                && api.spec.isClustered()
+                && canMove(call, tokens[2])) {
+            if (tokens[1].equals("MOVE")) {
+                move(call, tokens[2], tokens[3]);
+            } else if (tokens[1].equals("CANCEL_MOVE")) {
+                cancel(call, tokens[2], tokens[3]);
+            }
+        }
+    }
+
+    private static boolean canMove(ApiCall call, String account) {
+        return call.system() || call.client().account().equals(account);
+    }
+
+    private void move(ApiCall call, String account, String stream) {
+        String type = "stream_update_response";
+        ApiError level = api.levelError(call);
+        ApiError error = level == null ? api.malformedError(call) : level;
+        if (error != null) {
+            api.fail(call, type, error);
+            return;
+        }
+        ApiRequest.StreamMove request = call.request() instanceof ApiRequest.StreamMove move
+                ? move
+                : new ApiRequest.StreamMove("", "", "", List.of());
+        int from = RaftView.NO_PEER;
+        if (!request.server().isEmpty()) {
+            from = api.directory.indexOfName(request.server());
+            boolean isMember = from >= 0 && (api.meta.member().view().peers() & (1L << from)) != 0;
+            if (!isMember || api.nodes.get(from) == null) {
+                api.fail(call, type, ApiErrors.SERVER_NOT_MEMBER);
+                return;
+            }
+        }
+        StreamAssignment before = api.meta.inflight().stream(account, stream);
+        ApiResult<List<MetaEntry>> decision =
+                moves.move(account, stream, request, from, call.reply().withoutAuditBody());
+        if (propose(call, type, decision) && before != null) {
+            api.runtime.log(
+                    LogLevel.INFO,
+                    "Requested move for stream '" + account + " > " + stream + "' R="
+                            + before.config().numReplicas() + " from "
+                            + formatNames(before.group().peers()) + " to " + formatNames(peers(decision)));
+        }
+    }
+
+    private void cancel(ApiCall call, String account, String stream) {
+        String type = "stream_update_response";
+        ApiError level = api.levelError(call);
+        if (level != null) {
+            api.fail(call, type, level);
+            return;
+        }
+        StreamAssignment before = api.meta.inflight().stream(account, stream);
+        ApiResult<List<MetaEntry>> decision =
+                moves.cancel(account, stream, call.reply().withoutAuditBody());
+        if (propose(call, type, decision) && before != null) {
+            api.runtime.log(
+                    LogLevel.INFO,
+                    "Requested cancel of move: R=" + before.config().numReplicas() + " '" + account + " > " + stream
+                            + "' to peer set " + formatNames(before.group().peers()) + " and restore previous peer set "
+                            + formatNames(peers(decision)));
+        }
+    }
+
+    private boolean propose(ApiCall call, String type, ApiResult<List<MetaEntry>> decision) {
+        if (decision instanceof ApiResult.Ok<List<MetaEntry>> ok) {
+            api.meta.propose(ok.value());
+            return true;
+        }
+        api.fail(call, type, ((ApiResult.Failed<List<MetaEntry>>) decision).error());
+        return false;
+    }
+
+    private static List<Integer> peers(ApiResult<List<MetaEntry>> decision) {
+        MetaEntry first = ((ApiResult.Ok<List<MetaEntry>>) decision).value().get(0);
+        return ((MetaEntry.UpdateStream) first).assignment().group().peers();
+    }
+
+    private String formatNames(List<Integer> peers) {
+        List<String> names = new ArrayList<>();
+        for (int peer : peers) {
+            names.add(api.nodes.nameOf(peer));
+        }
+        return "[" + String.join(" ", names) + "]";
+    }
+
+    /** All consumers and streams of an account are removed. */
+    private void purge(ApiCall call, String account) {
+        String type = "account_purge_response";
+        if (api.meta.isRecovering()) {
+            api.fail(call, type, ApiErrors.NOT_AVAILABLE);
+            return;
+        }
+        List<MetaEntry> entries = new ArrayList<>();
+        int streams = 0;
+        for (StreamAssignment stream : api.meta.state().streams(account)) {
+            streams++;
+            for (ConsumerAssignment consumer : api.meta.state().consumers(account, stream.name())) {
+                entries.add(new MetaEntry.RemoveConsumer(
+                        consumer.client(),
+                        stream.name(),
+                        consumer.name(),
+                        consumer.group().name(),
+                        Inbox.NONE));
+            }
+            entries.add(new MetaEntry.RemoveStream(stream.client(), stream.name(), Inbox.NONE));
+        }
+        api.runtime.log(
+                LogLevel.INFO,
+                "Purge request for account " + account + " (streams: " + streams + ", consumer: "
+                        + (entries.size() - streams) + ", hasAccount: " + (streams > 0) + ")");
+        api.meta.propose(entries);
+        api.respond(call, new ApiResponse.Initiated(type));
+    }
+}

@@ -1,0 +1,96 @@
+package wavetank.core.server.meta;
+
+import java.util.List;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.GroupAssignment;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.LogLevel;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.ServerDisk;
+import wavetank.core.server.replica.HostedConsumer;
+import wavetank.core.server.replica.HostedStream;
+import wavetank.core.server.replica.StreamManager;
+
+/** Makes what a server hosts what the assignments say, without answering anybody: after a start, and after a snapshot from others (section 3.10 of the spec). */
+final class AssignmentReconciler {
+    private final StreamManager.ReplicaHost server;
+    private final MetaState state;
+    private final StreamManager streamManager;
+    private final int self;
+
+    AssignmentReconciler(StreamManager.ReplicaHost server, MetaState state, StreamManager streamManager) {
+        this.server = server;
+        this.state = state;
+        this.streamManager = streamManager;
+        this.self = server.env().server();
+    }
+
+    void reconcile() {
+        for (HostedStream hosted : streamManager.streams()) {
+            StreamAssignment old = hosted.assignment;
+            StreamAssignment assignment = state.stream(old.account(), old.name());
+            if (assignment == null || assignment.identity().isDifferentAsset(old.identity())) {
+                streamManager.delete(old.account(), old.name());
+            } else if (!assignment.group().hasReplicaOn(self)) {
+                streamManager.release(old.account(), old.name(), RaftView.NO_PEER);
+            }
+        }
+        for (StreamAssignment stream : state.streams()) {
+            if (stream.group().hasReplicaOn(self)) {
+                streamManager.assign(stream.withGroup(asRecovered(stream.group())), false, true);
+                HostedStream hosted = streamManager.stream(stream.account(), stream.name());
+                if (hosted != null) {
+                    reconcileConsumers(hosted, stream);
+                }
+            }
+        }
+    }
+
+    private void reconcileConsumers(HostedStream hosted, StreamAssignment stream) {
+        for (HostedConsumer consumer : List.copyOf(hosted.consumers.values())) {
+            ConsumerAssignment old = consumer.assignment;
+            ConsumerAssignment assignment = state.consumer(stream.account(), stream.name(), old.name());
+            if (assignment == null || assignment.identity().isDifferentAsset(old.identity())) {
+                streamManager.consumers().delete(stream.account(), stream.name(), old.name(), "");
+            } else if (!assignment.group().hasReplicaOn(self)) {
+                streamManager.consumers().release(stream.account(), stream.name(), old.name(), RaftView.NO_PEER);
+            }
+        }
+        for (ConsumerAssignment consumer : state.consumers(stream.account(), stream.name())) {
+            if (consumer.group().hasReplicaOn(self)) {
+                streamManager.consumers().assign(consumer.withGroup(asRecovered(consumer.group())), true);
+            }
+        }
+    }
+
+    /** Who shall lead first, and whether new peers wait for state, mattered only once. */
+    private static GroupAssignment asRecovered(GroupAssignment group) {
+        return group.withPreferred(RaftView.NO_PEER).withScaleUp(false);
+    }
+
+    /** Streams and consumers on disk that nobody knows are deleted. */
+    void removeOrphans() {
+        for (ServerDisk.StreamFiles files : server.disk().streams().sorted()) {
+            String key = files.name();
+            int separator = key.indexOf(" > ");
+            String account = key.substring(0, separator);
+            String stream = key.substring(separator + 3);
+            if (state.stream(account, stream) == null) {
+                server.world().log(LogLevel.WARN, "Detected orphaned stream '" + key + "', will cleanup");
+                server.disk().streams().remove(key);
+            } else {
+                removeOrphans(account, stream, files.consumers());
+            }
+        }
+    }
+
+    private void removeOrphans(String account, String stream, List<String> consumers) {
+        for (String consumer : consumers) {
+            ConsumerAssignment assignment = state.consumer(account, stream, consumer);
+            if (assignment == null || !assignment.group().hasReplicaOn(self)) {
+                streamManager.consumers().delete(account, stream, consumer, "");
+            }
+        }
+    }
+}

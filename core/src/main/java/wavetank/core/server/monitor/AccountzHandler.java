@@ -1,0 +1,185 @@
+package wavetank.core.server.monitor;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.Page;
+import wavetank.core.api.monitor.AccountReport;
+import wavetank.core.api.monitor.ConnectionList;
+import wavetank.core.api.monitor.DataStats;
+import wavetank.core.api.monitor.MonitorData;
+import wavetank.core.api.monitor.MonitorOptions;
+import wavetank.core.api.monitor.SublistStats;
+import wavetank.core.api.monitor.SubscriptionList;
+import wavetank.core.server.env.AccountConfig;
+import wavetank.core.server.env.ServerSockets;
+import wavetank.core.server.handler.ApiContext;
+
+/** ACCOUNTZ, ACCSTATZ and SUBSZ: the accounts, their connections and subscriptions on this server. */
+final class AccountzHandler {
+    private static final int DEFAULT_LIMIT = 1_024;
+
+    /** The account of clients that name none; it is always there. */
+    static final String GLOBAL_ACCOUNT = "$G";
+
+    private final ApiContext api;
+    private final SubscriptionCounter subscriptions;
+
+    AccountzHandler(ApiContext api) {
+        this.api = api;
+        this.subscriptions = new SubscriptionCounter(api);
+    }
+
+    private Instant now() {
+        return api.env.clock().at(api.env.now());
+    }
+
+    AccountReport listAccounts() {
+        List<String> names = new ArrayList<>(accountNames());
+        return new AccountReport(api.spec.id(), now(), ApiContext.SYSTEM_ACCOUNT, names, null);
+    }
+
+    /** Whether there is an account of that name. */
+    boolean hasAccount(String name) {
+        return accountNames().contains(name);
+    }
+
+    private SortedSet<String> accountNames() {
+        SortedSet<String> names = new TreeSet<>(api.accounts.keySet());
+        names.add(GLOBAL_ACCOUNT);
+        names.add(ApiContext.SYSTEM_ACCOUNT);
+        return names;
+    }
+
+    /** One account, or null if there is none of that name. */
+    @Nullable
+    AccountReport account(String name) {
+        AccountReport.Detail detail = detail(name);
+        return detail == null
+                ? null
+                : new AccountReport(api.spec.id(), now(), ApiContext.SYSTEM_ACCOUNT, List.of(), detail);
+    }
+
+    AccountReport.@Nullable Detail detail(String name) {
+        if (!hasAccount(name)) {
+            return null;
+        }
+        boolean system = name.equals(ApiContext.SYSTEM_ACCOUNT);
+        AccountConfig spec = api.accounts.get(name);
+        int count = subscriptionCount(name);
+        return new AccountReport.Detail(
+                name,
+                api.spec.started(),
+                system,
+                false,
+                true,
+                spec != null && spec.jetStream(),
+                0,
+                clientCount(name),
+                count,
+                system ? exports() : List.of(),
+                system ? List.of() : imports(name),
+                name,
+                stats(count));
+    }
+
+    private int clientCount(String account) {
+        int clients = 0;
+        for (ServerSockets.Client client : api.runtime.sockets().clients()) {
+            clients += client.account().equals(account) ? 1 : 0;
+        }
+        return clients;
+    }
+
+    private int subscriptionCount(String account) {
+        int total = account.equals(ApiContext.SYSTEM_ACCOUNT)
+                ? subscriptions.forSystemAccount()
+                : subscriptions.count(account);
+        for (ServerSockets.Client client : api.runtime.sockets().clients()) {
+            total += client.account().equals(account) ? client.subscriptions().size() : 0;
+        }
+        return total;
+    }
+
+    private static List<AccountReport.Export> exports() {
+        return List.of(
+                new AccountReport.Export("$SYS.DEBUG.SUBSCRIBERS", "service", "Singleton"),
+                new AccountReport.Export("$SYS.REQ.ACCOUNT.*.STATZ", "service", "Streamed"),
+                new AccountReport.Export("$SYS.REQ.ACCOUNT.*.CONNZ", "service", "Streamed"),
+                new AccountReport.Export("$SYS.REQ.USER.*.INFO", "service", "Singleton"),
+                new AccountReport.Export("$JS.API.>", "service", "Singleton"));
+    }
+
+    /** What an account takes from the system account. */
+    static List<AccountReport.Import> imports(String account) {
+        String total = "$SYS.REQ.ACCOUNT." + account;
+        return List.of(
+                serviceImport(total + ".STATZ", "$SYS.REQ.ACCOUNT.PING.STATZ", false),
+                serviceImport("$SYS.REQ.USER." + account + ".INFO", "$SYS.REQ.USER.INFO", true),
+                serviceImport("$JS.API.>", "$JS.API.>", true),
+                serviceImport(total + ".CONNZ", "$SYS.REQ.ACCOUNT.PING.CONNZ", false),
+                serviceImport(total + ".CONNZ", "$SYS.REQ.SERVER.PING.CONNZ", false));
+    }
+
+    private static AccountReport.Import serviceImport(String subject, String local, boolean share) {
+        return new AccountReport.Import(
+                subject, ApiContext.SYSTEM_ACCOUNT, local, local, "service", false, share, false);
+    }
+
+    /** A table as it is after a start: nothing was taken out, nothing was looked up twice. */
+    private static SublistStats stats(int count) {
+        return new SublistStats(count, 0, count, 0, 0, 0, 0, 0);
+    }
+
+    SubscriptionList subscriptions(MonitorOptions.Subsz options) {
+        Collection<String> accounts = accountNames();
+        int count = subscriptions.total();
+        if (!options.account().isEmpty()) {
+            accounts = hasAccount(options.account()) ? List.of(options.account()) : List.of();
+            count = accounts.isEmpty() ? 0 : subscriptionCount(options.account());
+        }
+        int limit = options.limit() <= 0 ? DEFAULT_LIMIT : options.limit();
+        int offset = Math.max(0, options.offset());
+        List<ConnectionList.Subscription> listed = List.of();
+        if (options.subscriptions()) {
+            listed = SubscriptionLister.list(api, accounts, options.test());
+        }
+        List<ConnectionList.Subscription> page =
+                Page.at(offset, listed.size(), limit).slice(listed);
+        return new SubscriptionList(api.spec.id(), now(), stats(count), listed.size(), offset, limit, page);
+    }
+
+    MonitorData.AccountStats stats(MonitorOptions.Accstatz options) {
+        List<MonitorData.AccountStat> stats = new ArrayList<>();
+        for (String name : accountNames()) {
+            boolean selected =
+                    options.accounts().isEmpty() || options.accounts().contains(name);
+            if (selected && (options.unused() || clientCount(name) > 0)) {
+                stats.add(accountStat(name));
+            }
+        }
+        return new MonitorData.AccountStats(api.spec.id(), now(), List.copyOf(stats));
+    }
+
+    MonitorData.AccountStat accountStat(String name) {
+        DataStats sent = api.runtime.sockets().closedClientsOut(name);
+        DataStats received = api.runtime.sockets().closedClientsIn(name);
+        for (ServerSockets.Client client : api.runtime.sockets().clients()) {
+            if (client.account().equals(name)) {
+                sent = sent.plus(client.out());
+                received = received.plus(client.in());
+            }
+        }
+        int clients = clientCount(name);
+        return new MonitorData.AccountStat(
+                name, name, clients, 0, clients, subscriptionCount(name), traffic(sent), traffic(received), 0);
+    }
+
+    private static MonitorData.Traffic traffic(DataStats clients) {
+        return new MonitorData.Traffic(clients, DataStats.NONE, DataStats.NONE, DataStats.NONE);
+    }
+}

@@ -1,0 +1,245 @@
+package wavetank.core.server.monitor;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.monitor.HealthStatus;
+import wavetank.core.api.monitor.HealthStatus.Problem;
+import wavetank.core.api.monitor.HealthStatus.Type;
+import wavetank.core.api.monitor.MonitorOptions;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.Role;
+import wavetank.core.server.handler.ApiContext;
+import wavetank.core.server.replica.HostedConsumer;
+import wavetank.core.server.replica.HostedStream;
+
+/**
+ * HEALTHZ (section 18.3 of the spec, NATS {@code healthz}): the checks in their order. Without details the first problem ends them; with
+ * details all assets are looked at.
+ */
+final class HealthzHandler {
+    private static final int OK = 200;
+    private static final int BAD_REQUEST = 400;
+    private static final int NOT_FOUND = 404;
+    private static final int NOT_READY = 500;
+    private static final int UNAVAILABLE = 503;
+
+    /** A consumer may take so long to come up after it was assigned. */
+    private static final Duration CONSUMER_GRACE = Duration.ofSeconds(5);
+
+    private final ApiContext api;
+
+    HealthzHandler(ApiContext api) {
+        this.api = api;
+    }
+
+    HealthStatus check(MonitorOptions.Healthz options) {
+        Problem argumentProblem = validateArguments(options);
+        if (argumentProblem != null) {
+            return failed(options, "error", BAD_REQUEST, argumentProblem);
+        }
+        if (api.stopping) {
+            return failed(
+                    options,
+                    "error",
+                    NOT_READY,
+                    serverProblem(Type.CONNECTION, "failed to be ready for connections after 1ms: server"));
+        }
+        if (options.jsServerOnly()) {
+            return healthy();
+        }
+        RaftMember meta = api.meta.memberOrNull();
+        if (meta == null) {
+            return failed(
+                    options,
+                    "unavailable",
+                    UNAVAILABLE,
+                    serverProblem(Type.JETSTREAM, "JetStream not enabled (10076)"));
+        }
+        if (options.jsEnabledOnly() || options.jsEnabled()) {
+            return healthy();
+        }
+        String metaProblem = metaProblem(meta.view());
+        if (metaProblem != null) {
+            return failed(options, "unavailable", UNAVAILABLE, serverProblem(Type.JETSTREAM, metaProblem));
+        }
+        return options.jsMetaOnly() ? healthy() : checkAssets(options);
+    }
+
+    private static HealthStatus healthy() {
+        return new HealthStatus("ok", OK, "", List.of());
+    }
+
+    /** With details every failure is an {@code error}, and its text stands among the errors. */
+    private static HealthStatus failed(MonitorOptions.Healthz options, String status, int code, Problem problem) {
+        return options.details()
+                ? new HealthStatus("error", code, "", List.of(problem))
+                : new HealthStatus(status, code, problem.error(), List.of());
+    }
+
+    private static @Nullable Problem validateArguments(MonitorOptions.Healthz options) {
+        if (options.account().isEmpty() && !options.stream().isEmpty()) {
+            return serverProblem(Type.BAD_REQUEST, "\"account\" must not be empty when checking stream health");
+        }
+        if (options.stream().isEmpty() && !options.consumer().isEmpty()) {
+            return serverProblem(Type.BAD_REQUEST, "\"stream\" must not be empty when checking consumer health");
+        }
+        return null;
+    }
+
+    private static Problem serverProblem(Type type, String error) {
+        return new Problem(type, "", "", "", error);
+    }
+
+    private @Nullable String metaProblem(RaftView meta) {
+        if (meta.role() == Role.CLOSED) {
+            return "JetStream meta layer is not running";
+        }
+        if (api.meta.isRecovering()) {
+            return "JetStream is still recovering meta layer";
+        }
+        if (meta.leader() == RaftView.NO_PEER) {
+            return "JetStream has not established contact with a meta leader";
+        }
+        return meta.isHealthy(api.env.now()) ? null : "JetStream is not current with the meta leader";
+    }
+
+    // ---- assets
+
+    private HealthStatus checkAssets(MonitorOptions.Healthz options) {
+        Problem missing = findMissingAsset(options);
+        if (missing != null) {
+            return failed(options, "unavailable", NOT_FOUND, missing);
+        }
+        List<Problem> problems = new ArrayList<>();
+        for (StreamAssignment stream : selectedStreams(options)) {
+            check(stream, options, problems);
+            if (!options.details() && !problems.isEmpty()) {
+                return failed(options, "unavailable", UNAVAILABLE, problems.get(0));
+            }
+        }
+        return problems.isEmpty() ? healthy() : new HealthStatus("error", UNAVAILABLE, "", problems);
+    }
+
+    /** What the options name and this server does not hold. */
+    private @Nullable Problem findMissingAsset(MonitorOptions.Healthz options) {
+        String account = options.account();
+        String stream = options.stream();
+        String consumer = options.consumer();
+        MetaState state = api.meta.state();
+        if (account.isEmpty()) {
+            return null;
+        }
+        if (!state.accounts().contains(account)) {
+            return new Problem(Type.ACCOUNT, account, "", "", "JetStream account \"" + account + "\" not found");
+        }
+        if (stream.isEmpty()) {
+            return null;
+        }
+        String quotedStream = "\"" + stream + "\" ";
+        StreamAssignment assigned = state.stream(account, stream);
+        if (assigned == null || !assigned.group().isMember(self())) {
+            String error = "JetStream stream " + quotedStream + "not found on account \"" + account + "\"";
+            return new Problem(Type.STREAM, account, stream, "", error);
+        }
+        ConsumerAssignment wanted = consumer.isEmpty() ? null : state.consumer(account, stream, consumer);
+        if (!consumer.isEmpty() && (wanted == null || !wanted.group().isMember(self()))) {
+            String error = "JetStream consumer \"" + consumer + "\" not found for stream " + quotedStream
+                    + "on account \"" + account + "\"";
+            return new Problem(Type.CONSUMER, account, stream, consumer, error);
+        }
+        return null;
+    }
+
+    private int self() {
+        return api.spec.index();
+    }
+
+    /** The streams assigned to this server that the options choose. */
+    private List<StreamAssignment> selectedStreams(MonitorOptions.Healthz options) {
+        MetaState state = api.meta.state();
+        List<StreamAssignment> all = options.account().isEmpty() ? state.streams() : state.streams(options.account());
+        List<StreamAssignment> selected = new ArrayList<>();
+        for (StreamAssignment stream : all) {
+            boolean matches = options.stream().isEmpty() || options.stream().equals(stream.name());
+            if (matches && stream.group().isMember(self())) {
+                selected.add(stream);
+            }
+        }
+        return selected;
+    }
+
+    private void check(StreamAssignment stream, MonitorOptions.Healthz options, List<Problem> problems) {
+        String account = stream.account();
+        HostedStream hosted = api.streamManager.stream(account, stream.name());
+        String reason = hosted == null ? "stream not found" : unhealthyReason(hosted);
+        if (hosted == null || reason != null) {
+            String error = "JetStream stream '" + account + " > " + stream.name() + "' is not current: " + reason;
+            problems.add(new Problem(Type.STREAM, account, stream.name(), "", error));
+            return;
+        }
+        for (ConsumerAssignment consumer : api.meta.state().consumers(account, stream.name())) {
+            boolean matches = options.consumer().isEmpty() || options.consumer().equals(consumer.name());
+            String consumerReason = matches ? unhealthyReason(stream, hosted, consumer, options) : null;
+            if (consumerReason != null) {
+                String error = "JetStream consumer '" + account + " > " + stream.name() + " > " + consumer.name()
+                        + "' is not current: " + consumerReason;
+                problems.add(new Problem(Type.CONSUMER, account, stream.name(), consumer.name(), error));
+            }
+        }
+    }
+
+    /** NATS {@code isStreamHealthy}: without replicas it is enough that it exists. */
+    private @Nullable String unhealthyReason(HostedStream hosted) {
+        if (hosted.node.config().numReplicas() <= 1) {
+            return null;
+        }
+        RaftMember member = hosted.node.memberOrNull();
+        if (member == null) {
+            return "group node missing";
+        }
+        if (hosted.node.isCatchingUp()) {
+            return "stream catching up";
+        }
+        return member.view().isHealthy(api.env.now()) ? null : "group node unhealthy";
+    }
+
+    /** The server that could not make a store has the cause, which has no number. */
+    private static String formatCreationError(ApiError creationError) {
+        return creationError.equals(ConsumerAssignment.STORE_CREATION_FAILED)
+                ? creationError.description()
+                : creationError.toString();
+    }
+
+    /** NATS {@code isConsumerHealthy}. A consumer that lives elsewhere is looked at only when its stream is asked for by name. */
+    private @Nullable String unhealthyReason(
+            StreamAssignment stream, HostedStream hosted, ConsumerAssignment consumer, MonitorOptions.Healthz options) {
+        if (options.stream().isEmpty() && !consumer.group().isMember(self())) {
+            return null;
+        }
+        HostedConsumer running = hosted.consumers.get(consumer.name());
+        if (running == null) {
+            ApiError creationError = consumer.creationError();
+            if (creationError != null) {
+                return "consumer assignment error: " + formatCreationError(creationError);
+            }
+            Duration age = Duration.between(consumer.created(), api.env.clock().at(api.env.now()));
+            return age.compareTo(CONSUMER_GRACE) < 0 ? null : "consumer not found";
+        }
+        int configuredReplicas = running.node.config().numReplicas();
+        if ((configuredReplicas == 0 ? stream.config().numReplicas() : configuredReplicas) <= 1) {
+            return null;
+        }
+        RaftMember member = running.node.memberOrNull();
+        if (member == null) {
+            return "group node missing";
+        }
+        return member.view().isHealthy(api.env.now()) ? null : "group node unhealthy";
+    }
+}

@@ -1,0 +1,181 @@
+package wavetank.core.server.monitor;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.monitor.AccountReport;
+import wavetank.core.api.monitor.JetStreamInfo;
+import wavetank.core.api.monitor.JszOptions;
+import wavetank.core.api.monitor.MonitorData;
+import wavetank.core.api.monitor.MonitorOptions;
+import wavetank.core.api.monitor.ServerVariables;
+import wavetank.core.server.env.AccountConfig;
+import wavetank.core.server.handler.ApiContext;
+
+/**
+ * The monitoring services of a server: each answer is made of what the server is at this moment and of the options, the same for a request of the
+ * system account and for a page of the monitoring port.
+ */
+public final class MonitorService {
+    /** An answer, or why there is none. */
+    public sealed interface MonitorResult {
+        record Success(MonitorData data) implements MonitorResult {}
+
+        /** {@code code}: as HTTP would have it. */
+        record Failure(int code, String description) implements MonitorResult {}
+    }
+
+    private static final int BAD_REQUEST = 400;
+    private static final int NOT_FOUND = 404;
+    private static final int INTERNAL_ERROR = 500;
+
+    private final ApiContext api;
+    private final ServerReporter reporter;
+    private final HealthzHandler health;
+    private final RaftzHandler raft;
+    private final VarzHandler variables;
+    private final ConnzHandler connections;
+    private final RouteGatewayHandler links;
+    private final AccountzHandler accounts;
+
+    public MonitorService(ApiContext api, ServerReporter reporter) {
+        this.api = api;
+        this.reporter = reporter;
+        this.health = new HealthzHandler(api);
+        this.raft = new RaftzHandler(api);
+        this.variables = new VarzHandler(api, reporter);
+        this.connections = new ConnzHandler(api);
+        this.links = new RouteGatewayHandler(api);
+        this.accounts = new AccountzHandler(api);
+    }
+
+    /** What a page of the monitoring port is made of. A server that is about to go still has them when its services are silent (NATS {@code lameDuckMode}). */
+    public ApiResponse handleHttp(ApiRequest request) {
+        if (request instanceof ApiRequest.Jsz jsz) {
+            JetStreamInfo info = reporter.jetStream(jsz.options());
+            return info == null
+                    ? errorResponse(BAD_REQUEST, "filtered response: not leader")
+                    : new ApiResponse.Jsz(reporter.serverInfo(), info);
+        }
+        boolean isRaftz = request instanceof ApiRequest.Monitor monitorRequest
+                && monitorRequest.options() instanceof MonitorOptions.Raftz;
+        if (isRaftz && !api.spec.isClustered()) {
+            return errorResponse(NOT_FOUND, "No Raft nodes registered");
+        }
+        MonitorResult result = request instanceof ApiRequest.Monitor monitor
+                ? query(monitor.options())
+                : new MonitorResult.Failure(BAD_REQUEST, "no such page");
+        return result instanceof MonitorResult.Failure failure
+                ? errorResponse(failure.code(), failure.description())
+                : new ApiResponse.Monitor(reporter.serverInfo(), ((MonitorResult.Success) result).data());
+    }
+
+    private ApiResponse errorResponse(int code, String description) {
+        return new ApiResponse.SystemError(reporter.serverInfo(), true, code, description);
+    }
+
+    /** VARZ for who only looks: unlike an answer, this leaves no trace in the server. */
+    public ServerVariables variables() {
+        return variables.variables();
+    }
+
+    /** Asks a service. */
+    public MonitorResult query(MonitorOptions options) {
+        if (options instanceof MonitorOptions.Healthz healthz) {
+            return new MonitorResult.Success(health.check(healthz));
+        }
+        if (options instanceof MonitorOptions.Raftz raftz) {
+            return new MonitorResult.Success(raft.groups(raftz));
+        }
+        if (options instanceof MonitorOptions.Varz) {
+            return new MonitorResult.Success(variables.variables());
+        }
+        if (options instanceof MonitorOptions.Connz connz) {
+            String error = connections.validate(connz);
+            return error == null ? new MonitorResult.Success(connections.connections(connz)) : failed(error);
+        }
+        if (options instanceof MonitorOptions.Routez) {
+            return new MonitorResult.Success(links.routes());
+        }
+        if (options instanceof MonitorOptions.Gatewayz gatewayz) {
+            return new MonitorResult.Success(links.gateways(gatewayz));
+        }
+        return queryOther(options);
+    }
+
+    private MonitorResult queryOther(MonitorOptions options) {
+        if (options instanceof MonitorOptions.Accountz accountz) {
+            AccountReport report =
+                    accountz.account().isEmpty() ? accounts.listAccounts() : accounts.account(accountz.account());
+            return report == null
+                    ? failed("Account " + accountz.account() + " does not exist")
+                    : new MonitorResult.Success(report);
+        }
+        if (options instanceof MonitorOptions.Subsz subsz) {
+            return new MonitorResult.Success(accounts.subscriptions(subsz));
+        }
+        if (options instanceof MonitorOptions.Accstatz accstatz) {
+            return new MonitorResult.Success(accounts.stats(accstatz));
+        }
+        if (options instanceof MonitorOptions.Leafz) {
+            return new MonitorResult.Success(
+                    new MonitorData.LeafNodes(api.spec.id(), api.env.clock().at(api.env.now())));
+        }
+        if (options instanceof MonitorOptions.Ipqueuesz queues) {
+            return new MonitorResult.Success(queues(queues));
+        }
+        if (options instanceof MonitorOptions.Kick kick) {
+            return api.runtime.sockets().kick(kick.cid())
+                    ? new MonitorResult.Success(new MonitorData.NoData())
+                    : failed("no such client or leafnode id");
+        }
+        if (options instanceof MonitorOptions.Idz) {
+            return new MonitorResult.Success(new MonitorData.Identity(api.spec.name(), api.spec.host(), api.spec.id()));
+        }
+        return failed("the simulator has no process to look into");
+    }
+
+    private static MonitorResult failed(String description) {
+        return new MonitorResult.Failure(INTERNAL_ERROR, description);
+    }
+
+    /** One part of JSZ, as {@code $SYS.REQ.ACCOUNT.<account>.JSZ} has it. */
+    public MonitorResult accountJsz(String account, JszOptions options) {
+        AccountConfig spec = api.accounts.get(account);
+        if (api.meta.memberOrNull() == null) {
+            return failed("jetstream not enabled");
+        }
+        if (!accounts.hasAccount(account)) {
+            return failed("account \"" + account + "\" not found");
+        }
+        return spec != null && spec.jetStream()
+                ? new MonitorResult.Success(new MonitorData.JetStreamAccount(reporter.account(spec, options)))
+                : failed("account \"" + account + "\" not jetstream enabled");
+    }
+
+    /** What {@code $SYS.REQ.ACCOUNT.<account>.INFO} has. */
+    public MonitorResult accountInfo(String account) {
+        AccountReport.Detail detail = accounts.detail(account);
+        return detail == null ? failed("Account " + account + " does not exist") : new MonitorResult.Success(detail);
+    }
+
+    /** The queues of the server itself, which are empty whenever it can be asked. */
+    private static MonitorData.Queues queues(MonitorOptions.Ipqueuesz options) {
+        SortedMap<String, MonitorData.Queue> queues = new TreeMap<>();
+        String[] names = {
+            "JetStream API info queue",
+            "JetStream API queue",
+            "SendQ",
+            "System recvQ",
+            "System recvQ Pings",
+            "System sendQ"
+        };
+        for (String name : names) {
+            if (options.all() && name.contains(options.filter())) {
+                queues.put(name, new MonitorData.Queue(0, 0));
+            }
+        }
+        return new MonitorData.Queues(queues);
+    }
+}

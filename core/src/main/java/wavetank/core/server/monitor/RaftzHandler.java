@@ -1,0 +1,129 @@
+package wavetank.core.server.monitor;
+
+import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.monitor.MonitorOptions;
+import wavetank.core.api.monitor.RaftGroups;
+import wavetank.core.api.stream.StreamState;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.Role;
+import wavetank.core.server.handler.ApiContext;
+import wavetank.core.server.replica.HostedConsumer;
+import wavetank.core.server.replica.HostedStream;
+
+/** RAFTZ (section 18.4 of the spec): the RAFT nodes of this server, the meta group's under the system account. */
+final class RaftzHandler {
+    private final ApiContext api;
+
+    RaftzHandler(ApiContext api) {
+        this.api = api;
+    }
+
+    RaftGroups groups(MonitorOptions.Raftz options) {
+        String account = options.account().isEmpty() ? ApiContext.SYSTEM_ACCOUNT : options.account();
+        SortedMap<String, RaftGroups.Group> groups = new TreeMap<>();
+        if (account.equals(ApiContext.SYSTEM_ACCOUNT) && api.spec.isClustered()) {
+            add(groups, options.group(), api.meta.memberOrNull());
+        }
+        for (HostedStream stream : api.streamManager.streams()) {
+            if (stream.assignment.account().equals(account)) {
+                add(groups, options.group(), stream.node.memberOrNull());
+                for (HostedConsumer consumer : stream.consumers.values()) {
+                    add(groups, options.group(), consumer.node.memberOrNull());
+                }
+            }
+        }
+        SortedMap<String, SortedMap<String, RaftGroups.Group>> accounts = new TreeMap<>();
+        if (!groups.isEmpty()) {
+            accounts.put(account, groups);
+        }
+        return new RaftGroups(accounts);
+    }
+
+    private void add(SortedMap<String, RaftGroups.Group> groups, String groupFilter, @Nullable RaftMember member) {
+        if (member != null && (groupFilter.isEmpty() || groupFilter.equals(member.group()))) {
+            groups.put(member.group(), group(member.view()));
+        }
+    }
+
+    /** What waits in a queue here waits for the rest of one step only, but for what is committed and not applied yet. */
+    private RaftGroups.Group group(RaftView view) {
+        long replayed = view.hadLeader() ? 0 : view.commit(); // what was on its disk, before the node has run
+        return new RaftGroups.Group(
+                api.directory.id(view.self()),
+                view.role().name(),
+                view.clusterSize(),
+                view.quorumSize(),
+                view.isObserver(),
+                view.isPaused(),
+                false,
+                0,
+                view.commit(),
+                Math.max(replayed, view.applied()),
+                view.isCatchingUp(),
+                id(view.leader()),
+                view.isLeader() ? api.env.clock().at(view.leaderSince()) : null,
+                view.hadLeader(),
+                view.term(),
+                id(view.votedFor()),
+                view.lastTerm(),
+                view.lastIndex(),
+                true,
+                ApiContext.SYSTEM_ACCOUNT,
+                0,
+                0,
+                0,
+                (int) Math.max(0, view.commit() - Math.max(replayed, view.processed())),
+                walState(view),
+                peers(view));
+    }
+
+    private String id(int peer) {
+        return peer == RaftView.NO_PEER ? "" : api.directory.id(peer);
+    }
+
+    /** The log as the stream that it is in NATS. When its entries were written is not kept: the time is that of the node. */
+    private StreamState walState(RaftView view) {
+        long entries = view.lastIndex() - view.firstIndex() + 1;
+        Instant created = api.env.clock().at(view.startedAt());
+        return new StreamState(
+                entries,
+                entries == 0 ? 0 : view.logBytes(),
+                view.firstIndex(),
+                entries == 0 ? ApiTime.ZERO : created,
+                view.lastIndex(),
+                view.lastIndex() == 0 ? ApiTime.ZERO : created,
+                0,
+                Collections.emptySortedMap(),
+                0,
+                List.of(),
+                null,
+                0);
+    }
+
+    private SortedMap<String, RaftGroups.Peer> peers(RaftView view) {
+        SortedMap<String, RaftGroups.Peer> peers = new TreeMap<>();
+        for (long remaining = view.peers() & ~(1L << view.self()); remaining != 0; remaining &= remaining - 1) {
+            int peer = Long.numberOfTrailingZeros(remaining);
+            peers.put(api.directory.id(peer), peer(view, peer));
+        }
+        return peers;
+    }
+
+    private RaftGroups.Peer peer(RaftView view, int peer) {
+        long lastContact = view.lastContact(peer);
+        return new RaftGroups.Peer(
+                api.nodes.get(peer) == null ? "" : api.nodes.nameOf(peer),
+                !view.hasPendingChange(peer),
+                view.role() == Role.LEADER ? view.replicated(peer) : 0,
+                lastContact < 0 ? -1 : (api.env.now() - lastContact) * NANOS_PER_MICRO);
+    }
+}

@@ -1,0 +1,178 @@
+package wavetank.core.server.monitor;
+
+import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import wavetank.core.api.monitor.ConnectionList;
+import wavetank.core.api.monitor.DataStats;
+import wavetank.core.api.monitor.GatewayList;
+import wavetank.core.api.monitor.MonitorOptions;
+import wavetank.core.api.monitor.RouteList;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.server.env.ServerSockets;
+import wavetank.core.server.handler.ApiContext;
+
+/**
+ * ROUTEZ and GATEWAYZ, from the connections that there are. Where there is one in the simulation the real server has a pool; what goes over them is
+ * not counted.
+ */
+final class RouteGatewayHandler {
+    private static final String LOCAL = "127.0.0.1";
+    private static final int FIRST_EPHEMERAL_PORT = 40_000;
+
+    /** NATS: an account of a gateway is told each interest from the start since 2.9. */
+    private static final String INTEREST_ONLY = "Interest-Only";
+
+    private static final int INTEREST_ONLY_THRESHOLD = 1_000;
+
+    private final ApiContext api;
+    private final AddressResolver addresses;
+    private final GatewaySelector gatewaySelector;
+
+    RouteGatewayHandler(ApiContext api) {
+        this.api = api;
+        this.addresses = new AddressResolver(api);
+        this.gatewaySelector = new GatewaySelector(api);
+    }
+
+    // ---- routes
+
+    RouteList routes() {
+        List<ServerSockets.Peer> peers =
+                api.runtime.sockets().peers().stream().filter(this::isInCluster).toList();
+        List<RouteList.Route> routes = new ArrayList<>();
+        for (ServerSockets.Peer peer : peers) {
+            for (int i = 0; i < VarzHandler.ROUTE_POOL_SIZE; i++) {
+                routes.add(route(peer, routes.size() + 1, ""));
+            }
+        }
+        for (ServerSockets.Peer peer : peers) {
+            routes.add(route(peer, routes.size() + 1, ApiContext.SYSTEM_ACCOUNT));
+        }
+        return new RouteList(api.spec.id(), api.spec.name(), now(), List.copyOf(routes));
+    }
+
+    private boolean isInCluster(ServerSockets.Peer peer) {
+        return addresses.clusterOf(peer.index()).equals(api.spec.cluster());
+    }
+
+    private Instant now() {
+        return api.env.clock().at(api.env.now());
+    }
+
+    /** Each server is told of all others and dials them; of two connections that of the server with the lower index is kept. */
+    private RouteList.Route route(ServerSockets.Peer peer, int rid, String account) {
+        boolean solicited = api.spec.index() < peer.index();
+        int subscriptions = account.isEmpty() ? 0 : subscriptions(peer.index());
+        return new RouteList.Route(
+                rid,
+                peer.id(),
+                api.directory.name(peer.index()),
+                true,
+                true,
+                LOCAL,
+                solicited ? AddressResolver.CLUSTER_PORT : FIRST_EPHEMERAL_PORT + rid,
+                api.env.clock().at(peer.since()),
+                now(),
+                peer.rttMicros() * NANOS_PER_MICRO,
+                (api.env.now() - peer.since()) * NANOS_PER_MICRO,
+                0,
+                0,
+                DataStats.NONE,
+                DataStats.NONE,
+                subscriptions,
+                List.of(),
+                List.of(),
+                account,
+                "off");
+    }
+
+    /** Of the system account's, which that server has told of. */
+    private int subscriptions(int peer) {
+        SubscriptionCounter count = new SubscriptionCounter(api);
+        RaftMember meta = api.meta.memberOrNull();
+        return count.forServer(peer)
+                + (meta != null && meta.view().leader() == peer ? SubscriptionCounter.PER_META_LEADER : 0);
+    }
+
+    // ---- gateways
+
+    GatewayList gateways(MonitorOptions.Gatewayz options) {
+        boolean isSupercluster = addresses.clusters().size() > 1;
+        SortedMap<String, GatewayList.Remote> outbound = new TreeMap<>();
+        SortedMap<String, List<GatewayList.Remote>> inbound = new TreeMap<>();
+        int cid = 0;
+        for (ServerSockets.Peer peer : gatewaySelector.outbound()) {
+            if (matchesFilter(peer, options)) {
+                outbound.put(addresses.clusterOf(peer.index()), remote(peer, ++cid, true, options));
+            }
+        }
+        for (ServerSockets.Peer peer : gatewaySelector.inbound()) {
+            if (matchesFilter(peer, options)) {
+                inbound.computeIfAbsent(addresses.clusterOf(peer.index()), cluster -> new ArrayList<>())
+                        .add(remote(peer, ++cid, false, options));
+            }
+        }
+        return new GatewayList(
+                api.spec.id(),
+                now(),
+                isSupercluster ? api.spec.cluster() : "",
+                isSupercluster ? api.spec.host() : "",
+                isSupercluster ? AddressResolver.GATEWAY_PORT : 0,
+                outbound,
+                inbound);
+    }
+
+    private boolean matchesFilter(ServerSockets.Peer peer, MonitorOptions.Gatewayz options) {
+        return options.name().isEmpty() || options.name().equals(addresses.clusterOf(peer.index()));
+    }
+
+    private GatewayList.Remote remote(
+            ServerSockets.Peer peer, int cid, boolean outbound, MonitorOptions.Gatewayz options) {
+        ConnectionList.Entry connection = new ConnectionList.Entry(
+                cid,
+                "Gateway",
+                "",
+                LOCAL,
+                outbound ? AddressResolver.GATEWAY_PORT : FIRST_EPHEMERAL_PORT + cid,
+                api.env.clock().at(peer.since()),
+                now(),
+                null,
+                "",
+                peer.rttMicros() * NANOS_PER_MICRO,
+                (api.env.now() - peer.since()) * NANOS_PER_MICRO,
+                0,
+                0,
+                DataStats.NONE,
+                DataStats.NONE,
+                0,
+                peer.id(),
+                "",
+                "",
+                "",
+                "",
+                List.of(),
+                List.of(),
+                "");
+        return new GatewayList.Remote(outbound, connection, accounts(options));
+    }
+
+    private List<GatewayList.Account> accounts(MonitorOptions.Gatewayz options) {
+        List<GatewayList.Account> accounts = new ArrayList<>();
+        if (!options.accounts() && options.accountName().isEmpty()) {
+            return accounts;
+        }
+        List<String> names = new ArrayList<>(api.accounts.keySet());
+        names.add(0, ApiContext.SYSTEM_ACCOUNT);
+        for (String name : names) {
+            if (options.accountName().isEmpty() || options.accountName().equals(name)) {
+                accounts.add(new GatewayList.Account(name, INTEREST_ONLY, 0, INTEREST_ONLY_THRESHOLD, 0, 0));
+            }
+        }
+        return List.copyOf(accounts);
+    }
+}

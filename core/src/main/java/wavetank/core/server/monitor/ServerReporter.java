@@ -1,0 +1,392 @@
+package wavetank.core.server.monitor;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.AccountInfo;
+import wavetank.core.api.AccountLimits;
+import wavetank.core.api.common.Page;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.monitor.AccountDetail;
+import wavetank.core.api.monitor.ApiStats;
+import wavetank.core.api.monitor.ConsumerRaftGroup;
+import wavetank.core.api.monitor.DataStats;
+import wavetank.core.api.monitor.GatewayStat;
+import wavetank.core.api.monitor.JetStreamConfig;
+import wavetank.core.api.monitor.JetStreamInfo;
+import wavetank.core.api.monitor.JetStreamLimits;
+import wavetank.core.api.monitor.JetStreamUsage;
+import wavetank.core.api.monitor.JszOptions;
+import wavetank.core.api.monitor.MetaClusterInfo;
+import wavetank.core.api.monitor.RouteStat;
+import wavetank.core.api.monitor.ServerInfo;
+import wavetank.core.api.monitor.ServerStats;
+import wavetank.core.api.monitor.StreamDetail;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.kernel.NameHash;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.AccountConfig;
+import wavetank.core.server.env.NodeInfo;
+import wavetank.core.server.env.ServerDisk;
+import wavetank.core.server.env.ServerSockets;
+import wavetank.core.server.env.ServerSpec;
+import wavetank.core.server.handler.ApiContext;
+import wavetank.core.server.meta.MetaController;
+import wavetank.core.server.replica.AccountUsageTracker;
+import wavetank.core.server.replica.HostedConsumer;
+import wavetank.core.server.replica.HostedStream;
+import wavetank.core.server.replica.SourceManager;
+
+/** What a server tells about itself: JSZ, STATSZ, account infos (section 18 of the spec). */
+public final class ServerReporter {
+    /** What a server with JetStream can do. Read once when it starts: they stay when JetStream is switched off (NATS {@code internalSendLoop}). */
+    private static final int JETSTREAM_FLAGS = 7;
+
+    private static final int DEFAULT_LIMIT = 1_024;
+
+    private final ApiContext api;
+    private final AccountUsageTracker usage;
+    private long messagesSent;
+
+    public ServerReporter(ApiContext api, AccountUsageTracker usage) {
+        this.api = api;
+        this.usage = usage;
+    }
+
+    // ---- identity and configuration
+
+    /** The sender block of a system message. */
+    public ServerInfo serverInfo() {
+        ServerSpec spec = api.spec;
+        return new ServerInfo(
+                spec.name(),
+                spec.host(),
+                spec.id(),
+                spec.cluster(),
+                spec.domain(),
+                spec.release().toString(),
+                spec.tags(),
+                true,
+                JETSTREAM_FLAGS,
+                ++messagesSent,
+                now());
+    }
+
+    private Instant now() {
+        return api.env.clock().at(api.env.now());
+    }
+
+    public JetStreamConfig config(boolean withDirectory) {
+        ServerSpec spec = api.spec;
+        return new JetStreamConfig(
+                spec.maxMemory(),
+                spec.maxStorage(),
+                withDirectory ? "/data/" + spec.name() + "/jetstream" : "",
+                spec.syncIntervalNanos(),
+                spec.syncAlways(),
+                spec.domain(),
+                true,
+                spec.uniqueTag(),
+                true);
+    }
+
+    public JetStreamUsage usage() {
+        return new JetStreamUsage(
+                usage.localBytes(Storage.MEMORY),
+                usage.localBytes(Storage.FILE),
+                api.streamManager.reserved(Storage.MEMORY),
+                api.streamManager.reserved(Storage.FILE),
+                enabledAccounts(),
+                api.spec.isClustered() ? api.runtime.memberCount() : 0,
+                api.counters.serverStats());
+    }
+
+    private int enabledAccounts() {
+        int enabled = 0;
+        for (AccountConfig account : api.accounts.values()) {
+            enabled += account.jetStream() ? 1 : 0;
+        }
+        return enabled;
+    }
+
+    // ---- JSZ
+
+    /** The JSZ data, or null where this server keeps silent: asked for the leader only, and it is not. */
+    public @Nullable JetStreamInfo jetStream(JszOptions options) {
+        if (options.leaderOnly() && !api.meta.isLeader()) {
+            return null;
+        }
+        RaftMember meta = api.meta.memberOrNull();
+        return meta == null ? disabledInfo() : enabledInfo(meta, options);
+    }
+
+    /** JetStream is off here: nothing but zeros, the configuration's too. */
+    private JetStreamInfo disabledInfo() {
+        return new JetStreamInfo(
+                new JetStreamUsage(0, 0, 0, 0, 0, 0, new ApiStats(0, 0, 0, 0)),
+                api.spec.id(),
+                now(),
+                true,
+                new JetStreamConfig(0, 0, "", 0, false, "", false, "", false),
+                new JetStreamLimits(0, 0, 0, 0),
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                null,
+                List.of(),
+                0);
+    }
+
+    private JetStreamInfo enabledInfo(RaftMember meta, JszOptions options) {
+        ServerDisk.DiskSummary onDisk = api.streamManager.isAwaitingAssignments()
+                ? api.streamManager.diskSummary()
+                : ServerDisk.DiskSummary.EMPTY;
+        int streams = onDisk.streams();
+        int streamLeaders = onDisk.streams();
+        int consumers = onDisk.consumers();
+        int consumerLeaders = onDisk.consumers();
+        long messages = onDisk.messages();
+        long bytes = onDisk.bytes();
+        for (HostedStream stream : api.streamManager.streams()) {
+            streams++;
+            streamLeaders += stream.node.isLeader() ? 1 : 0;
+            messages += stream.node.store().messages();
+            bytes += stream.node.store().bytes();
+            for (HostedConsumer consumer : stream.consumers.values()) {
+                consumers++;
+                consumerLeaders += consumer.node.isLeader() ? 1 : 0;
+            }
+        }
+        return new JetStreamInfo(
+                usage(),
+                api.spec.id(),
+                now(),
+                false,
+                config(true),
+                limits(),
+                streams,
+                options.raft() ? streamLeaders : 0,
+                consumers,
+                options.raft() ? consumerLeaders : 0,
+                messages,
+                bytes,
+                metaCluster(meta, false),
+                accountDetails(options),
+                enabledAccounts());
+    }
+
+    JetStreamLimits limits() {
+        return new JetStreamLimits(0, 0, api.spec.maxHaAssets(), 0);
+    }
+
+    /** {@code useGroupName}: STATSZ calls the group by its own name where the server does not lead it. */
+    @Nullable
+    MetaClusterInfo metaCluster(RaftMember meta, boolean useGroupName) {
+        if (!api.spec.isClustered()) {
+            return null;
+        }
+        RaftView view = meta.view();
+        boolean isLeader = api.meta.isLeader();
+        String leader = api.infos.clusters().leaderName(view);
+        String peer = view.leader() == RaftView.NO_PEER ? NameHash.of("") : api.directory.id(view.leader());
+        return new MetaClusterInfo(
+                useGroupName && !isLeader ? MetaController.GROUP : api.spec.cluster(),
+                leader,
+                peer,
+                isLeader ? api.infos.clusters().metaReplicas(view) : null,
+                view.clusterSize(),
+                0,
+                0,
+                0,
+                api.meta.snapshots().info(view));
+    }
+
+    private List<AccountDetail> accountDetails(JszOptions options) {
+        boolean accounts = options.accounts() || options.streams() || options.consumers();
+        List<AccountDetail> details = new ArrayList<>();
+        if (!options.account().isEmpty()) {
+            AccountConfig account = api.accounts.get(options.account());
+            if (account != null && account.jetStream()) {
+                details.add(account(account, options));
+            }
+        } else if (accounts) {
+            for (AccountConfig account : api.accounts.values()) {
+                if (account.jetStream()) {
+                    details.add(account(account, options));
+                }
+            }
+            int limit = options.limit() == 0 ? DEFAULT_LIMIT : options.limit();
+            details = Page.at(options.offset(), details.size(), limit).slice(details);
+        }
+        return List.copyOf(details);
+    }
+
+    AccountDetail account(AccountConfig account, JszOptions options) {
+        JetStreamUsage used = new JetStreamUsage(
+                usage.accountBytes(account.name(), Storage.MEMORY),
+                usage.accountBytes(account.name(), Storage.FILE),
+                account.limits().maxMemory(),
+                account.limits().maxStorage(),
+                0,
+                0,
+                usage.apiStats(account.name(), 0));
+        boolean streams = options.streams() || options.consumers();
+        return new AccountDetail(account.name(), account.name(), used, streams ? streams(account, options) : null);
+    }
+
+    private List<StreamDetail> streams(AccountConfig account, JszOptions options) {
+        List<StreamDetail> details = new ArrayList<>();
+        for (HostedStream hosted : api.streamManager.streams()) {
+            boolean included = !options.streamLeaderOnly() || hosted.node.isLeader();
+            if (included && hosted.assignment.account().equals(account.name())) {
+                details.add(stream(hosted, options));
+            }
+        }
+        return List.copyOf(details);
+    }
+
+    private StreamDetail stream(HostedStream hosted, JszOptions options) {
+        StreamAssignment assignment = hosted.assignment;
+        boolean isClustered = api.spec.isClustered();
+        boolean raft = options.raft() && isClustered;
+        List<ConsumerInfo> consumers = new ArrayList<>();
+        List<ConsumerRaftGroup> groups = new ArrayList<>();
+        for (HostedConsumer consumer : hosted.consumers.values()) {
+            ConsumerInfo info = api.infos.consumer(consumer, false);
+            consumers.add(options.config() ? info : info.withConfig(ConsumerConfig.NONE));
+            groups.add(raftGroup(consumer.assignment));
+        }
+        return new StreamDetail(
+                assignment.name(),
+                assignment.created(),
+                isClustered ? api.infos.cluster(hosted) : api.infos.clusters().withSelfAsLeader(),
+                options.config() ? assignment.config() : null,
+                hosted.node.state(false, "").withConsumerCount(consumers.size()),
+                options.consumers() ? List.copyOf(consumers) : null,
+                SourceManager.mirrorInfo(hosted),
+                SourceManager.sourceInfos(hosted),
+                raft ? assignment.group().name() : "",
+                raft && options.consumers() ? List.copyOf(groups) : List.of());
+    }
+
+    private static ConsumerRaftGroup raftGroup(ConsumerAssignment consumer) {
+        return new ConsumerRaftGroup(consumer.name(), consumer.group().name());
+    }
+
+    // ---- STATSZ
+
+    /** The server's statistics; sizes of the process are those of a small real one. */
+    public ServerStats stats() {
+        RaftMember meta = api.meta.memberOrNull();
+        ServerSockets sockets = api.runtime.sockets();
+        DataStats sent = VarzHandler.sent(sockets);
+        DataStats received = VarzHandler.received(sockets);
+        return new ServerStats(
+                api.spec.started(),
+                VarzHandler.MEMORY,
+                VarzHandler.CORES,
+                0,
+                sockets.clients().size(),
+                sockets.totalConnections(),
+                activeAccounts(),
+                new SubscriptionCounter(api).total(),
+                sent,
+                sent,
+                received,
+                received,
+                0,
+                routes(),
+                gateways(),
+                api.nodes.activeServerCount(),
+                meta == null ? null : config(false),
+                meta == null ? null : usage(),
+                meta == null ? null : metaCluster(meta, true),
+                limits());
+    }
+
+    /** The system account and those that have something here. */
+    private int activeAccounts() {
+        Set<String> accounts = new HashSet<>();
+        for (HostedStream hosted : api.streamManager.streams()) {
+            accounts.add(hosted.assignment.account());
+        }
+        return 1 + accounts.size();
+    }
+
+    /** A pool of three and one of the system account's own (NATS default). */
+    private static final int CONNECTIONS_PER_ROUTE = 4;
+
+    private List<RouteStat> routes() {
+        List<RouteStat> routes = new ArrayList<>();
+        for (int peer = 0; peer < api.directory.size(); peer++) {
+            NodeInfo node = api.nodes.get(peer);
+            if (node == null || !api.nodes.isConnected(peer) || peer == api.spec.index()) {
+                continue;
+            }
+            if (node.cluster().equals(api.spec.cluster())) {
+                for (int i = 0; i < CONNECTIONS_PER_ROUTE; i++) {
+                    routes.add(new RouteStat(routes.size() + 1, node.name(), DataStats.NONE, DataStats.NONE, 0));
+                }
+            }
+        }
+        return List.copyOf(routes);
+    }
+
+    private List<GatewayStat> gateways() {
+        GatewaySelector gatewaySelector = new GatewaySelector(api);
+        List<String> inbound = gatewaySelector.inboundClusters();
+        List<GatewayStat> gateways = new ArrayList<>();
+        for (String cluster : gatewaySelector.outboundClusters()) {
+            gateways.add(new GatewayStat(
+                    gateways.size() + 1,
+                    cluster,
+                    DataStats.NONE,
+                    DataStats.NONE,
+                    Collections.frequency(inbound, cluster)));
+        }
+        return List.copyOf(gateways);
+    }
+
+    // ---- accounts
+
+    /** What {@code $JS.API.INFO} tells about an account. */
+    public AccountInfo accountInfo(String account) {
+        AccountConfig spec = api.accounts.get(account);
+        AccountLimits limits = spec == null ? AccountLimits.UNLIMITED : spec.limits();
+        int consumers = 0;
+        Map<Storage, Long> reserved = new EnumMap<>(Storage.class);
+        List<StreamAssignment> streams = api.meta.state().streams(account);
+        for (StreamAssignment stream : streams) {
+            consumers += api.meta.state().consumers(account, stream.name()).size();
+            if (!api.spec.isClustered()) {
+                consumers += api.streamManager.sources().directConsumerCount(account, stream.name());
+            }
+            reserved.merge(
+                    stream.config().storage(), Math.max(0, stream.config().maxBytes()), Long::sum);
+        }
+        ApiStats stats = usage.apiStats(account, api.spec.release().apiLevel);
+        return new AccountInfo(
+                usage.accountBytes(account, Storage.MEMORY),
+                usage.accountBytes(account, Storage.FILE),
+                reserved.getOrDefault(Storage.MEMORY, 0L),
+                reserved.getOrDefault(Storage.FILE, 0L),
+                streams.size(),
+                consumers,
+                limits,
+                api.spec.domain(),
+                stats);
+    }
+}

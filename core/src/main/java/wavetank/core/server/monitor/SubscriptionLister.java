@@ -1,0 +1,106 @@
+package wavetank.core.server.monitor;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import wavetank.core.api.monitor.ConnectionList;
+import wavetank.core.api.subject.Subjects;
+import wavetank.core.server.env.ServerSockets;
+import wavetank.core.server.handler.ApiContext;
+import wavetank.core.server.handler.ApiDispatcher;
+import wavetank.core.server.replica.HostedConsumer;
+import wavetank.core.server.replica.HostedStream;
+
+/**
+ * The subscriptions that SUBSZ lists: those of clients, and what the server itself listens to for them. What RAFT nodes and servers say to each other needs none here;
+ * it is counted ({@link SubscriptionCounter}), not listed.
+ */
+final class SubscriptionLister {
+    private final ApiContext api;
+    private final String testSubject;
+    private final List<ConnectionList.Subscription> result = new ArrayList<>();
+
+    /** The number of the server's own connection within an account. */
+    private long internalClientId;
+
+    /** {@code testSubject}: a subject that they must match; empty: all. */
+    private SubscriptionLister(ApiContext api, String testSubject) {
+        this.api = api;
+        this.testSubject = testSubject;
+    }
+
+    static List<ConnectionList.Subscription> list(ApiContext api, Iterable<String> accounts, String testSubject) {
+        SubscriptionLister lister = new SubscriptionLister(api, testSubject);
+        for (String account : accounts) {
+            lister.internalClientId++;
+            lister.addServices(account);
+            lister.addStreams(account);
+            lister.addClients(account);
+        }
+        return lister.result;
+    }
+
+    private void addServices(String account) {
+        List<String> subjects = new ArrayList<>();
+        if (account.equals(ApiContext.SYSTEM_ACCOUNT)) {
+            for (String service : ApiDispatcher.SERVICES) {
+                subjects.add(ApiDispatcher.SERVER_PREFIX + "PING." + service);
+                subjects.add(ApiDispatcher.SERVER_PREFIX + api.spec.id() + "." + service);
+            }
+            subjects.add("$JS.API.>");
+        } else {
+            AccountzHandler.imports(account).forEach(serviceImport -> subjects.add(serviceImport.localSubject()));
+            Collections.rotate(subjects, 2); // a real server begins with the last two, those of connections
+        }
+        addInternal(account, subjects);
+    }
+
+    private void addStreams(String account) {
+        for (HostedStream stream : api.streamManager.streams()) {
+            if (!stream.assignment.account().equals(account)) {
+                continue;
+            }
+            if (stream.node.isLeader()) {
+                addInternal(account, stream.assignment.config().subjects());
+            }
+            for (HostedConsumer consumer : stream.consumers.values()) {
+                if (consumer.node.isLeader()) {
+                    String name = stream.assignment.name() + "." + consumer.assignment.name();
+                    addInternal(
+                            account, List.of("$JS.ACK." + name + ".*.*.*.*.*", "$JS.API.CONSUMER.MSG.NEXT." + name));
+                }
+            }
+        }
+    }
+
+    private void addInternal(String account, List<String> subjects) {
+        for (int i = 0; i < subjects.size(); i++) {
+            add(
+                    account,
+                    new ServerSockets.Subscription(subjects.get(i), "", Integer.toString(i + 1), 0, 0),
+                    internalClientId);
+        }
+    }
+
+    private void addClients(String account) {
+        for (ServerSockets.Client client : api.runtime.sockets().clients()) {
+            if (client.account().equals(account)) {
+                client.subscriptions().forEach(subscription -> add(account, subscription, client.id()));
+            }
+        }
+    }
+
+    private void add(String account, ServerSockets.Subscription subscription, long connection) {
+        if (testSubject.isEmpty() || Subjects.matches(subscription.subject(), testSubject)) {
+            result.add(new ConnectionList.Subscription(
+                    account,
+                    account,
+                    subscription.subject(),
+                    subscription.queue(),
+                    subscription.sid(),
+                    subscription.msgs(),
+                    subscription.max(),
+                    connection));
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package wavetank.core.server.monitor;
+
+import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import wavetank.core.api.monitor.DataStats;
+import wavetank.core.api.monitor.ServerVariables;
+import wavetank.core.kernel.Micros;
+import wavetank.core.kernel.NameHash;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.server.env.ServerSockets;
+import wavetank.core.server.env.ServerSpec;
+import wavetank.core.server.handler.ApiContext;
+
+/** VARZ. What no simulation can know (memory, processor, versions of the build) is that of a small real server at rest. */
+final class VarzHandler {
+    static final long MEMORY = 20 << 20;
+    static final int CORES = 2;
+    static final int ROUTE_POOL_SIZE = 3;
+
+    /** The pool's connections, and the one that the system account has for itself. */
+    private static final int CONNECTIONS_PER_ROUTE = ROUTE_POOL_SIZE + 1;
+
+    private static final String GO_VERSION = "go1.26.8";
+    private static final int PROTOCOL = 1;
+    private static final double TIMEOUT_SECONDS = 2;
+
+    /** NATS's own; the simulator has no option for them. */
+    private static final ServerVariables.Limits LIMITS = new ServerVariables.Limits(
+            65_536,
+            120 * Micros.SECOND * NANOS_PER_MICRO,
+            2,
+            TIMEOUT_SECONDS,
+            4_096,
+            1 << 20,
+            64 << 20,
+            TIMEOUT_SECONDS,
+            10 * Micros.SECOND * NANOS_PER_MICRO);
+
+    private final ApiContext api;
+    private final ServerReporter reporter;
+    private final AddressResolver addresses;
+
+    VarzHandler(ApiContext api, ServerReporter reporter) {
+        this.api = api;
+        this.reporter = reporter;
+        this.addresses = new AddressResolver(api);
+    }
+
+    ServerVariables variables() {
+        ServerSpec spec = api.spec;
+        RaftMember meta = api.meta.memberOrNull();
+        Instant now = api.env.clock().at(api.env.now());
+        return new ServerVariables(
+                spec.id(),
+                spec.name(),
+                spec.release().toString(),
+                PROTOCOL,
+                "",
+                GO_VERSION,
+                spec.host(),
+                AddressResolver.CLIENT_PORT,
+                true,
+                addresses.clientUrls(),
+                LIMITS,
+                new ServerVariables.Http(spec.host(), AddressResolver.MONITOR_PORT, Collections.emptySortedMap()),
+                cluster(),
+                gateway(),
+                meta == null ? null : reporter.config(true),
+                meta == null ? null : reporter.usage(),
+                meta == null ? null : reporter.metaCluster(meta, false),
+                meta == null ? null : reporter.limits(),
+                spec.started(),
+                now,
+                Duration.between(spec.started(), now).toNanos(),
+                new ServerVariables.ProcessStats(MEMORY, CORES, CORES, 0),
+                counters(),
+                spec.started(),
+                "sha256:" + NameHash.digest(spec.toString()),
+                spec.tags(),
+                ApiContext.SYSTEM_ACCOUNT);
+    }
+
+    private ServerVariables.Cluster cluster() {
+        if (!api.spec.isClustered()) {
+            return ServerVariables.Cluster.NONE;
+        }
+        String cluster = api.spec.cluster();
+        return new ServerVariables.Cluster(
+                cluster,
+                api.spec.host(),
+                AddressResolver.CLUSTER_PORT,
+                TIMEOUT_SECONDS,
+                addresses.clusterUrls(cluster, AddressResolver.CLUSTER_PORT),
+                TIMEOUT_SECONDS,
+                ROUTE_POOL_SIZE);
+    }
+
+    /** Like a configuration that names every cluster, its own too, as the usual ones do. */
+    private ServerVariables.Gateway gateway() {
+        List<ServerVariables.RemoteGateway> gateways = new ArrayList<>();
+        for (String cluster : addresses.clusters()) {
+            List<String> urls = addresses.clusterUrls(cluster, AddressResolver.GATEWAY_PORT);
+            gateways.add(new ServerVariables.RemoteGateway(cluster, 0, urls));
+        }
+        return gateways.size() < 2
+                ? ServerVariables.Gateway.NONE
+                : new ServerVariables.Gateway(
+                        api.spec.cluster(),
+                        api.spec.host(),
+                        AddressResolver.GATEWAY_PORT,
+                        TIMEOUT_SECONDS,
+                        TIMEOUT_SECONDS,
+                        List.copyOf(gateways));
+    }
+
+    private ServerVariables.Counters counters() {
+        ServerSockets sockets = api.runtime.sockets();
+        int remotes = 0;
+        for (ServerSockets.Peer peer : sockets.peers()) {
+            remotes += addresses.clusterOf(peer.index()).equals(api.spec.cluster()) ? 1 : 0;
+        }
+        DataStats in = received(sockets);
+        DataStats out = sent(sockets);
+        return new ServerVariables.Counters(
+                sockets.clients().size(),
+                sockets.totalConnections(),
+                remotes * CONNECTIONS_PER_ROUTE,
+                remotes,
+                in,
+                in,
+                out,
+                out,
+                0,
+                new SubscriptionCounter(api).total());
+    }
+
+    /** From clients. What servers tell each other is not counted. */
+    static DataStats received(ServerSockets sockets) {
+        DataStats sum = sockets.closedClientsIn();
+        for (ServerSockets.Client client : sockets.clients()) {
+            sum = sum.plus(client.in());
+        }
+        return sum;
+    }
+
+    /** To clients. */
+    static DataStats sent(ServerSockets sockets) {
+        DataStats sum = sockets.closedClientsOut();
+        for (ServerSockets.Client client : sockets.clients()) {
+            sum = sum.plus(client.out());
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,217 @@
+package wavetank.core.server.replica;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ServerContext;
+import wavetank.core.api.common.ClientInfo;
+import wavetank.core.api.common.ClusterInfo;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.consumer.SequenceInfo;
+import wavetank.core.api.stream.StreamAlternate;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.core.api.stream.StreamState;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.server.env.ClusterInfoFactory;
+import wavetank.core.server.env.ServerRelease;
+
+/** The infos of what a server hosts. */
+public final class AssetInfoFactory {
+    private static final String VERSION_KEY = "_nats.ver";
+    private static final String LEVEL_KEY = "_nats.level";
+
+    private final ServerRelease release;
+    private final ServerContext env;
+    private final MetaState meta;
+    private final ClusterInfoFactory clusters;
+
+    public AssetInfoFactory(ServerRelease release, ServerContext env, MetaState meta, ClusterInfoFactory clusters) {
+        this.release = release;
+        this.env = env;
+        this.meta = meta;
+        this.clusters = clusters;
+    }
+
+    public ClusterInfoFactory clusters() {
+        return clusters;
+    }
+
+    /** As lists have it: without the metadata that only direct answers carry, version and level of the answering server. */
+    public StreamInfo forList(HostedStream hosted) {
+        return stream(hosted, false, state(hosted, false, ""));
+    }
+
+    /** To who has made or changed it: of its consumers those count that are here, too. */
+    StreamInfo forCreateOrUpdate(HostedStream hosted) {
+        return stream(hosted, true, hosted.node.state(false, "").withConsumerCount(hosted.consumers.size()));
+    }
+
+    /** To who has sent its backup: nothing of the cluster, and of consumers those that came with it. */
+    StreamInfo forRestore(HostedStream hosted, int consumers) {
+        return new StreamInfo(
+                withServerMetadata(hosted.assignment.config()),
+                hosted.created(),
+                hosted.node.state(false, "").withConsumerCount(consumers),
+                "",
+                null,
+                null,
+                List.of(),
+                List.of(),
+                env.clock().at(env.now()));
+    }
+
+    /** What a backup is told to hold. */
+    public StreamState backupState(HostedStream hosted) {
+        return state(hosted, false, "");
+    }
+
+    private StreamState state(HostedStream hosted, boolean withDeleted, String subjectsFilter) {
+        StreamAssignment stream = hosted.assignment;
+        return hosted.node
+                .state(withDeleted, subjectsFilter)
+                .withConsumerCount(
+                        meta.consumers(stream.account(), stream.name()).size());
+    }
+
+    private StreamInfo stream(HostedStream hosted, boolean includeServerMetadata, StreamState state) {
+        StreamAssignment assignment = hosted.assignment;
+        return new StreamInfo(
+                includeServerMetadata ? withServerMetadata(assignment.config()) : assignment.config(),
+                hosted.created(),
+                state,
+                "",
+                cluster(hosted),
+                SourceManager.mirrorInfo(hosted),
+                SourceManager.sourceInfos(hosted),
+                List.of(),
+                env.clock().at(env.now()));
+    }
+
+    /** What {@code STREAM.INFO} tells: only there does a server without a cluster call itself the leader. */
+    public StreamInfo forInfoRequest(HostedStream hosted, ApiRequest.StreamDetails details, ClientInfo client) {
+        StreamInfo info = stream(hosted, true, state(hosted, details.deletedDetails(), details.subjectsFilter()));
+        ClusterInfo cluster = info.cluster();
+        return info.with(
+                cluster == null ? clusters.withSelfAsLeader() : cluster, alternates(hosted.assignment, client));
+    }
+
+    /** The stream and its mirrors, those in the client's cluster first; none if it has no mirrors. */
+    private List<StreamAlternate> alternates(StreamAssignment stream, ClientInfo client) {
+        List<StreamAssignment> all = meta.mirrorsOf(stream.account(), stream.name());
+        if (all.isEmpty()) {
+            return List.of();
+        }
+        all.add(stream);
+        all.sort(Comparator.comparing(StreamAssignment::name));
+        List<StreamAlternate> local = new ArrayList<>();
+        List<StreamAlternate> remote = new ArrayList<>();
+        for (StreamAssignment candidate : all) {
+            String cluster = candidate.group().cluster();
+            (cluster.equals(client.cluster()) ? local : remote).add(new StreamAlternate(candidate.name(), "", cluster));
+        }
+        local.addAll(remote);
+        return List.copyOf(local);
+    }
+
+    public @Nullable ClusterInfo cluster(HostedStream hosted) {
+        RaftMember member = hosted.node.memberOrNull();
+        return member == null
+                ? clusters.forUnreplicated()
+                : clusters.forReplicated(member, hosted.assignment.group(), hosted.node::catchupLag);
+    }
+
+    public ConsumerInfo consumer(HostedConsumer hosted, boolean includeServerMetadata) {
+        ConsumerConfig config = hosted.assignment.config();
+        return hosted.node.info(cluster(hosted), includeServerMetadata ? withServerMetadata(config) : config);
+    }
+
+    /** As it was when its leader began, before anything was given out. */
+    ConsumerInfo newConsumer(HostedConsumer hosted) {
+        return hosted.node.initialInfo(cluster(hosted), withServerMetadata(hosted.assignment.config()));
+    }
+
+    private @Nullable ClusterInfo cluster(HostedConsumer hosted) {
+        RaftMember member = hosted.node.memberOrNull();
+        return member == null
+                ? clusters.forUnreplicated()
+                : clusters.forReplicated(member, hosted.assignment.group(), peer -> 0);
+    }
+
+    /** What is known of a stream none of whose servers is online. */
+    public StreamInfo offlineStream(StreamAssignment assignment) {
+        return new StreamInfo(
+                assignment.config(),
+                assignment.created(),
+                StreamState.EMPTY,
+                "",
+                clusters.forOffline(assignment.group()),
+                null,
+                List.of(),
+                List.of(),
+                env.clock().at(env.now()));
+    }
+
+    /** What is known of a consumer none of whose servers is online. It has no name but in its configuration, and so stands first in lists. */
+    public ConsumerInfo offlineConsumer(ConsumerAssignment assignment) {
+        return emptyConsumerInfo("", "", assignment, assignment.config(), clusters.forOffline(assignment.group()));
+    }
+
+    /** What is known of a consumer that no server could make. */
+    public ConsumerInfo failedConsumer(ConsumerAssignment assignment) {
+        return emptyConsumerInfo(
+                assignment.stream(), assignment.name(), assignment, withServerMetadata(assignment.config()), null);
+    }
+
+    private ConsumerInfo emptyConsumerInfo(
+            String stream,
+            String name,
+            ConsumerAssignment assignment,
+            ConsumerConfig config,
+            @Nullable ClusterInfo cluster) {
+        return new ConsumerInfo(
+                stream,
+                name,
+                assignment.created(),
+                config,
+                SequenceInfo.NONE,
+                SequenceInfo.NONE,
+                0,
+                0,
+                0,
+                0,
+                cluster,
+                false,
+                false,
+                0,
+                ConsumerInfo.Pinned.NONE,
+                env.clock().at(env.now()));
+    }
+
+    private StreamConfig withServerMetadata(StreamConfig config) {
+        StreamConfig.Builder builder = config.toBuilder();
+        builder.metadata = withServerMetadata(config.metadata());
+        return builder.build();
+    }
+
+    private ConsumerConfig withServerMetadata(ConsumerConfig config) {
+        ConsumerConfig.Builder builder = config.toBuilder();
+        builder.metadata = withServerMetadata(config.metadata());
+        return builder.build();
+    }
+
+    private SortedMap<String, String> withServerMetadata(SortedMap<String, String> metadata) {
+        SortedMap<String, String> extended = new TreeMap<>(metadata);
+        extended.put(VERSION_KEY, release.toString());
+        extended.put(LEVEL_KEY, Integer.toString(release.apiLevel));
+        return extended;
+    }
+}

@@ -1,0 +1,374 @@
+package wavetank.core.server.replica;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.Advisory;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.ServerContext;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.consumer.Acknowledgment;
+import wavetank.core.consumer.ConsumerListener;
+import wavetank.core.consumer.ConsumerNode;
+import wavetank.core.consumer.ConsumerOp;
+import wavetank.core.consumer.ConsumerSnapshot;
+import wavetank.core.consumer.ConsumerState;
+import wavetank.core.kernel.Micros;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.ConsumerPlanner;
+import wavetank.core.meta.GroupAssignment;
+import wavetank.core.raft.LogLevel;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.meta.MetaController;
+import wavetank.core.source.SourceOutbox;
+
+/**
+ * The consumers of the streams that one server holds: makes, changes and removes them as the meta group says, and tells what happens in them (NATS {@code
+ * processClusterCreateConsumer}, {@code processConsumerLeaderChange}; section 13.3 of the spec).
+ */
+public final class ConsumerManager implements ConsumerListener {
+    /** What clients that wait for messages of a consumer are told when it is deleted. */
+    public static final String CONSUMER_DELETED = "Consumer Deleted";
+
+    private final StreamManager.ReplicaHost server;
+    private final StreamManager streamManager;
+    private final MigrationDriver migration;
+    private final QuorumLossReporter quorumReporter;
+    private final RetentionEnforcer retention;
+    private @Nullable InactiveConsumerReaper inactiveReaper;
+
+    ConsumerManager(
+            StreamManager.ReplicaHost server,
+            StreamManager streamManager,
+            MigrationDriver migration,
+            QuorumLossReporter quorumReporter,
+            RetentionEnforcer retention) {
+        this.server = server;
+        this.streamManager = streamManager;
+        this.migration = migration;
+        this.quorumReporter = quorumReporter;
+        this.retention = retention;
+    }
+
+    /** Where entries go that a leader here wants in the meta group. */
+    void connect(MetaController meta) {
+        inactiveReaper = new InactiveConsumerReaper(server.env(), server.world(), streamManager, meta);
+    }
+
+    /** The meta group assigns a consumer to this server, or says again what it is. */
+    public void assign(ConsumerAssignment assignment, boolean recovering) {
+        HostedStream stream = streamManager.stream(assignment.account(), assignment.stream());
+        if (stream == null) {
+            return;
+        }
+        HostedConsumer hosted = stream.consumers.get(assignment.name());
+        if (hosted != null) {
+            update(stream, hosted, assignment, recovering);
+            return;
+        }
+        ApiError creationError = assignment.creationError();
+        if (creationError == null) {
+            create(stream, assignment, recovering);
+        } else {
+            logCreationFailure(assignment, creationError);
+        }
+    }
+
+    private void logCreationFailure(ConsumerAssignment assignment, ApiError creationError) {
+        server.world()
+                .log(
+                        LogLevel.WARN,
+                        "Consumer create failed for '" + assignment.account() + " > " + assignment.stream() + " > "
+                                + assignment.name() + "': " + creationError);
+    }
+
+    private void create(HostedStream stream, ConsumerAssignment assignment, boolean recovering) {
+        ConsumerState state = stream.files.open(assignment);
+        if (!recovering && assignment.state() instanceof ConsumerSnapshot initialState) {
+            state.restore(initialState);
+        }
+        SourceOutbox feed =
+                assignment.config().sourcing() ? streamManager.sources().newOutbox(assignment) : null;
+        ServerContext env = server.env();
+        ConsumerNode node = new ConsumerNode(
+                feed == null ? env : new ServerContext(env.server(), env.scheduler(), env.clock(), env.random(), feed),
+                assignment.account(),
+                assignment.stream(),
+                assignment.name(),
+                assignment.config(),
+                assignment.created(),
+                stream.files.store(),
+                state,
+                this);
+        HostedConsumer hosted = new HostedConsumer(assignment, node, feed, recovering);
+        stream.consumers.put(assignment.name(), hosted);
+        if (assignment.group().isReplicated()) {
+            node.attach(streamManager.startMember(assignment.group(), recovering, node));
+            hosted.sendStateWhenLeader =
+                    assignment.group().bootstrapPeer() == server.env().server();
+        } else {
+            if (ConsumerPlanner.replicas(assignment.config(), stream.assignment.config()) > 1) {
+                node.forceStartAtFirstSeq();
+            }
+            streamManager.whenMetaCurrent(() -> leadUnreplicated(hosted));
+        }
+    }
+
+    private void leadUnreplicated(HostedConsumer hosted) {
+        ConsumerAssignment assignment = hosted.assignment;
+        if (streamManager.consumer(assignment.account(), assignment.stream(), assignment.name()) == hosted
+                && !assignment.group().isReplicated()) {
+            hosted.node.leadUnreplicated();
+        }
+    }
+
+    private void update(HostedStream stream, HostedConsumer hosted, ConsumerAssignment next, boolean recovering) {
+        GroupAssignment before = hosted.assignment.group();
+        GroupAssignment after = next.group();
+        hosted.assignment = next;
+        hosted.announced = !isAnnouncedAgain(before, after) && (hosted.announced || hosted.responded);
+        hosted.responded = recovering || next.reply().isNone() || (hosted.responded && !hosted.node.isLeader());
+        stream.files.open(next);
+        if (hosted.node.update(next.config())) {
+            retention.onInterestLost(stream);
+        }
+        RaftMember member = hosted.node.memberOrNull();
+        boolean wasUnreplicated = member == null;
+        if (member != null && !before.name().equals(after.name())) {
+            member.delete();
+            member = null;
+        }
+        if (!after.isReplicated()) {
+            if (member != null) {
+                member.delete();
+            }
+            if (!wasUnreplicated) {
+                hosted.node.leadUnreplicated();
+            }
+        } else if (member == null) {
+            hosted.sendStateWhenLeader = true;
+            hosted.node.attach(streamManager.startMember(after, recovering, hosted.node));
+        } else {
+            if (member.view().desiredPeers() != after.peerSet()) {
+                member.updateKnownPeers(after.peerSet());
+                member.proposeKnownPeers(after.peerSet());
+            }
+            if (after.peers().size() > before.peers().size() && hosted.node.isLeader()) {
+                hosted.node.sendSnapshot();
+            }
+        }
+        if (hosted.node.isLeader()) {
+            respond(hosted);
+            migration.schedule(hosted);
+            streamManager.sources().announce(hosted);
+        }
+    }
+
+    /** In a cluster, a consumer of one replica is told of as if it were new whenever it changes (NATS {@code clearResponded}). */
+    private boolean isAnnouncedAgain(GroupAssignment before, GroupAssignment after) {
+        return server.isClustered() && !before.isReplicated() && !after.isReplicated();
+    }
+
+    private void respond(HostedConsumer hosted) {
+        Inbox reply = hosted.assignment.reply();
+        if (!hosted.responded && !reply.isNone()) {
+            streamManager.afterLeaderStartup(() -> {
+                server.respond(
+                        hosted.assignment.account(),
+                        reply,
+                        new ApiResponse.Consumer(
+                                "consumer_create_response", server.infos().newConsumer(hosted)));
+                if (!hosted.announced) {
+                    hosted.announced = true;
+                    publishAdvisory(hosted, Advisory.ActionType.CREATE);
+                    hosted.node.notifyIfPaused();
+                }
+            });
+        } else {
+            hosted.node.clearInitialInfo();
+            if (!hosted.responded && hosted.assignment.state() != null) {
+                publishAdvisory(hosted, Advisory.ActionType.CREATE);
+            }
+        }
+        hosted.responded = true;
+    }
+
+    /** The consumer is no more. {@code status}: what its waiting clients are told, or empty. */
+    public void delete(String account, String stream, String consumer, String status) {
+        HostedStream hosted = streamManager.stream(account, stream);
+        HostedConsumer found = hosted == null ? null : hosted.consumers.get(consumer);
+        if (hosted != null && found != null) {
+            remove(hosted, found, RaftView.NO_PEER, status);
+            retention.onInterestLost(hosted);
+        } else if (hosted != null && hosted.files.remove(consumer)) {
+            retention.onInterestLost(hosted);
+        }
+    }
+
+    /** The consumer lives on other servers; {@code preferred}: who shall lead it instead. */
+    public void release(String account, String stream, String consumer, int preferred) {
+        HostedStream hosted = streamManager.stream(account, stream);
+        HostedConsumer found = hosted == null ? null : hosted.consumers.get(consumer);
+        if (hosted != null && found != null) {
+            remove(hosted, found, preferred, "");
+        }
+    }
+
+    /** {@code preferred}: who shall lead it elsewhere; {@code status} not empty: it is deleted, and waiting clients are told so. */
+    void remove(HostedStream stream, HostedConsumer consumer, int preferred, String status) {
+        String name = consumer.assignment.name();
+        if (!status.isEmpty() && consumer.node.isLeader()) {
+            publishAdvisory(consumer, Advisory.ActionType.DELETE);
+        }
+        stream.consumers.remove(name);
+        consumer.node.stop(status);
+        streamManager.leaveGroup(consumer.node.memberOrNull(), preferred);
+        stream.files.remove(name);
+    }
+
+    private void publishAdvisory(HostedConsumer hosted, Advisory.ActionType action) {
+        server.advisories()
+                .consumerAction(
+                        hosted.assignment.account(), hosted.assignment.stream(), hosted.assignment.name(), action);
+    }
+
+    // ---- what the replicas tell
+
+    @Override
+    public void onLeaderChanged(ConsumerNode node, boolean leader) {
+        HostedConsumer hosted = streamManager.consumer(node.account(), node.stream(), node.name());
+        if (hosted == null) {
+            return;
+        }
+        RaftMember member = node.memberOrNull();
+        if (!leader) {
+            if (member != null && member.view().leader() != RaftView.NO_PEER) {
+                hosted.responded = true;
+            }
+            quorumReporter.check(
+                    member,
+                    "consumer '" + node.account() + " > " + node.stream() + " > " + node.name()
+                            + "' has NO quorum, stalled.",
+                    () -> server.advisories()
+                            .consumerQuorumLost(
+                                    node.account(), node.stream(), node.name(), () -> streamManager.members(member)));
+            return;
+        }
+        if (member != null || hosted.assignment.config().isDurable()) {
+            server.world()
+                    .log(
+                            LogLevel.INFO,
+                            "JetStream cluster new consumer leader for '" + node.account() + " > " + node.stream()
+                                    + " > " + node.name() + "'");
+        }
+        if (member != null) {
+            server.advisories()
+                    .consumerLeaderElected(
+                            node.account(), node.stream(), node.name(), () -> streamManager.members(member));
+        }
+        if (hosted.sendStateWhenLeader && member != null) {
+            hosted.sendStateWhenLeader = false;
+            node.sendSnapshot();
+        }
+        respond(hosted);
+        migration.schedule(hosted);
+        streamManager.sources().announce(hosted);
+    }
+
+    @Override
+    public void onAcknowledged(ConsumerNode node, long streamSeq) {
+        HostedStream hosted = streamManager.stream(node.account(), node.stream());
+        if (hosted != null) {
+            retention.onAcknowledged(hosted, streamSeq);
+        }
+    }
+
+    @Override
+    public void onInactive(ConsumerNode node) {
+        HostedConsumer hosted = streamManager.consumer(node.account(), node.stream(), node.name());
+        InactiveConsumerReaper reaper = inactiveReaper;
+        if (hosted != null && reaper != null) {
+            reaper.remove(hosted);
+        }
+    }
+
+    @Override
+    public void onMaxDeliveriesExceeded(ConsumerNode node, long streamSeq, int deliveries) {
+        publishAdvisory(node, new Advisory.MaxDeliver(node.stream(), node.name(), streamSeq, deliveries, ""));
+    }
+
+    @Override
+    public void onNak(ConsumerNode node, Acknowledgment ack) {
+        publishAdvisory(
+                node,
+                new Advisory.Nak(node.stream(), node.name(), ack.consumerSeq(), ack.streamSeq(), ack.deliveries(), ""));
+    }
+
+    @Override
+    public void onTerminated(ConsumerNode node, Acknowledgment ack) {
+        publishAdvisory(
+                node,
+                new Advisory.Terminated(
+                        node.stream(),
+                        node.name(),
+                        ack.consumerSeq(),
+                        ack.streamSeq(),
+                        ack.deliveries(),
+                        ack.reason(),
+                        ""));
+    }
+
+    @Override
+    public void onAckSampled(ConsumerNode node, Acknowledgment ack, long micros) {
+        publishAdvisory(
+                node,
+                new Advisory.ConsumerAck(
+                        node.stream(),
+                        node.name(),
+                        ack.consumerSeq(),
+                        ack.streamSeq(),
+                        micros * Micros.NANOS_PER_MICRO,
+                        ack.deliveries(),
+                        ""));
+    }
+
+    @Override
+    public void onPauseChanged(ConsumerNode node, boolean paused, Instant until) {
+        publishAdvisory(node, new Advisory.ConsumerPause(node.stream(), node.name(), paused, until, ""));
+    }
+
+    @Override
+    public void onPinned(ConsumerNode node, String group, String client) {
+        publishAdvisory(
+                node, new Advisory.ConsumerPinned(node.account(), node.stream(), node.name(), group, client, ""));
+    }
+
+    @Override
+    public void onUnpinned(ConsumerNode node, String group, String reason) {
+        publishAdvisory(
+                node, new Advisory.ConsumerUnpinned(node.account(), node.stream(), node.name(), group, reason, ""));
+    }
+
+    private void publishAdvisory(ConsumerNode node, Advisory advisory) {
+        server.advisories().publish(node.account(), advisory);
+    }
+
+    @Override
+    public void onReset(ConsumerNode node, ConsumerOp.Reset reset) {
+        HostedConsumer hosted = streamManager.consumer(node.account(), node.stream(), node.name());
+        if (hosted != null && hosted.sourceOutbox != null) {
+            hosted.sourceOutbox.onConsumerReset();
+        }
+        if (hosted != null && !reset.reply().isNone()) {
+            ConsumerInfo info = server.infos().consumer(hosted, true);
+            server.respond(node.account(), reset.reply(), new ApiResponse.ConsumerReset(info, reset.nextSeq()));
+        }
+    }
+
+    @Override
+    public void onClosed(ConsumerNode node) {
+        streamManager.onMemberClosed("");
+    }
+}

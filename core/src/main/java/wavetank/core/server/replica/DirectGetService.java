@@ -1,0 +1,127 @@
+package wavetank.core.server.replica;
+
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.ApiCall;
+import wavetank.core.stream.DirectGetHandler;
+
+/**
+ * Which replicas answer requests for messages themselves: a leader at once, another as soon as it is found to be up to date (NATS {@code
+ * startDirectAccessMonitoring}; section 13.5 of the spec).
+ */
+public final class DirectGetService {
+    private static final long PERIOD = 2 * SECOND;
+    private static final int MIN_APPLIED_PERCENT = 90;
+    private static final int PERCENT = 100;
+
+    private final StreamManager.ReplicaHost server;
+    private final StreamManager streamManager;
+    private long drawCount;
+
+    DirectGetService(StreamManager.ReplicaHost server, StreamManager streamManager) {
+        this.server = server;
+        this.streamManager = streamManager;
+    }
+
+    /** Whether a replica here answers: the stream's own, or one of its mirrors. */
+    public boolean isServed(String account, String stream) {
+        return !servingReplicas(account, stream).isEmpty();
+    }
+
+    /** A mirror answers in its origin's name, in its own only if it says so (NATS {@code subscribeToMirrorDirect}). */
+    private List<HostedStream> servingReplicas(String account, String stream) {
+        List<HostedStream> serving = new ArrayList<>();
+        HostedStream own = streamManager.stream(account, stream);
+        boolean isReady = own != null && (own.node.isLeader() || own.servesDirectGets) && canServeReads(own);
+        if (own != null && isReady && own.assignment.config().allowDirect()) {
+            serving.add(own);
+        }
+        for (HostedStream mirror : streamManager.mirrorsOf(account, stream)) {
+            boolean isCaughtUp = mirror.servesDirectGets || hasCaughtUp(mirror);
+            if (isCaughtUp && mirror.assignment.config().mirrorDirect() && canServeReads(mirror)) {
+                serving.add(mirror);
+            }
+        }
+        return serving;
+    }
+
+    /** In the textbook only leaders do. */
+    private static boolean canServeReads(HostedStream stream) {
+        RaftMember member = stream.node.memberOrNull();
+        return member == null
+                || stream.node.isLeader()
+                || !member.view().profile().confirmsReads();
+    }
+
+    /** The replica leads, or has another leader. */
+    void onLeaderChanged(HostedStream stream, boolean isLeader) {
+        if (isLeader && stream.assignment.config().mirror() == null) {
+            stream.servesDirectGets = true;
+        } else if (!stream.servesDirectGets && !stream.directCheckScheduled) {
+            stream.directCheckScheduled = true;
+            server.env().scheduler().schedule(PERIOD, () -> check(stream));
+        }
+    }
+
+    private void check(HostedStream stream) {
+        stream.directCheckScheduled = false;
+        boolean isHosted = streamManager.stream(stream.assignment.account(), stream.assignment.name()) == stream;
+        if (isHosted && isCurrent(stream, stream.node.memberOrNull())) {
+            stream.servesDirectGets = true;
+        } else if (isHosted) {
+            onLeaderChanged(stream, false);
+        }
+    }
+
+    private boolean isCurrent(HostedStream stream, @Nullable RaftMember member) {
+        if (stream.node.isLeader()) {
+            return stream.assignment.config().mirror() == null || hasCaughtUp(stream);
+        }
+        if (member == null) {
+            return true;
+        }
+        RaftView view = member.view();
+        boolean isCurrent = view.isCurrent(server.env().now()) && !stream.node.isCatchingUp();
+        return isCurrent || view.commit() > 0 && view.applied() * PERCENT >= view.commit() * MIN_APPLIED_PERCENT;
+    }
+
+    /** Whether a mirror that is led here has had all of its origin's messages. */
+    private static boolean hasCaughtUp(HostedStream mirror) {
+        return !mirror.replicators.isEmpty() && mirror.replicators.get(0).hasCaughtUp();
+    }
+
+    /** Answers with messages: the last one of {@code subject}, or what the request says. */
+    public void respond(ApiCall call, String stream, String subject) {
+        List<HostedStream> serving = servingReplicas(call.client().account(), stream);
+        if (serving.isEmpty()) {
+            return;
+        }
+        HostedStream hosted = serving.get(choose(serving.size()));
+        DirectGetHandler get = new DirectGetHandler(
+                hosted.assignment.name(), hosted.node.store(), server.env().clock(), message -> server.env()
+                        .outbox()
+                        .deliver(call.reply(), message));
+        hosted.node.read(() -> {
+            if (subject.isEmpty()) {
+                get.handle(call.request());
+            } else {
+                get.handle(subject, call.request());
+            }
+        });
+    }
+
+    /** Replicas of several streams are one queue group. */
+    private int choose(int size) {
+        return size == 1
+                ? 0
+                : (int) server.env()
+                        .random()
+                        .below(size, RandomStream.QUEUE, server.env().server(), drawCount++, 2);
+    }
+}

@@ -1,0 +1,194 @@
+package wavetank.core.server.replica;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.NameIndex;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamSource;
+import wavetank.core.api.subject.SubjectTree;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.server.env.ServerDisk;
+import wavetank.core.stream.store.StorageUsage;
+
+/** The streams that a server holds replicas of: found by name and by the subjects that they capture, their bytes counted by account. */
+final class ReplicaRegistry {
+    private final SortedMap<String, NameIndex<HostedStream>> accounts = new TreeMap<>();
+
+    private final SortedMap<String, SubjectTree<HostedStream>> subjects = new TreeMap<>();
+
+    /** Mirrors by their origin's key, each by its name. */
+    private final SortedMap<String, SortedMap<String, HostedStream>> mirrors = new TreeMap<>();
+
+    private final SortedMap<String, StorageUsage> memory = new TreeMap<>();
+    private final SortedMap<String, StorageUsage> files = new TreeMap<>();
+
+    /** Bytes that they may grow to, where that is limited, by kind of storage. */
+    private final Map<Storage, Long> reserved = new EnumMap<>(Storage.class);
+
+    private final StorageLimiter resources;
+    private final Runnable reservationChanged;
+
+    ReplicaRegistry(StorageLimiter resources, Runnable reservationChanged) {
+        this.resources = resources;
+        this.reservationChanged = reservationChanged;
+    }
+
+    @Nullable
+    HostedStream get(String account, String stream) {
+        NameIndex<HostedStream> streams = accounts.get(account);
+        return streams == null ? null : streams.get(stream);
+    }
+
+    /** Those that mirror that stream of the same account, by name. */
+    Collection<HostedStream> mirrorsOf(String account, String stream) {
+        SortedMap<String, HostedStream> found = mirrors.get(ServerDisk.key(account, stream));
+        return found == null ? List.of() : found.values();
+    }
+
+    /** All there are now, by account and name. */
+    List<HostedStream> all() {
+        List<HostedStream> all = new ArrayList<>();
+        accounts.values().forEach(streams -> all.addAll(streams.sorted()));
+        return all;
+    }
+
+    void add(HostedStream hosted) {
+        StreamAssignment assignment = hosted.assignment;
+        accounts.computeIfAbsent(assignment.account(), account -> new NameIndex<>())
+                .put(hosted);
+        Storage storage = assignment.config().storage();
+        hosted.node
+                .store()
+                .setUsageTracker(usageByAccount(storage)
+                        .computeIfAbsent(assignment.account(), account -> new StorageUsage(resources.budget(storage))));
+        reserve(assignment.config(), 1);
+        index(hosted);
+    }
+
+    private void reserve(StreamConfig config, int sign) {
+        if (config.maxBytes() > 0) {
+            reserved.merge(config.storage(), sign * config.maxBytes(), Long::sum);
+            reservationChanged.run();
+        }
+    }
+
+    /** Bytes that the streams here may grow to, those without a limit apart. */
+    long reserved(Storage storage) {
+        return reserved.getOrDefault(storage, 0L);
+    }
+
+    /** The meta group says something else of the stream. */
+    void reassign(HostedStream hosted, StreamAssignment next) {
+        StreamConfig old = hosted.assignment.config();
+        boolean sameIndexKeys = next.config().hasSameSubjectsAndMirror(old);
+        if (!sameIndexKeys) {
+            unindex(hosted);
+        }
+        if (old.maxBytes() != next.config().maxBytes()) {
+            reserve(old, -1);
+            reserve(next.config(), 1);
+        }
+        hosted.assignment = next;
+        if (!sameIndexKeys) {
+            index(hosted);
+        }
+    }
+
+    @Nullable
+    HostedStream remove(String account, String stream) {
+        NameIndex<HostedStream> streams = accounts.get(account);
+        HostedStream hosted = streams == null ? null : streams.remove(stream);
+        if (hosted != null) {
+            hosted.node.store().setUsageTracker(null);
+            reserve(hosted.assignment.config(), -1);
+            unindex(hosted);
+        }
+        return hosted;
+    }
+
+    void clear() {
+        all().forEach(hosted -> hosted.node.store().setUsageTracker(null));
+        accounts.clear();
+        subjects.clear();
+        mirrors.clear();
+        reserved.clear();
+    }
+
+    private void index(HostedStream hosted) {
+        SubjectTree<HostedStream> tree =
+                subjects.computeIfAbsent(hosted.assignment.account(), account -> new SubjectTree<>());
+        hosted.assignment.config().subjects().forEach(subject -> tree.add(subject, hosted));
+        StreamSource mirror = hosted.assignment.config().mirror();
+        if (mirror != null && mirror.external() == null) {
+            mirrors.computeIfAbsent(ServerDisk.key(hosted.assignment.account(), mirror.name()), key -> new TreeMap<>())
+                    .put(hosted.assignment.name(), hosted);
+        }
+    }
+
+    private void unindex(HostedStream hosted) {
+        SubjectTree<HostedStream> tree = subjects.get(hosted.assignment.account());
+        if (tree != null) {
+            hosted.assignment.config().subjects().forEach(subject -> tree.remove(subject, hosted));
+        }
+        StreamSource mirror = hosted.assignment.config().mirror();
+        String upstreamKey = mirror == null ? "" : ServerDisk.key(hosted.assignment.account(), mirror.name());
+        SortedMap<String, HostedStream> siblings = mirrors.get(upstreamKey);
+        if (siblings != null) {
+            siblings.remove(hosted.assignment.name());
+            if (siblings.isEmpty()) {
+                mirrors.remove(upstreamKey);
+            }
+        }
+    }
+
+    /** The stream that captures the subject and is led here; the first by name, should there be several. */
+    @Nullable
+    HostedStream findLeader(String account, String subject) {
+        SubjectTree<HostedStream> tree = subjects.get(account);
+        if (tree == null) {
+            return null;
+        }
+        HostedStream[] first = new HostedStream[1];
+        tree.match(subject, hosted -> {
+            if (hosted.node.isLeader() && (first[0] == null || isBefore(hosted, first[0]))) {
+                first[0] = hosted;
+            }
+        });
+        return first[0];
+    }
+
+    /** Whether a stream that is led here has exactly that among its subjects. */
+    boolean hasLiteralInterest(String account, String subject) {
+        SubjectTree<HostedStream> tree = subjects.get(account);
+        boolean[] found = new boolean[1];
+        if (tree != null) {
+            tree.match(
+                    subject,
+                    hosted -> found[0] |= hosted.node.isLeader()
+                            && hosted.assignment.config().subjects().contains(subject));
+        }
+        return found[0];
+    }
+
+    private static boolean isBefore(HostedStream a, HostedStream builder) {
+        return a.assignment.name().compareTo(builder.assignment.name()) < 0;
+    }
+
+    /** Bytes stored here, by account. */
+    SortedMap<String, Long> bytes(Storage storage) {
+        SortedMap<String, Long> bytes = new TreeMap<>();
+        usageByAccount(storage).forEach((account, stored) -> bytes.put(account, stored.totalBytes()));
+        return bytes;
+    }
+
+    private SortedMap<String, StorageUsage> usageByAccount(Storage storage) {
+        return storage == Storage.FILE ? files : memory;
+    }
+}

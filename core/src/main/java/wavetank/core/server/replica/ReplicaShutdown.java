@@ -1,0 +1,84 @@
+package wavetank.core.server.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+
+/** How the replicas of a server end with it, or with its JetStream. */
+public final class ReplicaShutdown {
+    private final StreamManager.ReplicaHost server;
+    private final StreamManager streamManager;
+
+    ReplicaShutdown(StreamManager.ReplicaHost server, StreamManager streamManager) {
+        this.server = server;
+        this.streamManager = streamManager;
+    }
+
+    /** Clients that wait for a consumer which nobody takes over are told that the server stops (NATS {@code signalPullConsumers}). */
+    public void terminatePullRequests() {
+        for (HostedStream stream : streamManager.streams()) {
+            for (HostedConsumer consumer : stream.consumers.values()) {
+                if (consumer.assignment.config().numReplicas() <= 1) {
+                    consumer.node.terminatePullRequests("Server Shutdown", true);
+                }
+            }
+        }
+    }
+
+    /** Every leader here hands over, and no node campaigns any more (graceful stop, lame duck). Returns whether any led. */
+    public boolean transferLeaderships() {
+        boolean anyLeader = false;
+        for (RaftMember member : members()) {
+            anyLeader |= member.view().isLeader();
+            member.stepDown(RaftView.NO_PEER, server.onlineServers());
+            member.setObserver(true);
+        }
+        return anyLeader;
+    }
+
+    /** JetStream is switched off here, and the server runs on: not all leaders get to hand over. What is on disk stays. */
+    public void disable() {
+        for (HostedStream stream : streamManager.streams()) {
+            streamManager.stopIfRaceLost(ShutdownRace.STREAM_SWITCHED_OFF, stream.node.memberOrNull());
+            for (HostedConsumer consumer : stream.consumers.values()) {
+                streamManager.stopIfRaceLost(ShutdownRace.CONSUMER_SWITCHED_OFF, consumer.node.memberOrNull());
+            }
+        }
+        transferLeaderships();
+        stop();
+    }
+
+    /** All nodes stop; what is on disk stays. */
+    public void stop() {
+        for (HostedStream stream : streamManager.streams()) {
+            for (HostedConsumer consumer : stream.consumers.values()) {
+                consumer.node.stop("");
+            }
+            streamManager.sources().stop(stream);
+            stream.node.stop();
+        }
+        for (RaftMember member : members()) {
+            member.stop();
+        }
+        streamManager.clear();
+    }
+
+    private List<RaftMember> members() {
+        List<RaftMember> members = new ArrayList<>();
+        for (HostedStream stream : streamManager.streams()) {
+            add(members, stream.node.memberOrNull());
+            for (HostedConsumer consumer : stream.consumers.values()) {
+                add(members, consumer.node.memberOrNull());
+            }
+        }
+        return members;
+    }
+
+    private static void add(List<RaftMember> members, @Nullable RaftMember member) {
+        if (member != null) {
+            members.add(member);
+        }
+    }
+}

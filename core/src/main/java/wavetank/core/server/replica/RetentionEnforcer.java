@@ -1,0 +1,223 @@
+package wavetank.core.server.replica;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.MINUTE;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.AuditedRequest;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.consumer.ConsumerNode;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
+
+/**
+ * What interest and work-queue streams let go of: messages that no consumer needs any more. Only the stream's leader decides, and proposes the deletion
+ * to its group (NATS {@code ackMsg}, {@code noInterest}, {@code checkInterestState}; section 15.4 of the spec).
+ */
+final class RetentionEnforcer {
+    /** NATS {@code checkInterestInterval} and its jitter. */
+    private static final long CHECK_PERIOD = 2 * MINUTE;
+
+    private static final long CHECK_JITTER = 30 * SECOND;
+
+    /** After a replica has gone through its log, it waits for those of the consumers: 5 to 9 s. */
+    private static final long RECOVERY_DELAY = 5 * SECOND;
+
+    private static final int RECOVERY_JITTER_SECONDS = 5;
+
+    private static final int DELETE_BATCH_SIZE = 10_000;
+    private static final long DELETE_BATCH_PAUSE = 100 * MILLISECOND;
+
+    private final StreamManager.ReplicaHost server;
+    private final StreamManager streamManager;
+
+    RetentionEnforcer(StreamManager.ReplicaHost server, StreamManager streamManager) {
+        this.server = server;
+        this.streamManager = streamManager;
+    }
+
+    /** Whether any consumer would get a message of that subject. */
+    static boolean hasInterest(HostedStream stream, String subject) {
+        for (HostedConsumer consumer : stream.consumers.values()) {
+            if (consumer.node.matchesFilter(subject)) {
+                return true;
+            }
+        }
+        return stream.files.hasInterest(subject, stream.consumers.keySet());
+    }
+
+    /** A consumer of the stream needs that message no more. One that is not stored here yet is remembered (NATS {@code registerPreAck}). */
+    void onAcknowledged(HostedStream stream, long seq) {
+        if (hasLimitsRetention(stream)) {
+            return;
+        }
+        StreamStore store = stream.node.store();
+        if (seq > store.lastSeq()) {
+            stream.preAcks.add(seq);
+            return;
+        }
+        StoredMessage message = store.get(seq);
+        if (message != null && stream.node.isLeader() && !isNeeded(stream, message)) {
+            delete(stream, seq);
+        }
+    }
+
+    /** A message has been stored that may have been acknowledged before. */
+    void onStored(HostedStream stream, long seq) {
+        if (!stream.preAcks.isEmpty() && stream.preAcks.remove(seq)) {
+            onAcknowledged(stream, seq);
+        }
+    }
+
+    private static boolean isNeeded(HostedStream stream, StoredMessage message) {
+        for (HostedConsumer consumer : stream.consumers.values()) {
+            if (consumer.node.matchesFilter(message.subject()) && consumer.node.needsAck(message.seq())) {
+                return true;
+            }
+        }
+        return stream.files.needs(message.subject(), message.seq(), stream.consumers.keySet());
+    }
+
+    /**
+     * A consumer is deleted, or wants something else: what only it was interested in goes (NATS {@code cleanupNoInterestMessages}). With the last one all does, on each server;
+     * that shows where there has never been anything: such a stream begins at 1 from then on.
+     */
+    void onInterestLost(HostedStream stream) {
+        if (stream.node.config().retention() != Retention.INTEREST) {
+            return;
+        }
+        StreamStore store = stream.node.store();
+        if (stream.consumers.isEmpty() && store.lastSeq() == 0) {
+            compactIfNeverWritten(stream);
+        } else if (stream.node.isLeader()) {
+            List<Long> unneeded = new ArrayList<>();
+            for (StoredMessage message = firstMessage(store);
+                    message != null;
+                    message = store.next(message.seq() + 1, List.of())) {
+                if (!isNeeded(stream, message)) {
+                    unneeded.add(message.seq());
+                }
+            }
+            deleteAll(stream, unneeded);
+        }
+    }
+
+    /** Each replica drops what lies before all that is needed: where there has never been anything, that shows, too. */
+    private static void compactIfNeverWritten(HostedStream stream) {
+        if (stream.node.store().lastSeq() == 0) {
+            stream.node.store().compact(1);
+        }
+    }
+
+    /** Little by little: a leader with 100,000 proposals under way steps down. */
+    private void deleteAll(HostedStream stream, List<Long> sequences) {
+        if (sequences.isEmpty() || !isHosted(stream) || !stream.node.isLeader()) {
+            return;
+        }
+        int batchSize = Math.min(DELETE_BATCH_SIZE, sequences.size());
+        sequences.subList(0, batchSize).forEach(seq -> delete(stream, seq));
+        List<Long> remaining = sequences.subList(batchSize, sequences.size());
+        server.env().scheduler().schedule(DELETE_BATCH_PAUSE, () -> deleteAll(stream, remaining));
+    }
+
+    private boolean isHosted(HostedStream stream) {
+        return streamManager.stream(stream.assignment.account(), stream.assignment.name()) == stream;
+    }
+
+    private static @Nullable StoredMessage firstMessage(StreamStore store) {
+        return store.next(store.firstSeq(), List.of());
+    }
+
+    // ---- acknowledgments that came while nobody led the stream
+
+    /** Looks after the stream from now and then. */
+    void startPeriodicCheck(HostedStream stream) {
+        if (!hasLimitsRetention(stream) && !stream.interestCheckScheduled) {
+            stream.interestCheckScheduled = true;
+            long now = server.env().now();
+            int group = stream.assignment.group().name().hashCode();
+            long jitter = server.env()
+                    .random()
+                    .below(CHECK_JITTER, RandomStream.TICKER, server.env().server(), group, ~now);
+            scheduleCheck(stream, CHECK_PERIOD + jitter);
+        }
+    }
+
+    /** A replica of the stream has gone through its log. */
+    void onRecovered(HostedStream stream) {
+        if (!hasLimitsRetention(stream)) {
+            int group = stream.assignment.group().name().hashCode();
+            long seconds = server.env()
+                    .random()
+                    .below(
+                            RECOVERY_JITTER_SECONDS,
+                            RandomStream.TICKER,
+                            server.env().server(),
+                            group,
+                            server.env().now());
+            server.env().scheduler().schedule(RECOVERY_DELAY + seconds * SECOND, () -> {
+                if (isHosted(stream)) {
+                    check(stream);
+                }
+            });
+        }
+    }
+
+    private void scheduleCheck(HostedStream stream, long period) {
+        server.env().scheduler().schedule(period, () -> {
+            if (isHosted(stream)) {
+                check(stream);
+                scheduleCheck(stream, period);
+            }
+        });
+    }
+
+    private void check(HostedStream stream) {
+        if (stream.node.config().retention() == Retention.INTEREST && !stream.consumers.isEmpty()) {
+            compactIfNeverWritten(stream);
+        }
+        if (hasLimitsRetention(stream) || !stream.node.isLeader()) {
+            return;
+        }
+        for (HostedConsumer consumer : stream.consumers.values()) {
+            deleteAll(stream, deletableSequences(stream, consumer.node));
+        }
+    }
+
+    /** Messages that the consumer is done with and nobody else needs. */
+    private static List<Long> deletableSequences(HostedStream stream, ConsumerNode consumer) {
+        List<Long> deletable = new ArrayList<>();
+        StreamStore store = stream.node.store();
+        long last = consumer.state().deliveredStream();
+        for (StoredMessage message = firstMessage(store);
+                message != null && message.seq() <= last;
+                message = store.next(message.seq() + 1, List.of())) {
+            if (consumer.matchesFilter(message.subject())
+                    && !consumer.needsAck(message.seq())
+                    && !isNeeded(stream, message)) {
+                deletable.add(message.seq());
+            }
+        }
+        return deletable;
+    }
+
+    private static boolean hasLimitsRetention(HostedStream stream) {
+        return stream.node.config().retention() == Retention.LIMITS;
+    }
+
+    /** What replicas delete is answered, counted and audited like a client's call, although nobody has made it (NATS {@code applyStreamEntries}). */
+    private void delete(HostedStream stream, long seq) {
+        Inbox reply = Inbox.NONE;
+        if (stream.node.memberOrNull() != null) {
+            String account = stream.assignment.account();
+            server.countResponse(account);
+            reply = reply.withAudit(AuditedRequest.internal(account));
+        }
+        stream.node.deleteMessage(seq, true, reply);
+    }
+}

@@ -1,0 +1,300 @@
+package wavetank.core.server.replica;
+
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.Advisory;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.backup.BackupFormat;
+import wavetank.core.backup.StreamBackup;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.StateMachine;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.storage.RaftSnapshot;
+import wavetank.core.server.env.AdvisoryPublisher;
+import wavetank.core.server.env.TransferSubjects;
+import wavetank.core.server.handler.ApiContext;
+import wavetank.core.stream.StreamNode;
+import wavetank.core.stream.store.StoredMessage;
+
+/**
+ * A stream whose backup comes from a client. Its group is there already and waits for this server to lead it; when everything has come there is a replica, which from then on drives the
+ * RAFT node, and sends its state to the others (NATS {@code processStreamRestore}, {@code monitorStream}).
+ */
+final class StreamRestoreSession implements StateMachine {
+    private static final String TYPE = "stream_create_response";
+    private static final String CHUNK_SUBJECT_PREFIX = "$JS.SNAPSHOT.RESTORE.";
+
+    /** NATS {@code activityInterval}. */
+    private static final long CHUNK_TIMEOUT = 5 * SECOND;
+
+    /** A store takes room for all sequences from the first to the last: 128 MiB for so many. */
+    private static final long MAX_SPAN = 1L << 25;
+
+    private final ApiContext api;
+    private final AdvisoryPublisher advisories;
+    private final StreamManager.ReplicaHost server;
+    private final TransferSubjects transferSubjects;
+    private final RestoreManager restores;
+    private final BackupFormat.Reader reader;
+    private StreamAssignment assignment;
+
+    /** Where the client sends the backup; empty before it has been told. */
+    private String subject = "";
+
+    private Instant start = ApiTime.ZERO;
+    private long bytes;
+    private long chunks;
+    private boolean closed;
+    private boolean isLeader;
+    private long term;
+    private @Nullable RaftMember member;
+
+    /** The replica, once it is there. */
+    private @Nullable StreamNode node;
+
+    StreamRestoreSession(
+            ApiContext api,
+            AdvisoryPublisher advisories,
+            StreamManager.ReplicaHost server,
+            TransferSubjects transferSubjects,
+            RestoreManager restores,
+            StreamAssignment assignment) {
+        this.api = api;
+        this.advisories = advisories;
+        this.server = server;
+        this.transferSubjects = transferSubjects;
+        this.restores = restores;
+        this.assignment = assignment;
+        this.reader = api.runtime.backupFormat().reader(api.env.clock());
+    }
+
+    void start() {
+        if (assignment.group().isReplicated()) {
+            member = api.streamManager.startMember(assignment.group(), false, this);
+        } else {
+            isLeader = true;
+            api.streamManager.whenMetaCurrent(this::subscribe);
+        }
+    }
+
+    /** The meta group says something else of the stream, before it is here. */
+    void reassign(StreamAssignment next) {
+        assignment = next;
+    }
+
+    // ---- the backup
+
+    private void subscribe() {
+        if (closed || !subject.isEmpty()) {
+            return;
+        }
+        start = now();
+        advisories.publish(
+                assignment.account(),
+                new Advisory.BackupStarted(assignment.name(), null, assignment.client(), api.spec.domain()));
+        subject = CHUNK_SUBJECT_PREFIX + assignment.name() + "." + advisories.nextId();
+        transferSubjects.subscribe(assignment.account(), subject, this::onChunk);
+        server.respond(assignment.account(), assignment.reply(), new ApiResponse.Restore(subject));
+        scheduleChunkTimeout();
+    }
+
+    private Instant now() {
+        return api.env.clock().at(api.env.now());
+    }
+
+    private void scheduleChunkTimeout() {
+        long seen = chunks;
+        api.env.scheduler().schedule(CHUNK_TIMEOUT, () -> {
+            if (!closed && seen == chunks) {
+                abandon(ApiErrors.restoreFailed("restore for stream " + displayName() + " is stalled"));
+            }
+        });
+    }
+
+    private String displayName() {
+        return "'" + assignment.account() + " > " + assignment.name() + "'";
+    }
+
+    private void onChunk(Payload payload, Inbox reply) {
+        chunks++;
+        if (reply.isNone()) {
+            fail("restore for stream " + displayName() + " requires reply subject for each chunk", reply);
+        } else if (payload.size() == 0) {
+            onLastChunk(reply);
+        } else {
+            String error = reader.accept(payload.toBytes());
+            if (error.isEmpty()) {
+                bytes += payload.size();
+                api.env.outbox().reply(reply, new ApiResponse.Success(""));
+                scheduleChunkTimeout();
+            } else {
+                fail(error, reply);
+            }
+        }
+    }
+
+    private void onLastChunk(Inbox reply) {
+        BackupFormat.Content content = reader.finish();
+        if (content instanceof BackupFormat.Content.Corrupt damaged) {
+            fail(damaged.error(), reply);
+            return;
+        }
+        StreamBackup backup = ((BackupFormat.Content.Valid) content).backup();
+        if (!backup.config().name().equals(assignment.name())) {
+            fail("stream names do not match", reply);
+        } else if (backup.span() > MAX_SPAN) {
+            fail("a simulated stream has room for " + MAX_SPAN + " sequences, not for " + backup.span(), reply);
+        } else if (!isLeader) {
+            fail("not leader", reply);
+        } else if (!fitsStorageLimit(backup)) {
+            fail(ApiErrors.STORAGE_RESOURCES_EXCEEDED, reply);
+        } else {
+            restore(backup, reply);
+        }
+    }
+
+    /** The real one counts the other files of the backup, too, and says so as soon as too much has come [measured]. */
+    private boolean fitsStorageLimit(StreamBackup backup) {
+        Storage storage = assignment.config().storage();
+        long size = 0;
+        for (StoredMessage message : backup.messages()) {
+            size += message.size(storage);
+        }
+        return api.streamManager.resources().budget(storage).hasCapacityFor(size);
+    }
+
+    // ---- success
+
+    private void restore(StreamBackup backup, Inbox reply) {
+        close();
+        restores.onFinished(assignment);
+        server.disk()
+                .open(assignment, api.env::now)
+                .store()
+                .restore(backup.messages(), backup.lastSeq(), backup.lastTimeMicros());
+        HostedStream hosted = api.streamManager.openReplica(assignment, true);
+        hosted.restoredCreationTime = ApiTime.isZero(backup.created()) ? null : backup.created();
+        publishCompleteAdvisory();
+        server.respond(
+                assignment.account(),
+                reply,
+                new ApiResponse.Stream(
+                        TYPE, api.infos.forRestore(hosted, backup.consumers().size()), false, null));
+        startReplica(hosted);
+        advisories.streamAction(assignment.account(), assignment.name(), Advisory.ActionType.CREATE);
+        restores.assignConsumers(assignment, backup.consumers());
+    }
+
+    private void startReplica(HostedStream hosted) {
+        RaftMember raft = member;
+        node = hosted.node;
+        api.streamManager.activate(hosted);
+        if (raft == null) {
+            hosted.node.leadUnreplicated();
+        } else {
+            hosted.node.attach(raft);
+            hosted.sendStateWhenLeader = true;
+            hosted.node.onLeadershipChange(api.env.now(), true, term);
+        }
+    }
+
+    // ---- failure
+
+    private void fail(String error, Inbox reply) {
+        fail(ApiErrors.restoreFailed(error), reply);
+    }
+
+    private void fail(ApiError error, Inbox reply) {
+        publishCompleteAdvisory();
+        server.respond(assignment.account(), reply, new ApiResponse.Failed(TYPE, error, null));
+        abandon(error);
+    }
+
+    private void abandon(ApiError error) {
+        restores.onFinished(assignment);
+        leave();
+        restores.abandon(assignment, error);
+    }
+
+    /** Nothing more is taken, and this server has no part in the group any more. */
+    void leave() {
+        close();
+        api.streamManager.leaveGroup(member, RaftView.NO_PEER);
+    }
+
+    void stop() {
+        close();
+        RaftMember raft = member;
+        if (raft != null) {
+            raft.stop();
+        }
+    }
+
+    private void close() {
+        closed = true;
+        transferSubjects.unsubscribe(assignment.account(), subject);
+    }
+
+    private void publishCompleteAdvisory() {
+        advisories.publish(
+                assignment.account(),
+                new Advisory.BackupCompleted(
+                        assignment.name(), start, now(), bytes, assignment.client(), api.spec.domain()));
+    }
+
+    // ---- the group
+
+    @Override
+    public void onLeadershipChange(long now, boolean leader, long newTerm) {
+        isLeader = leader;
+        term = newTerm;
+        StreamNode replica = node;
+        if (replica != null) {
+            replica.onLeadershipChange(now, leader, newTerm);
+        } else if (leader) {
+            subscribe();
+        }
+    }
+
+    @Override
+    public void apply(long now, long index, EntryBatch entries) {
+        StreamNode replica = node;
+        if (replica != null) {
+            replica.apply(now, index, entries);
+        }
+    }
+
+    @Override
+    public void applySnapshot(long now, RaftSnapshot snapshot) {
+        StreamNode replica = node;
+        if (replica != null) {
+            replica.applySnapshot(now, snapshot);
+        }
+    }
+
+    @Override
+    public void onRecovered(long now) {
+        StreamNode replica = node;
+        if (replica != null) {
+            replica.onRecovered(now);
+        }
+    }
+
+    @Override
+    public void onClosed(long now) {
+        StreamNode replica = node;
+        if (replica != null) {
+            replica.onClosed(now);
+        }
+    }
+}

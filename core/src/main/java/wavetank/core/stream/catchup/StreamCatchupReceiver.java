@@ -1,0 +1,192 @@
+package wavetank.core.stream.catchup;
+
+import static wavetank.core.kernel.Micros.SECOND;
+
+import wavetank.core.api.ServerContext;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
+
+/** The side that lacks messages: asks the leader, stores what comes, gives up after some tries (NATS {@code processSnapshot}). */
+public final class StreamCatchupReceiver {
+    /** What the receiver needs of its replica. */
+    public interface Replica {
+        StreamStore store();
+
+        RaftMember member();
+
+        /** Stores a message, unless the server has no room for it. */
+        boolean storeCatchupMessage(StoredMessage message);
+
+        /** All is there up to the target. */
+        void onCatchupCompleted();
+
+        /** It goes no further. */
+        void halt(String reason);
+
+        /** There is no leader, or it does not answer. */
+        void onCatchupFailed(String reason);
+    }
+
+    private static final long FIRST_MESSAGE_TIMEOUT = 5 * SECOND;
+    private static final long NEXT_MESSAGE_TIMEOUT = 30 * SECOND;
+    private static final long LEADER_TIMEOUT = 5 * SECOND;
+    private static final long RETRY_INTERVAL = 2 * SECOND;
+    private static final int MAX_ATTEMPTS = 3;
+
+    private final ServerContext env;
+    private final Replica replica;
+    private final SyncChannel channel;
+    private long session;
+    private long targetSeq;
+    private long minApplied;
+    private int attempts;
+    private long requestedAt;
+    private long lastActivityAt;
+    private boolean active;
+
+    public StreamCatchupReceiver(ServerContext env, Replica replica, SyncChannel channel) {
+        this.env = env;
+        this.replica = replica;
+        this.channel = channel;
+    }
+
+    public boolean isActive() {
+        return active;
+    }
+
+    /** Starts to fetch everything up to {@code targetSeq}. */
+    public void start(long newTargetSeq, long newMinApplied) {
+        targetSeq = newTargetSeq;
+        minApplied = newMinApplied;
+        attempts = 0;
+        active = true;
+        if (leader() == RaftView.NO_PEER) {
+            long expectedSession = ++session;
+            env.scheduler().schedule(LEADER_TIMEOUT, () -> onLeaderTimeout(expectedSession));
+        } else {
+            sendRequest();
+        }
+    }
+
+    public void stop() {
+        active = false;
+        session++;
+    }
+
+    public void onSync(StreamSync message) {
+        if (message instanceof StreamSync.Batch batch) {
+            onBatch(batch);
+        } else if (message instanceof StreamSync.End end) {
+            onEnd(end);
+        }
+    }
+
+    private void onBatch(StreamSync.Batch batch) {
+        if (!active || batch.session() != session) {
+            return;
+        }
+        lastActivityAt = env.now();
+        for (StoredMessage message : batch.messages()) {
+            if (message.seq() > replica.store().lastSeq() && !replica.storeCatchupMessage(message)) {
+                onOutOfStorage();
+                return;
+            }
+        }
+        int leader = leader();
+        if (leader != RaftView.NO_PEER) {
+            channel.send(
+                    leader,
+                    new StreamSync.Ack(session, batch.size(), batch.messages().size()));
+        }
+    }
+
+    private void onOutOfStorage() {
+        if (replica.member().view().profile().haltsOnWriteFailure()) {
+            stop();
+            replica.halt("insufficient resources (10023)");
+        } else {
+            retry();
+        }
+    }
+
+    private void onEnd(StreamSync.End end) {
+        if (!active || end.session() != session) {
+            return;
+        }
+        replica.store().skipTo(Math.min(end.lastSeq(), targetSeq));
+        if (replica.store().lastSeq() >= targetSeq) {
+            stop();
+            replica.onCatchupCompleted();
+        } else {
+            retry();
+        }
+    }
+
+    private void onLeaderTimeout(long expectedSession) {
+        if (!active || expectedSession != session) {
+            return;
+        }
+        if (leader() == RaftView.NO_PEER) {
+            fail("catchup aborted, no leader");
+        } else {
+            sendRequest();
+        }
+    }
+
+    private void sendRequest() {
+        int leader = leader();
+        if (leader == RaftView.NO_PEER) {
+            fail("catchup aborted, no leader");
+            return;
+        }
+        if (leader == env.server()) {
+            fail("catchup aborted, already leader");
+            return;
+        }
+        attempts++;
+        requestedAt = env.now();
+        lastActivityAt = -1;
+        long requestSession = ++session;
+        channel.send(
+                leader, new StreamSync.Request(requestSession, replica.store().lastSeq() + 1, targetSeq, minApplied));
+        env.scheduler().schedule(FIRST_MESSAGE_TIMEOUT, () -> checkProgress(requestSession));
+    }
+
+    private void checkProgress(long requestSession) {
+        if (!active || requestSession != session) {
+            return;
+        }
+        long idleSince = lastActivityAt < 0 ? requestedAt : lastActivityAt;
+        long timeout = lastActivityAt < 0 ? FIRST_MESSAGE_TIMEOUT : NEXT_MESSAGE_TIMEOUT;
+        if (env.now() - idleSince >= timeout) {
+            retry();
+        } else {
+            env.scheduler().schedule(idleSince + timeout - env.now(), () -> checkProgress(requestSession));
+        }
+    }
+
+    private void retry() {
+        if (attempts >= MAX_ATTEMPTS) {
+            fail("catchup failed, too many retries");
+            return;
+        }
+        long expectedSession = ++session;
+        long delay = Math.max(0, requestedAt + RETRY_INTERVAL - env.now());
+        env.scheduler().schedule(delay, () -> {
+            if (active && expectedSession == session) {
+                sendRequest();
+            }
+        });
+    }
+
+    private void fail(String reason) {
+        stop();
+        replica.onCatchupFailed(reason);
+    }
+
+    private int leader() {
+        return replica.member().view().leader();
+    }
+}

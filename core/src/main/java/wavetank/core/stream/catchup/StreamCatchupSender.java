@@ -1,0 +1,161 @@
+package wavetank.core.stream.catchup;
+
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ServerContext;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
+
+/** The leader's side of catch-ups: one session a peer, paced by what the peer acknowledges (NATS {@code runCatchup}). */
+public final class StreamCatchupSender {
+    private static final int MAX_OUTSTANDING_BYTES = 64 << 20;
+    private static final int MAX_OUTSTANDING_MESSAGES = 262_144;
+    private static final int BATCH_BYTES = 128 << 10;
+    private static final int BATCH_MESSAGES = 500;
+    private static final int MESSAGE_OVERHEAD = 100;
+    private static final long ACTIVITY_TIMEOUT = 30 * SECOND;
+
+    /** What is being sent to one peer. */
+    private static final class Session {
+        final long id;
+        final long last;
+        long next;
+        long outstandingBytes;
+        long outstandingMessages;
+        long acknowledged;
+        long lastActivityAt;
+        boolean ended;
+
+        /** Nothing has come back for too long: nothing more is sent, but the peer still lacks the rest. */
+        boolean stalled;
+
+        Session(long id, long first, long last, long now) {
+            this.id = id;
+            this.next = first;
+            this.acknowledged = first - 1;
+            this.last = last;
+            this.lastActivityAt = now;
+        }
+    }
+
+    private final ServerContext env;
+    private final StreamStore store;
+    private final SyncChannel channel;
+    private final SortedMap<Integer, Session> sessions = new TreeMap<>();
+
+    public StreamCatchupSender(ServerContext env, StreamStore store, SyncChannel channel) {
+        this.env = env;
+        this.store = store;
+        this.channel = channel;
+    }
+
+    /** {@code group}: that of the stream, or null when this replica does not lead it. */
+    public void onSync(int peer, StreamSync message, @Nullable RaftMember group) {
+        if (message instanceof StreamSync.Request request && group != null) {
+            onRequest(peer, request, group);
+        } else if (message instanceof StreamSync.Ack ack) {
+            onAck(peer, ack);
+        }
+    }
+
+    /**
+     * Starts a session; one that runs for that peer is given up. A leader that has not applied enough lets the peer ask again, one that lacks messages
+     * steps down.
+     */
+    private void onRequest(int peer, StreamSync.Request request, RaftMember group) {
+        long applied = group.view().applied();
+        if (applied < request.minApplied() && group.view().lastIndex() >= request.minApplied()) {
+            return;
+        }
+        if (store.lastSeq() < request.lastSeq()) {
+            group.stepDown(-1, -1L);
+            return;
+        }
+        Session session = new Session(request.session(), request.firstSeq(), request.lastSeq(), env.now());
+        sessions.put(peer, session);
+        env.scheduler().schedule(ACTIVITY_TIMEOUT, () -> checkActivity(peer, session));
+        send(peer, session);
+    }
+
+    private void onAck(int peer, StreamSync.Ack ack) {
+        Session session = sessions.get(peer);
+        if (session == null || session.id != ack.session()) {
+            return;
+        }
+        session.lastActivityAt = env.now();
+        session.outstandingBytes -= ack.bytes();
+        session.outstandingMessages -= ack.messages();
+        session.acknowledged += ack.messages();
+        if (session.ended && session.outstandingMessages == 0) {
+            sessions.remove(peer);
+        } else if (!session.stalled) {
+            send(peer, session);
+        }
+    }
+
+    public void stop() {
+        sessions.clear();
+    }
+
+    /** Messages that peer still lacks, by the session that serves it or has stalled; 0 when there is none. */
+    public long lag(int peer) {
+        Session session = sessions.get(peer);
+        return session == null ? 0 : Math.max(1, session.last - session.acknowledged);
+    }
+
+    private void send(int peer, Session session) {
+        while (!session.ended
+                && session.outstandingBytes < MAX_OUTSTANDING_BYTES
+                && session.outstandingMessages < MAX_OUTSTANDING_MESSAGES) {
+            StreamSync.@Nullable Batch batch = nextBatch(session);
+            if (batch == null) {
+                channel.send(peer, new StreamSync.End(session.id, session.last));
+                session.ended = true;
+                if (session.outstandingMessages == 0) {
+                    sessions.remove(peer);
+                }
+                return;
+            }
+            session.outstandingBytes += batch.size();
+            session.outstandingMessages += batch.messages().size();
+            channel.send(peer, batch);
+        }
+    }
+
+    private StreamSync.@Nullable Batch nextBatch(Session session) {
+        List<StoredMessage> messages = new ArrayList<>();
+        int size = 0;
+        while (session.next <= session.last && size < BATCH_BYTES && messages.size() < BATCH_MESSAGES) {
+            StoredMessage message = store.next(session.next, List.of());
+            if (message == null || message.seq() > session.last) {
+                session.next = session.last + 1;
+                break;
+            }
+            messages.add(message);
+            size += MESSAGE_OVERHEAD
+                    + message.subject().length()
+                    + message.headers().size()
+                    + message.payload().size();
+            session.next = message.seq() + 1;
+        }
+        return messages.isEmpty() ? null : new StreamSync.Batch(session.id, List.copyOf(messages), size);
+    }
+
+    private void checkActivity(int peer, Session session) {
+        if (sessions.get(peer) != session) {
+            return;
+        }
+        long idle = env.now() - session.lastActivityAt;
+        if (idle >= ACTIVITY_TIMEOUT) {
+            session.stalled = true;
+        } else {
+            env.scheduler().schedule(ACTIVITY_TIMEOUT - idle, () -> checkActivity(peer, session));
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package wavetank.core.stream.schedule;
+
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Map;
+import java.util.Optional;
+import wavetank.core.kernel.DurationStrings;
+import wavetank.core.kernel.Micros;
+
+/** When a message that waits in a stream is published: once, at an interval, or as {@link Cron} says (NATS {@code parseMsgSchedule}). */
+public final class SchedulePattern {
+    private static final String AT_PREFIX = "@at ";
+    private static final String EVERY_PREFIX = "@every ";
+
+    /** What Java does not list; servers' own clocks show UTC. */
+    private static final Map<String, String> ZONE_ALIASES = Map.of(
+            "Local",
+            "UTC",
+            "GMT+0",
+            "UTC",
+            "GMT-0",
+            "UTC",
+            "EST",
+            "-05:00",
+            "MST",
+            "-07:00",
+            "HST",
+            "-10:00",
+            "ROC",
+            "Asia/Taipei");
+
+    private SchedulePattern() {}
+
+    /** Whether a server knows a time zone of that name: Java takes offsets, too. */
+    public static boolean isTimeZone(String name) {
+        return ZONE_ALIASES.containsKey(name) || ZoneId.getAvailableZoneIds().contains(name);
+    }
+
+    /**
+     * The next time after that one, or the only one; empty when the pattern is none.
+     *
+     * @param timeZone whose clocks the pattern means; empty: UTC. A single time and an interval have none
+     */
+    public static Optional<Instant> next(String pattern, String timeZone, Instant from) {
+        if (!timeZone.isEmpty() && (pattern.startsWith(AT_PREFIX) || pattern.startsWith(EVERY_PREFIX))) {
+            return Optional.empty();
+        }
+        if (pattern.startsWith(AT_PREFIX)) {
+            try {
+                return Optional.of(OffsetDateTime.parse(pattern.substring(AT_PREFIX.length()))
+                        .toInstant());
+            } catch (DateTimeParseException e) {
+                return Optional.empty();
+            }
+        }
+        if (pattern.startsWith(EVERY_PREFIX)) {
+            long interval = DurationStrings.parse(pattern.substring(EVERY_PREFIX.length()));
+            long second = from.plusMillis(500).getEpochSecond();
+            return interval < Micros.SECOND * Micros.NANOS_PER_MICRO
+                    ? Optional.empty()
+                    : Optional.of(Instant.ofEpochSecond(second, interval));
+        }
+        Cron cron = Cron.parse(expandShorthand(pattern));
+        ZoneId zone = timeZone.isEmpty() ? ZoneOffset.UTC : ZoneId.of(timeZone, ZONE_ALIASES);
+        ZonedDateTime next = cron == null ? null : cron.after(from.atZone(zone));
+        return Optional.ofNullable(next).map(ZonedDateTime::toInstant);
+    }
+
+    public static boolean isOneShot(String pattern) {
+        return pattern.startsWith(AT_PREFIX);
+    }
+
+    private static String expandShorthand(String pattern) {
+        return switch (pattern) {
+            case "@yearly", "@annually" -> "0 0 0 1 1 *";
+            case "@monthly" -> "0 0 0 1 * *";
+            case "@weekly" -> "0 0 0 * * 0";
+            case "@daily", "@midnight" -> "0 0 0 * * *";
+            case "@hourly" -> "0 0 * * * *";
+            default -> pattern;
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO: describe the package. */
+@NullMarked
+package wavetank.core.stream.schedule;
+
+import org.jspecify.annotations.NullMarked;

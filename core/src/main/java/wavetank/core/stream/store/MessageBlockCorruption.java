@@ -1,0 +1,90 @@
+package wavetank.core.stream.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.DoubleSupplier;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.raft.storage.FileCorruption;
+
+/**
+ * The files that a store's messages lie in, and damage to them. Nobody notices that before the files are read at the next start; then a block is cut before
+ * the first record that cannot be read (NATS {@code rebuildState}), and all that was behind it there is gone.
+ */
+public final class MessageBlockCorruption {
+    /** NATS {@code defaultLargeBlockSize}, {@code defaultMediumBlockSize}. */
+    private static final long LARGE_BLOCK_BYTES = 8L << 20;
+
+    private static final long MEDIUM_BLOCK_BYTES = 4L << 20;
+
+    /** A message that cannot be read. {@code inHeader}: the damage is in what the index is compared with, not in the payload alone. */
+    private record CorruptRecord(long seq, boolean inHeader) {}
+
+    private record Block(StreamStore store, long first, long last) implements FileCorruption.RecordFile {
+        @Override
+        public long size(long seq) {
+            StoredMessage message = store.get(seq);
+            return message == null ? 0 : message.size(store.config().storage());
+        }
+    }
+
+    private final List<CorruptRecord> corruptRecords = new ArrayList<>();
+
+    /** Something happens to each of a store's files, or to the end of the last one. {@code random}: numbers in [0, 1). */
+    public void corrupt(StreamStore store, FileCorruption corruption, DoubleSupplier random) {
+        List<Block> blocks = blocks(store);
+        int from = corruption.affectsLastFileOnly() ? Math.max(0, blocks.size() - 1) : 0;
+        for (Block block : blocks.subList(from, blocks.size())) {
+            corruption.apply(block, random, (seq, offsetFraction) -> markCorrupt(store, seq, offsetFraction));
+        }
+    }
+
+    private void markCorrupt(StreamStore store, long seq, double offsetFraction) {
+        StoredMessage message = store.get(seq);
+        if (message != null) {
+            int size = message.size(store.config().storage());
+            corruptRecords.add(new CorruptRecord(
+                    seq, offsetFraction * size < size - message.payload().size()));
+        }
+    }
+
+    /**
+     * The files are read. {@code hasValidIndex}: the process that wrote them ended in good order, so that its index of them is believed, and damage in a payload is
+     * not noticed.
+     *
+     * @return how many messages are gone
+     */
+    public long recover(StreamStore store, boolean hasValidIndex) {
+        long lost = 0;
+        for (Block block : corruptRecords.isEmpty() ? List.<Block>of() : blocks(store)) {
+            long truncateAt = Long.MAX_VALUE;
+            for (CorruptRecord record : corruptRecords) {
+                boolean isDetected =
+                        record.seq >= block.first && record.seq <= block.last && (record.inHeader || !hasValidIndex);
+                truncateAt = isDetected ? Math.min(truncateAt, record.seq) : truncateAt;
+            }
+            if (truncateAt <= block.last) {
+                lost += store.dropCorruptRange(truncateAt, block.last);
+            }
+        }
+        corruptRecords.clear();
+        return lost;
+    }
+
+    /** As they would be if the messages that are there had been written one after the other. */
+    private static List<Block> blocks(StreamStore store) {
+        long blockBytes = store.config().retention() == Retention.LIMITS ? LARGE_BLOCK_BYTES : MEDIUM_BLOCK_BYTES;
+        List<Block> blocks = new ArrayList<>();
+        long from = Math.max(1, store.firstSeq());
+        long bytes = 0;
+        for (long seq = from; seq <= store.lastSeq(); seq++) {
+            StoredMessage message = store.get(seq);
+            bytes += message == null ? 0 : message.size(store.config().storage());
+            if (bytes >= blockBytes || seq == store.lastSeq()) {
+                blocks.add(new Block(store, from, seq));
+                from = seq + 1;
+                bytes = 0;
+            }
+        }
+        return blocks;
+    }
+}

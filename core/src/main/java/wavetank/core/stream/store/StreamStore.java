@@ -1,0 +1,620 @@
+package wavetank.core.stream.store;
+
+import it.unimi.dsi.fastutil.objects.Object2ObjectOpenHashMap;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.stream.Discard;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamState;
+import wavetank.core.api.subject.Subjects;
+import wavetank.core.kernel.Micros;
+import wavetank.core.kernel.WallClock;
+import wavetank.core.raft.storage.SyncSchedule;
+import wavetank.core.raft.storage.UnsyncedWritePolicy;
+
+/** The messages of one replica, in order of sequence, kept within the limits of the configuration. */
+public final class StreamStore {
+    /** Messages of one subject: how many, the last one's sequence, and one before which there is none. */
+    private static final class SubjectState {
+        long messages;
+        long lastSeq;
+        long firstSeqHint;
+    }
+
+    /** Messages from a backup may be older than the epoch of the run, with times below 0. */
+    public static final long NO_TIME = Long.MIN_VALUE;
+
+    private static final int INITIAL_CAPACITY = 2;
+
+    private StreamConfig config;
+
+    /** Messages from {@link #base} on, in a ring of a power of two; null where one was deleted. */
+    private @Nullable StoredMessage[] ring = new StoredMessage[INITIAL_CAPACITY];
+
+    private long base = 1;
+    private long lastSeq;
+    private long firstSeq;
+    private long messages;
+    private long bytes;
+
+    /** Where its bytes are counted together with others'. */
+    private @Nullable StorageUsage usage;
+
+    private long lastTimeMicros = NO_TIME;
+
+    /** Who is told of single messages that go. */
+    private Consumer<StoredMessage> removalListener = message -> {};
+
+    /** What crashes would take; null for a store in memory. */
+    private @Nullable StoreJournal journal;
+
+    /** Looked up by key only, never walked. */
+    private final Object2ObjectOpenHashMap<String, SubjectState> subjects = new Object2ObjectOpenHashMap<>(1);
+
+    public StreamStore(StreamConfig config) {
+        this.config = config;
+        if (config.firstSeq() > 0) {
+            compact(config.firstSeq());
+        }
+    }
+
+    /** From now on crashes take what is not written or synced. {@code clock}: virtual µs. */
+    public void enableJournal(LongSupplier clock) {
+        journal = new StoreJournal(clock);
+    }
+
+    /** From now on that one is told of each message that is removed by itself, not of those that go with many others. */
+    public void setRemovalListener(Consumer<StoredMessage> listener) {
+        removalListener = listener;
+    }
+
+    public StreamConfig config() {
+        return config;
+    }
+
+    /** Takes new limits and enforces them. */
+    public void update(StreamConfig newConfig) {
+        long before = config.maxMsgsPerSubject();
+        long max = newConfig.maxMsgsPerSubject();
+        config = newConfig;
+        enforceLimits();
+        if (max > 0 && (before <= 0 || max < before)) {
+            for (long seq = firstSeq; messages > 0 && seq <= lastSeq; seq++) {
+                StoredMessage message = get(seq);
+                if (message != null && messageCount(message.subject()) > max) {
+                    remove(seq);
+                }
+            }
+        }
+    }
+
+    public long lastSeq() {
+        return lastSeq;
+    }
+
+    /** The first message's sequence; when empty, the one that the next message gets, or 0 if there never was one. */
+    public long firstSeq() {
+        return firstSeq;
+    }
+
+    /** When the last message was stored, wall time as µs since the epoch of the run; {@link #NO_TIME} = there was none. */
+    public long lastTimeMicros() {
+        return lastTimeMicros;
+    }
+
+    public long messages() {
+        return messages;
+    }
+
+    public long bytes() {
+        return bytes;
+    }
+
+    /** From now on its bytes are part of that sum, and of no other; null: of none. */
+    public void setUsageTracker(@Nullable StorageUsage tracker) {
+        if (usage != null) {
+            usage.add(-bytes);
+        }
+        usage = tracker;
+        if (tracker != null) {
+            tracker.add(bytes);
+        }
+    }
+
+    /**
+     * Stores a message under its own sequence, which must be beyond the last, and lets go of what the limits no longer allow; what lies between is
+     * missing.
+     */
+    public void append(StoredMessage message) {
+        assert message.seq() > lastSeq : message.seq() + " <= " + lastSeq;
+        put(message);
+        enforceSubjectLimit(message.subject());
+        enforceLimits();
+    }
+
+    /** Takes over what a backup holds, which ends at {@code last}; that was stored at {@code timeMicros}. */
+    public void restore(List<StoredMessage> restored, long last, long timeMicros) {
+        restored.forEach(this::append);
+        if (last > lastSeq) {
+            skipTo(last);
+            lastTimeMicros = timeMicros;
+        }
+        flush();
+    }
+
+    /** Goes on behind {@code seq} as if everything up to it had been stored and deleted. */
+    public void skipTo(long seq) {
+        if (seq <= lastSeq) {
+            return;
+        }
+        recordSequenceChange();
+        ensureCapacity(seq);
+        lastSeq = seq;
+        if (messages == 0) {
+            firstSeq = seq + 1;
+        }
+    }
+
+    /** A message that nobody wants takes a sequence, and that is all that is seen of it (NATS {@code SkipMsgNoInterest}). */
+    public void skip(long timeMicros) {
+        skipTo(lastSeq + 1);
+        lastTimeMicros = timeMicros;
+    }
+
+    /** Removes one message; false if it is not there. */
+    public boolean remove(long seq) {
+        StoredMessage message = get(seq);
+        if (message == null) {
+            return false;
+        }
+        remove(message);
+        removalListener.accept(message);
+        return true;
+    }
+
+    private void remove(StoredMessage message) {
+        long seq = message.seq();
+        if (journal != null) {
+            journal.recordRemove(this, message, isBuffered());
+        }
+        ring[slot(seq)] = null;
+        subtractFromTotals(message);
+        if (seq == firstSeq) {
+            advanceFirst();
+        }
+    }
+
+    /** Removes all below {@code seq}; if that is beyond the last, the stream goes on there. Returns how many. */
+    public long compact(long seq) {
+        long before = messages;
+        while (firstSeq != 0 && firstSeq < seq && messages > 0) {
+            remove(messageAt(firstSeq));
+        }
+        if (seq > lastSeq) {
+            skipTo(seq - 1);
+        }
+        if (messages == 0) {
+            recordSequenceChange();
+            firstSeq = Math.max(seq, lastSeq + 1);
+        }
+        return before - messages;
+    }
+
+    /** Removes messages under {@code filter} (empty: all) below {@code below}, but keeps the newest {@code keep}. */
+    public PurgeResult purge(String filter, long below, long keep) {
+        long matching = keep > 0 ? count(filter, firstSeq, below) : 0;
+        long limit = keep > 0 ? matching - keep : Long.MAX_VALUE;
+        long purged = 0;
+        StoredMessage last = null;
+        for (long seq = firstSeq; seq != 0 && seq < below && seq <= lastSeq && purged < limit; seq++) {
+            StoredMessage message = get(seq);
+            if (message != null && (filter.isEmpty() || Subjects.matches(filter, message.subject()))) {
+                remove(message);
+                purged++;
+                last = message;
+            }
+        }
+        return new PurgeResult(purged, purged == 1 ? last : null);
+    }
+
+    /** The message of that sequence, or null. */
+    public @Nullable StoredMessage get(long seq) {
+        return seq < base || seq > lastSeq ? null : ring[slot(seq)];
+    }
+
+    /** The first message from {@code seq} on whose subject falls under one of the filters, or null. */
+    public @Nullable StoredMessage next(long seq, List<String> filters) {
+        for (long s = Math.max(seq, firstSeq); s <= lastSeq; s++) {
+            StoredMessage message = get(s);
+            if (message != null && Subjects.matchesAny(filters, message.subject())) {
+                return message;
+            }
+        }
+        return null;
+    }
+
+    /** Messages from {@code seq} on that fall under one of the filters. */
+    public long pending(long seq, List<String> filters) {
+        long from = Math.max(seq, firstSeq);
+        if (messages == 0 || from > lastSeq) {
+            return 0;
+        }
+        if (filters.isEmpty() && deletedCount() == 0) {
+            return lastSeq - from + 1;
+        }
+        long count = 0;
+        for (long s = from; s <= lastSeq; s++) {
+            StoredMessage message = get(s);
+            if (message != null && Subjects.matchesAny(filters, message.subject())) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /** The last sequence under that very subject, 0 if there is none. */
+    public long lastSeqOf(String subject) {
+        SubjectState state = subjects.get(subject);
+        return state == null ? 0 : state.lastSeq;
+    }
+
+    /** How many subjects its messages have. */
+    int subjectCount() {
+        return subjects.size();
+    }
+
+    /** Removes what is older than {@code cutoffMicros}; returns the time of the first message that stays, or {@link Micros#NEVER}. */
+    public long expire(long cutoffMicros) {
+        while (messages > 0) {
+            StoredMessage first = get(firstSeq);
+            assert first != null : firstSeq;
+            if (first.timeMicros() > cutoffMicros) {
+                return first.timeMicros();
+            }
+            remove(firstSeq);
+        }
+        return Micros.NEVER;
+    }
+
+    public StreamSnapshot snapshot(long clfs) {
+        return new StreamSnapshot(messages, bytes, firstSeq, lastSeq, clfs, deletedSequences());
+    }
+
+    /** How the API tells the state. {@code subjectsFilter}: counts by subject under that filter, empty = none. */
+    public StreamState state(WallClock clock, boolean withDeleted, String subjectsFilter) {
+        StoredMessage first = messages == 0 ? null : get(firstSeq);
+        Instant firstTs = first == null ? ApiTime.ZERO : clock.instant(first.timeMicros());
+        Instant lastTs = lastTimeMicros == NO_TIME ? ApiTime.ZERO : clock.instant(lastTimeMicros);
+        List<Long> deletedSeqs = withDeleted ? reportedDeletedSequences() : List.of();
+        return new StreamState(
+                messages,
+                bytes,
+                firstSeq,
+                firstTs,
+                lastSeq,
+                lastTs,
+                subjects.size(),
+                new MessageSearch(this, clock).countBySubject(subjectsFilter),
+                withDeleted ? deletedSeqs.size() : (int) deletedCount(),
+                deletedSeqs,
+                null,
+                0);
+    }
+
+    /** What files say: before the first message, that 0 is deleted (NATS {@code fileStore.State}). */
+    private List<Long> reportedDeletedSequences() {
+        return firstSeq == 0 && config.storage() == Storage.FILE ? List.of(0L) : deletedSequences();
+    }
+
+    private List<Long> deletedSequences() {
+        if (deletedCount() == 0) {
+            return List.of();
+        }
+        List<Long> missing = new ArrayList<>();
+        for (long seq = firstSeq; seq <= lastSeq; seq++) {
+            if (get(seq) == null) {
+                missing.add(seq);
+            }
+        }
+        return missing;
+    }
+
+    private long deletedCount() {
+        return messages == 0 ? 0 : lastSeq - firstSeq + 1 - messages;
+    }
+
+    public long messageCount(String subject) {
+        SubjectState state = subjects.get(subject);
+        return state == null ? 0 : state.messages;
+    }
+
+    /** Bytes of the oldest message of that subject; 0: there is none. */
+    public int firstMessageSize(String subject) {
+        SubjectState state = subjects.get(subject);
+        return state == null ? 0 : firstMessage(subject, state).size(config.storage());
+    }
+
+    private StoredMessage firstMessage(String subject, SubjectState state) {
+        long seq = state.messages == 1 ? state.lastSeq : Math.max(state.firstSeqHint, firstSeq);
+        StoredMessage message = get(seq);
+        while (message == null || !message.subject().equals(subject)) {
+            assert seq < lastSeq : subject;
+            message = get(++seq);
+        }
+        state.firstSeqHint = seq;
+        return message;
+    }
+
+    private long count(String filter, long from, long below) {
+        long count = 0;
+        for (long seq = from; seq < below && seq <= lastSeq; seq++) {
+            StoredMessage message = get(seq);
+            if (message != null && (filter.isEmpty() || Subjects.matches(filter, message.subject()))) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    private void put(StoredMessage message) {
+        if (journal != null) {
+            journal.recordAppend(this, message, message.size(config.storage()), isBuffered());
+        }
+        ensureCapacity(message.seq());
+        lastSeq = message.seq();
+        ring[slot(lastSeq)] = message;
+        lastTimeMicros = message.timeMicros();
+        if (messages == 0) {
+            firstSeq = lastSeq;
+        }
+        addToTotals(message);
+    }
+
+    private void addToTotals(StoredMessage message) {
+        messages++;
+        addBytes(message.size(config.storage()));
+        SubjectState state = subjects.computeIfAbsent(message.subject(), s -> new SubjectState());
+        state.firstSeqHint = state.messages == 0 ? message.seq() : Math.min(state.firstSeqHint, message.seq());
+        state.messages++;
+        state.lastSeq = Math.max(state.lastSeq, message.seq());
+    }
+
+    private void addBytes(long delta) {
+        bytes += delta;
+        StorageUsage tracker = usage;
+        if (tracker != null) {
+            tracker.add(delta);
+        }
+    }
+
+    private void subtractFromTotals(StoredMessage message) {
+        messages--;
+        addBytes(-message.size(config.storage()));
+        SubjectState state = subjects.get(message.subject());
+        assert state != null : message;
+        if (--state.messages == 0) {
+            subjects.remove(message.subject());
+        } else if (state.lastSeq == message.seq()) {
+            state.lastSeq = lastSeqBefore(message);
+        } else if (state.messages == 1) {
+            state.firstSeqHint = state.lastSeq;
+        }
+    }
+
+    private long lastSeqBefore(StoredMessage removed) {
+        for (long seq = removed.seq() - 1; seq >= firstSeq; seq--) {
+            StoredMessage message = get(seq);
+            if (message != null && message.subject().equals(removed.subject())) {
+                return seq;
+            }
+        }
+        return 0;
+    }
+
+    private void advanceFirst() {
+        while (firstSeq <= lastSeq && get(firstSeq) == null) {
+            firstSeq++;
+        }
+        base = firstSeq;
+    }
+
+    private void enforceLimits() {
+        if (config.discard() == Discard.NEW) {
+            return;
+        }
+        while (config.maxMsgs() > 0 && messages > config.maxMsgs()
+                || config.maxBytes() > 0 && bytes > config.maxBytes()) {
+            remove(firstSeq);
+        }
+    }
+
+    private void enforceSubjectLimit(String subject) {
+        long max = config.maxMsgsPerSubject();
+        if (max <= 0 || config.discardNewPerSubject() && config.discard() == Discard.NEW) {
+            return;
+        }
+        SubjectState state = subjects.get(subject);
+        while (state != null && state.messages > max) {
+            remove(firstMessage(subject, state).seq());
+        }
+    }
+
+    // ---- what crashes take
+
+    /** NATS {@code AsyncFlush}: replicas write through a buffer, since their log has what is in it; a stream alone does not. */
+    private boolean isBuffered() {
+        return config.numReplicas() > 1;
+    }
+
+    private void recordSequenceChange() {
+        if (journal != null) {
+            journal.recordSequenceChange(this, isBuffered());
+        }
+    }
+
+    /** Writes what is buffered to the operating system. */
+    public void flush() {
+        if (journal != null) {
+            journal.flush();
+        }
+    }
+
+    /** From now on what is written is synced then. */
+    public void setSyncTimes(SyncSchedule times) {
+        if (journal != null) {
+            journal.setSyncTimes(times);
+        }
+    }
+
+    /** The next {@code count} syncs report success, and do nothing. */
+    public void loseSyncs(int count) {
+        if (journal != null) {
+            journal.loseSyncs(count);
+        }
+    }
+
+    /** The process that syncs is paused. */
+    public void pauseSyncs() {
+        if (journal != null) {
+            journal.pauseSyncs();
+        }
+    }
+
+    /** It goes on: a sync that was due meanwhile is made now. */
+    public void resumeSyncs() {
+        if (journal != null) {
+            journal.resumeSyncs();
+        }
+    }
+
+    /** The process was killed: what was in its buffer is lost. */
+    public void onProcessKilled() {
+        if (journal != null) {
+            undo(journal, journal.changesLostOnKill());
+        }
+    }
+
+    /**
+     * The power has failed, after the process has ended. {@code randomBits}: random bits, for the modes that keep some of what is not synced.
+     *
+     * @return whether something is lost
+     */
+    public boolean powerOff(UnsyncedWritePolicy mode, long randomBits) {
+        if (journal == null) {
+            return false;
+        }
+        long lostChanges = journal.changesLostOnPowerFailure(mode, randomBits);
+        undo(journal, lostChanges);
+        journal.markAllDurable();
+        return lostChanges > 0;
+    }
+
+    /** What lies from {@code from} to {@code to} cannot be read any more; if that is the end, the stream ends before it. Returns how many. */
+    long dropCorruptRange(long from, long to) {
+        boolean isTail = to == lastSeq;
+        long before = messages;
+        for (long seq = to; seq >= from; seq--) {
+            StoredMessage message = get(seq);
+            if (message != null) {
+                ring[slot(seq)] = null;
+                subtractFromTotals(message);
+            }
+            lastSeq = isTail ? seq - 1 : lastSeq;
+        }
+        advanceFirst();
+        if (journal != null) {
+            journal.markAllDurable();
+        }
+        return before - messages;
+    }
+
+    private void undo(StoreJournal source, long changes) {
+        for (long remaining = changes; remaining > 0; remaining--) {
+            StoreJournal.Change change = source.last();
+            assert change != null : remaining;
+            undoLast(change);
+            source.popUndone();
+        }
+    }
+
+    private void undoLast(StoreJournal.Change change) {
+        StoredMessage removed = change.lastRemoved();
+        if (removed != null) {
+            undoRemove(removed);
+            firstSeq = Math.min(firstSeq, removed.seq());
+        } else if (change.endsWithAppended()) {
+            undoAppend();
+        }
+        if (change.size() == 1) {
+            firstSeq = change.firstSeq;
+            lastSeq = change.lastSeq;
+            lastTimeMicros = change.lastTime;
+        } else {
+            lastTimeMicros = messageAt(lastSeq).timeMicros();
+        }
+    }
+
+    private StoredMessage messageAt(long seq) {
+        StoredMessage message = get(seq);
+        if (message == null) {
+            throw new AssertionError(seq + " is not stored");
+        }
+        return message;
+    }
+
+    private void undoAppend() {
+        StoredMessage message = messageAt(lastSeq);
+        ring[slot(lastSeq)] = null;
+        subtractFromTotals(message);
+        lastSeq--;
+    }
+
+    private void undoRemove(StoredMessage message) {
+        long seq = message.seq();
+        if (messages == 0) {
+            base = seq;
+        }
+        extendDownTo(Math.min(base, seq));
+        ring[slot(seq)] = message;
+        addToTotals(message);
+    }
+
+    private int slot(long seq) {
+        return (int) (seq & (ring.length - 1));
+    }
+
+    private void ensureCapacity(long seq) {
+        if (messages == 0) {
+            base = seq;
+        }
+        if (seq - base >= ring.length) {
+            rebuild(base, seq);
+        }
+    }
+
+    /** Makes room down to {@code from}. */
+    private void extendDownTo(long from) {
+        if (Math.max(lastSeq, base) - from >= ring.length) {
+            rebuild(from, Math.max(lastSeq, base));
+        }
+        base = from;
+    }
+
+    private void rebuild(long from, long to) {
+        int capacity = ring.length;
+        while (to - from >= capacity) {
+            capacity <<= 1;
+        }
+        @Nullable StoredMessage[] larger = new StoredMessage[capacity];
+        for (long s = base; s <= lastSeq; s++) {
+            larger[(int) (s & (capacity - 1))] = ring[slot(s)];
+        }
+        ring = larger;
+    }
+}

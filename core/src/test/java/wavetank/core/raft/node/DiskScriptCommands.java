@@ -1,0 +1,95 @@
+package wavetank.core.raft.node;
+
+import java.util.List;
+import java.util.Locale;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.raft.TestOperation;
+import wavetank.core.raft.storage.RaftStorage;
+import wavetank.core.raft.storage.SyncSchedule;
+import wavetank.core.raft.storage.UnsyncedWritePolicy;
+
+/** What lies on the disk of a server that is down, what of it is lost, and what a disk refuses. */
+final class DiskScriptCommands implements InteractionRunner.CommandSet {
+    private final InteractionContext context;
+
+    DiskScriptCommands(InteractionContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public boolean execute(String verb, List<String> args) {
+        switch (verb) {
+            case "ondisk" -> appendEntries(disk(args.get(0)), args.subList(1, args.size()));
+            case "term" -> disk(args.get(0)).term = Long.parseLong(args.get(1));
+            case "wipe" -> args.forEach(name -> wipe(disk(name)));
+            case "lose" -> disk(args.get(0)).loseAfter(Long.parseLong(args.get(2)));
+            case "losevote" -> args.forEach(name -> disk(name).loseVote());
+            case "losesnapshot" -> args.forEach(name -> disk(name).loseSnapshot());
+            case "damagesnapshot" -> args.forEach(name -> disk(name).corruptSnapshot());
+            case "failwrites" -> disk(args.get(0)).failWrites(String.join(" ", args.subList(1, args.size())));
+            case "sync" -> sync(args);
+            case "power" -> powerOff(args.get(1), args.size() > 2 ? args.get(2) : "lose");
+            case "killonwrite" -> server(args.get(0)).crashAfterVoteWrite = true;
+            case "expectloss" -> context.harness().checker.knownDefect = "a disk has lost something";
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private RaftHarness.Server server(String name) {
+        return context.harness().server(context.id(name));
+    }
+
+    private RaftStorage disk(String name) {
+        return server(name).storage;
+    }
+
+    /** {@code ondisk n1 1*2 2}: entries e1, e2, e3 of the terms 1, 1 and 2, of which none is known to be committed. */
+    private static void appendEntries(RaftStorage disk, List<String> terms) {
+        long prevTerm = 0;
+        for (String word : terms) {
+            String[] parts = word.split("\\*", -1);
+            long term = Long.parseLong(parts[0]);
+            long count = parts.length == 1 ? 1 : Long.parseLong(parts[1]);
+            for (long i = 0; i < count; i++) {
+                long last = disk.log.last();
+                disk.log.append(term, 0, prevTerm, last, TestOperation.batch("e" + (last + 1)));
+                prevTerm = term;
+            }
+            disk.term = Math.max(disk.term, term);
+        }
+    }
+
+    /** {@code sync n1 n2}: what they have written is durable; {@code sync n1 always}: so is all that it will write. */
+    private void sync(List<String> args) {
+        boolean always = args.contains("always");
+        for (String name : always ? args.subList(0, args.size() - 1) : args) {
+            long now = context.harness().now;
+            disk(name).setSyncSchedule(now, SyncSchedule.ALWAYS);
+            disk(name).setSyncSchedule(now, always ? SyncSchedule.ALWAYS : SyncSchedule.NONE);
+        }
+    }
+
+    /** {@code power off n1 [lose | keep | prefix | torn]}: what becomes of that which is not synced. */
+    private void powerOff(String name, String unsynced) {
+        RaftHarness group = context.harness();
+        int id = context.id(name);
+        if (group.server(id).isUp()) {
+            group.kill(id);
+            context.printTrace();
+        }
+        long draw = group.random.bits(RandomStream.DISK, id, group.now, 0);
+        long lost =
+                disk(name).powerOff(group.now, UnsyncedWritePolicy.valueOf(unsynced.toUpperCase(Locale.ROOT)), draw);
+        context.print(RaftHarness.name(id) + " has no power, entries lost: " + lost);
+    }
+
+    /** The disk is empty; the member is bootstrapped with the peer set it had. */
+    private static void wipe(RaftStorage disk) {
+        long peers = disk.peers;
+        disk.wipe();
+        disk.rebootstrap(peers, Long.bitCount(peers));
+    }
+}

@@ -1,0 +1,247 @@
+package wavetank.core.raft.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.raft.RaftProfile.TEXTBOOK;
+import static wavetank.core.raft.RaftProfile.V2_12_1;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.DoubleSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import wavetank.core.raft.SnapshotResult;
+import wavetank.core.raft.TestOperation;
+import wavetank.core.raft.log.Entry;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.storage.FileCorruption;
+import wavetank.core.raft.storage.RaftStorage;
+import wavetank.core.raft.storage.SyncSchedule;
+import wavetank.core.raft.storage.UnsyncedWritePolicy;
+import wavetank.core.raft.storage.WriteKind;
+
+/** What disks do to files, and what a member makes of it at its next start (fault model, sections 4.5 and 4.6). */
+class FileCorruptionTest {
+    private static final DoubleSupplier HALF = () -> 0.5;
+
+    // ---- which records are hit: ten of 100 bytes, the third of them removed
+
+    private static final FileCorruption.RecordFile FILE = new FileCorruption.RecordFile() {
+        @Override
+        public long first() {
+            return 11;
+        }
+
+        @Override
+        public long last() {
+            return 20;
+        }
+
+        @Override
+        public long size(long record) {
+            return record == 13 ? 0 : 100;
+        }
+    };
+
+    private static List<String> damagedRecords(FileCorruption corruption) {
+        List<String> damaged = new ArrayList<>();
+        corruption.apply(
+                FILE, HALF, (record, position) -> damaged.add(record + (position == 0 ? "" : " from " + position)));
+        return damaged;
+    }
+
+    @Test
+    void bitFlipsHitRandomOrSpecifiedRecord() {
+        assertThat(damagedRecords(new FileCorruption.BitFlips(2, 0))).containsExactly("16 from 0.5", "16 from 0.5");
+        assertThat(damagedRecords(new FileCorruption.BitFlips(1, 1))).containsExactly("11 from 0.5");
+        assertThat(damagedRecords(new FileCorruption.BitFlips(1, -1))).containsExactly("20 from 0.5");
+        assertThat(damagedRecords(new FileCorruption.BitFlips(1, 11))).isEmpty();
+    }
+
+    @Test
+    void truncationDamagesRecordAtCutPoint() {
+        assertThat(damagedRecords(new FileCorruption.Truncation(1))).containsExactly("20");
+        assertThat(damagedRecords(new FileCorruption.Truncation(200))).containsExactly("19");
+        assertThat(damagedRecords(new FileCorruption.Truncation(201))).containsExactly("18");
+        assertThat(damagedRecords(new FileCorruption.Truncation(5000))).containsExactly("11");
+        assertThat(damagedRecords(new FileCorruption.Truncation(0)))
+                .as("√900 bytes")
+                .containsExactly("20");
+    }
+
+    /** Half of 900 bytes were there: up to the middle of the fifth record that is left. */
+    @Test
+    void staleChunksDamageRecordsBeyondOldFileEnd() {
+        assertThat(damagedRecords(new FileCorruption.StaleChunks(500, 1))).containsExactly("16 from 0.5", "17", "18");
+    }
+
+    @Test
+    void misdirectedWriteDamagesSourceAndTargetRecords() {
+        assertThat(damagedRecords(new FileCorruption.MisdirectedWrites(2))).containsExactly("20", "16", "19", "16");
+    }
+
+    // ---- logs
+
+    @Test
+    void recoveryTruncatesLogAtUnreadableEntry() {
+        NodeFixture fixture = new NodeFixture().log(4, 1, 1, 1, 1, 1);
+        assertThat(fixture.storage.corruptLog(new FileCorruption.BitFlips(1, 3), HALF))
+                .isTrue();
+        fixture.recordEffects().started();
+        assertThat(fixture.effects()).first().isEqualTo("WARN Could not load 3 from WAL");
+        assertThat(fixture.node().lastIndex()).isEqualTo(2);
+    }
+
+    @Test
+    void rewrittenEntryIsReadable() {
+        NodeFixture fixture = new NodeFixture().log(0, 1, 1, 1, 1);
+        fixture.storage.corruptLog(new FileCorruption.TornTail(), HALF);
+        fixture.storage.truncateLog(3);
+        fixture.storage.log.append(2, 0, 1, 3, TestOperation.batch("new"));
+        assertThat(fixture.started().node().lastIndex()).isEqualTo(4);
+    }
+
+    @Test
+    void textbookDiscardsCorruptLog() {
+        NodeFixture fixture = new NodeFixture().profile(TEXTBOOK).recovering().log(4, 1, 1, 1, 1, 1);
+        fixture.storage.corruptLog(new FileCorruption.TornTail(), HALF);
+        fixture.started();
+        assertThat(fixture.node().lastIndex()).isZero();
+        assertThat(fixture.storage.isIntact()).isFalse();
+    }
+
+    /** The first entry says that 3 is committed, the next one that 5 is; nobody has 4 and 5. */
+    @Test
+    void version2121ResetsLogWhenCommittedEntriesAreMissing() {
+        NodeFixture fixture = new NodeFixture().profile(V2_12_1).recovering().snapshot(5, 2);
+        fixture.storage.log.append(2, 3, 2, 5, TestOperation.batch("e6"));
+        fixture.storage.log.append(2, 5, 2, 6, TestOperation.batch("e7"));
+        fixture.storage.corruptSnapshot();
+        assertThat(fixture.started().node().lastIndex()).isZero();
+    }
+
+    // ---- votes
+
+    @ParameterizedTest
+    @CsvSource({"7, 7, -1", "8, 7, -1", "9, 0, -1", "16, 0, -1"})
+    void truncatedTermVoteFileIsPartiallyRead(long truncatedBytes, long term, int vote) {
+        NodeFixture fixture = new NodeFixture().voted(7, 2).log(0, 1);
+        fixture.storage.corruptTermVote(new FileCorruption.Truncation(truncatedBytes), HALF);
+        fixture.started();
+        assertThat(fixture.node().term()).isEqualTo(term);
+        assertThat(fixture.node().votedFor()).isEqualTo(vote);
+    }
+
+    @Test
+    void bitFlipChangesTermOrInvalidatesVote() {
+        NodeFixture fixture = new NodeFixture().voted(7, 2).log(0, 1);
+        fixture.storage.corruptTermVote(new FileCorruption.BitFlips(1, 0), () -> 0);
+        assertThat(fixture.started().node().term()).isEqualTo(6);
+        NodeFixture other = new NodeFixture().voted(7, 2).log(0, 1);
+        other.storage.corruptTermVote(new FileCorruption.BitFlips(1, 0), () -> 0.9);
+        assertThat(other.started().node().votedFor()).isEqualTo(NodeFixture.SELF);
+    }
+
+    @Test
+    void rewritingVoteClearsCorruption() {
+        NodeFixture fixture = new NodeFixture().voted(7, 2).log(0, 1);
+        fixture.storage.corruptTermVote(new FileCorruption.TornTail(), HALF);
+        fixture.storage.writeVote(8, (byte) 1);
+        assertThat(fixture.started().node().votedFor()).isEqualTo(1);
+    }
+
+    // ---- peer sets: 4 bytes for the cluster size, 4 for the number of peers, 8 for each name, 2 more
+
+    private static NodeFixture withCorruptPeerFile(FileCorruption corruption, double random) {
+        NodeFixture fixture = new NodeFixture();
+        fixture.storage.corruptPeers(corruption, () -> random);
+        return fixture;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cluster size,       0, 2, 0b111",
+        "number of peers,   33, 3, 0b001",
+        "name of the first, 64, 3, 0b110",
+        "domain,           264, 3, 0b111"
+    })
+    void bitFlipChangesPeerSet(String field, int bit, int size, String peers) {
+        NodeFixture fixture = withCorruptPeerFile(new FileCorruption.BitFlips(1, 0), (bit + 0.5) / (34 * 8));
+        assertThat(fixture.started().node().clusterSize()).as(field).isEqualTo(size);
+        assertThat("0b%3s"
+                        .formatted(Long.toBinaryString(fixture.node().peers()))
+                        .replace(' ', '0'))
+                .as(field)
+                .isEqualTo(peers);
+    }
+
+    @Test
+    void truncatedPeerFileIsRebuiltFromAssignment() {
+        NodeFixture fixture = withCorruptPeerFile(new FileCorruption.TornTail(), 0);
+        fixture.storage.rewriteUnreadablePeers(0b1011, 4);
+        assertThat(fixture.started().node().clusterSize()).isEqualTo(4);
+        NodeFixture intact = withCorruptPeerFile(new FileCorruption.Truncation(2), 0);
+        intact.storage.rewriteUnreadablePeers(0b1011, 4);
+        assertThat(intact.started().node().clusterSize()).isEqualTo(3);
+    }
+
+    /** Seen on a real server: what a leader has said of the peers is in the log, and comes over the file. */
+    @Test
+    void peerStateInLogOverridesCorruptPeerFile() {
+        NodeFixture fixture = withCorruptPeerFile(new FileCorruption.BitFlips(1, 0), 0);
+        fixture.storage.log.append(1, 0, 0, 0, EntryBatch.of(new Entry.PeerState(0b111, 3)));
+        fixture.storage.log.append(1, 1, 1, 1, TestOperation.batch("e2"));
+        assertThat(fixture.started().node().clusterSize()).isEqualTo(3);
+        assertThat(fixture.storage.isIntact()).isTrue();
+    }
+
+    @Test
+    void textbookDetectsCorruptPeerFileAndDiscardsLog() {
+        NodeFixture fixture = new NodeFixture().profile(TEXTBOOK).recovering().log(1, 1, 1);
+        fixture.storage.corruptPeers(new FileCorruption.BitFlips(1, 0), () -> 0);
+        assertThat(fixture.started().node().clusterSize()).isEqualTo(3);
+        assertThat(fixture.node().lastIndex()).isZero();
+    }
+
+    // ---- syncs that do nothing
+
+    @Test
+    void powerFailureLosesEntriesAfterLostSync() {
+        RaftStorage storage = new NodeFixture().voted(7, 2).log(0, 1, 1).storage;
+        storage.setSyncSchedule(0, SyncSchedule.ALWAYS);
+        storage.loseSyncs(0, WriteKind.LOG, 1);
+        storage.log.append(1, 0, 1, 2, TestOperation.batch("a"));
+        assertThat(storage.copy().powerOff(1, UnsyncedWritePolicy.LOSE, 0)).isEqualTo(1);
+        storage.syncIfDue(2);
+        storage.log.append(1, 0, 1, 3, TestOperation.batch("b"));
+        assertThat(storage.powerOff(3, UnsyncedWritePolicy.LOSE, 0))
+                .as("the next sync does it all")
+                .isZero();
+    }
+
+    @Test
+    void powerFailureLosesVoteAfterLostSync() {
+        NodeFixture fixture = new NodeFixture().voted(7, 2).log(0, 1);
+        fixture.storage.loseSyncs(0, WriteKind.VOTE, 1);
+        fixture.storage.writeVote(8, (byte) 1);
+        fixture.storage.powerOff(1, UnsyncedWritePolicy.LOSE, 0);
+        fixture.started();
+        assertThat(fixture.node().term()).isEqualTo(7);
+        assertThat(fixture.node().votedFor()).isEqualTo(2);
+    }
+
+    // ---- writes that fail
+
+    @Test
+    void failedLogWriteClosesNodeButFailedSnapshotDoesNot() {
+        NodeFixture fixture = new NodeFixture().leading().propose("a").acknowledge(2);
+        fixture.storage.failNext(WriteKind.SNAPSHOT, 1);
+        fixture.call((node, out) -> {
+            assertThat(node.snapshot(0, new TextSnapshot("s"), false, out)).isEqualTo(SnapshotResult.NOT_WRITTEN);
+            assertThat(node.snapshot(0, new TextSnapshot("s"), false, out)).isEqualTo(SnapshotResult.DONE);
+        });
+        fixture.storage.failNext(WriteKind.LOG, 1);
+        fixture.recordEffects().propose("b");
+        assertThat(fixture.effects()).contains("ERROR Critical write error: input/output error", "closed");
+    }
+}

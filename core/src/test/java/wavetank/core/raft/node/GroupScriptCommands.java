@@ -1,0 +1,217 @@
+package wavetank.core.raft.node;
+
+import java.util.List;
+import java.util.function.Consumer;
+import wavetank.core.kernel.Micros;
+import wavetank.core.raft.MembershipResult;
+import wavetank.core.raft.RaftEffects;
+import wavetank.core.raft.RaftTimings;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.Role;
+import wavetank.core.raft.TestOperation;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.state.Membership;
+
+/** A group comes into being, its servers live and die, time passes; proposals, leadership, membership, applying. */
+final class GroupScriptCommands implements InteractionRunner.CommandSet {
+    private final InteractionContext context;
+
+    GroupScriptCommands(InteractionContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public boolean execute(String verb, List<String> args) {
+        switch (verb) {
+            case "group" -> createGroup(args);
+            case "elected" -> elect(context.id(args.get(0)));
+            case "start" -> forEachServer(args, harness()::start);
+            case "recovering" -> harness().recovering = args.get(0).equals("on");
+            case "kill" -> forEachServer(args, harness()::kill);
+            case "freeze" -> forEachServer(args, harness()::freeze);
+            case "thaw" -> forEachServer(args, harness()::thaw);
+            case "run" -> harness().run(InteractionContext.parseDuration(args.get(0)));
+            case "until" -> runUntilLeader(args);
+            default -> {
+                return executeRaftCommand(verb, args);
+            }
+        }
+        return true;
+    }
+
+    private boolean executeRaftCommand(String verb, List<String> args) {
+        switch (verb) {
+            case "propose" ->
+                harness()
+                        .propose(
+                                context.id(args.get(0)),
+                                args.subList(1, args.size()).toArray(new String[0]));
+            case "batch" -> batch(args);
+            case "load" -> load(args);
+            case "stepdown" -> stepDown(args);
+            case "campaign" -> forEachServer(args, id -> call(id, node -> node.campaignImmediately(harness().now)));
+            case "campaignsoon" -> forEachServer(args, id -> call(id, node -> node.campaign(harness().now)));
+            case "observer" -> forEachServer(args, id -> call(id, node -> node.setObserver(harness().now, true)));
+            case "add" -> changeMembership(args, true);
+            case "remove" -> changeMembership(args, false);
+            case "peers" -> setKnownPeers(args);
+            default -> {
+                return executeApplyCommand(verb, args);
+            }
+        }
+        return true;
+    }
+
+    private boolean executeApplyCommand(String verb, List<String> args) {
+        switch (verb) {
+            case "hold" -> forEachServer(args, id -> harness().holdApplies(id, true));
+            case "release" -> forEachServer(args, id -> harness().holdApplies(id, false));
+            case "applyto" -> harness().applyUpTo(context.id(args.get(0)), Long.parseLong(args.get(1)));
+            case "pause" -> forEachServer(args, id -> call(id, node -> node.pauseApply(harness().now, sink(id))));
+            case "resume" -> forEachServer(args, id -> call(id, node -> node.resumeApply(harness().now, sink(id))));
+            case "replay" -> forEachServer(args, this::replay);
+            case "snapshot" -> forEachServer(args, this::snapshot);
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private RaftHarness harness() {
+        return context.harness();
+    }
+
+    private RaftEffects sink(int id) {
+        return harness().sink(id);
+    }
+
+    private void call(int id, Consumer<RaftNode> action) {
+        harness().call(id, action);
+    }
+
+    private void forEachServer(List<String> names, Consumer<Integer> action) {
+        context.ids(names).forEach(action);
+    }
+
+    // ---- a group and its time
+
+    /**
+     * {@code group 3 [seed=1] [size=3] [spares=0] [fsync=700] [meta] [fresh] [scaleup]}: meta members know only themselves, fresh ones are
+     * new (their empty logs are no sign of a lost disk), and of a scale-up they are observers until they have data.
+     */
+    private void createGroup(List<String> args) {
+        int members = Integer.parseInt(args.get(0));
+        RaftHarness group = new RaftHarness(
+                InteractionContext.number(args, "seed", 1),
+                members,
+                (int) InteractionContext.number(args, "size", members),
+                !args.contains("meta"),
+                (int) InteractionContext.number(args, "spares", 0),
+                RaftTimings.PRODUCTION);
+        group.fsync = InteractionContext.number(args, "fsync", 0);
+        group.recovering = !args.contains("fresh");
+        group.scaleUp = args.contains("scaleup");
+        group.tracing = true;
+        context.setHarness(group);
+    }
+
+    /** {@code elected n1}: all are started, n1 is elected, and a second later nothing is under way. */
+    private void elect(int id) {
+        RaftHarness group = harness();
+        group.tracing = false;
+        group.startAll();
+        call(id, node -> node.campaignImmediately(group.now));
+        group.run(2 * Micros.SECOND);
+        group.tracing = true;
+        context.print(RaftHarness.name(context.leader()) + " leads in term "
+                + group.node(context.leader()).term());
+    }
+
+    /** {@code until leader 20s} or {@code until n2 leads 20s}. */
+    private void runUntilLeader(List<String> args) {
+        RaftHarness group = harness();
+        long start = group.now;
+        long limit = start + InteractionContext.parseDuration(args.get(args.size() - 1));
+        int expected = args.get(0).equals("leader") ? RaftView.NO_PEER : context.id(args.get(0));
+        boolean found = group.runUntil(
+                limit,
+                () -> expected == RaftView.NO_PEER
+                        ? group.leader() != RaftView.NO_PEER
+                        : group.server(expected).isUp() && group.node(expected).isLeader());
+        context.printTrace();
+        String description =
+                RaftHarness.name(group.leader()) + " leads after " + RaftHarness.seconds(group.now - start);
+        context.print(found ? description + " s" : "no leader");
+    }
+
+    // ---- proposals and leadership
+
+    /** {@code batch n1 remove:n3 x}: that leader appends those entries as one. */
+    private void batch(List<String> args) {
+        int id = context.id(args.get(0));
+        EntryBatch entries = MessageSyntax.parseEntries(args.subList(1, args.size()));
+        call(id, node -> node.proposeBatch(harness().now, node.term(), entries, sink(id)));
+    }
+
+    /** {@code load n1 100 1024 20ms}: that many operations of that size, that far apart. */
+    private void load(List<String> args) {
+        int id = context.id(args.get(0));
+        int size = Integer.parseInt(args.get(2));
+        long pause = InteractionContext.parseDuration(args.get(3));
+        for (int i = 0; i < Integer.parseInt(args.get(1)); i++) {
+            call(id, node -> node.forward(harness().now, new TestOperation("x", size), sink(id)));
+            harness().run(pause);
+        }
+    }
+
+    private void stepDown(List<String> args) {
+        int leader = context.leader();
+        int preferred = args.isEmpty() ? RaftView.NO_PEER : context.id(args.get(0));
+        call(leader, node -> node.stepDown(harness().now, preferred, -1L, sink(leader)));
+    }
+
+    // ---- membership
+
+    /** {@code add n4}, {@code remove n2}, by the leader, or {@code remove n2 at n1}. */
+    private void changeMembership(List<String> args, boolean adds) {
+        int peer = context.id(args.get(0));
+        int proposer = args.size() > 2 ? context.id(args.get(2)) : context.leader();
+        if (adds) {
+            harness().join(peer, harness().node(proposer).peers() | Membership.bit(peer));
+        }
+        call(proposer, node -> {
+            MembershipResult result = adds
+                    ? node.proposeAddPeer(harness().now, peer, sink(proposer))
+                    : node.proposeRemovePeer(harness().now, peer, sink(proposer));
+            context.print(result + (result.error().isEmpty() ? "" : ": " + result.error()));
+        });
+    }
+
+    /** {@code peers n1 n2}: the layer above decrees that peer set at its members; the leader sends it, too. */
+    private void setKnownPeers(List<String> args) {
+        long set = context.peerSet(args);
+        for (int id : context.ids(args)) {
+            if (harness().node(id).role() == Role.LEADER) {
+                call(id, node -> node.proposeKnownPeers(harness().now, set, sink(id)));
+            } else {
+                call(id, node -> node.updateKnownPeers(harness().now, set, sink(id)));
+            }
+        }
+    }
+
+    // ---- snapshots
+
+    private void snapshot(int id) {
+        call(
+                id,
+                node -> context.print(RaftHarness.name(id) + " snapshot: "
+                        + node.snapshot(
+                                harness().now, harness().server(id).chain.state(), false, sink(id))));
+    }
+
+    /** The node forgets what it has applied since its snapshot, and pauses. */
+    private void replay(int id) {
+        call(id, node -> node.drainAndReplaySnapshot(harness().now, sink(id)));
+    }
+}

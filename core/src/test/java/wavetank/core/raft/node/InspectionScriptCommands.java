@@ -1,0 +1,129 @@
+package wavetank.core.raft.node;
+
+import java.util.List;
+import java.util.Locale;
+import wavetank.core.raft.Message;
+import wavetank.core.raft.Role;
+import wavetank.core.raft.log.RaftLog;
+import wavetank.core.raft.state.Membership;
+import wavetank.core.raft.storage.RaftSnapshot;
+
+/** What can be seen: what happens, messages, nodes, logs, timers, snapshots. */
+final class InspectionScriptCommands implements InteractionRunner.CommandSet {
+    private final InteractionContext context;
+
+    InspectionScriptCommands(InteractionContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public boolean execute(String verb, List<String> args) {
+        switch (verb) {
+            case "trace" -> context.harness().tracing = args.get(0).equals("on");
+            case "messages" -> traceMessages(args.get(0));
+            case "show" -> show(args);
+            case "log" -> printLog(context.harness().server(context.id(args.get(0))));
+            case "timers" -> printTimers();
+            case "snapshots" -> printSnapshots();
+            case "report" -> printPeers(context.harness().node(context.id(args.get(0))));
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** {@code messages all}, {@code answers}, {@code votes} or {@code none}: which are shown when they are sent. */
+    private void traceMessages(String filter) {
+        context.harness().traceFilter = switch (filter) {
+            case "all" -> message -> true;
+            case "answers" -> message -> message.kind == Message.APPEND_RESPONSE;
+            case "votes" -> message -> message.kind == Message.VOTE_REQUEST || message.kind == Message.VOTE_RESPONSE;
+            case "none" -> message -> false;
+            default -> throw new IllegalArgumentException(filter);
+        };
+    }
+
+    /** {@code show [n1 n2 …]}: those servers, or all. */
+    private void show(List<String> names) {
+        long selected = names.isEmpty() ? -1 : context.peerSet(names);
+        for (RaftHarness.Server server : context.harness().servers) {
+            if ((selected & Membership.bit(server.id)) == 0) {
+                continue;
+            }
+            if (server.isUp()) {
+                context.print(RaftHarness.name(server.id) + " " + formatState(server.runningNode(), server));
+            } else if (!server.storage.isEmpty()) {
+                context.print(RaftHarness.name(server.id) + " down");
+            }
+        }
+    }
+
+    private static String formatState(RaftNode node, RaftHarness.Server server) {
+        String role = node.role().name().toLowerCase(Locale.ROOT) + (node.isLeader() ? "*" : "");
+        String flags = (server.frozen ? " frozen" : "")
+                + (node.isPaused() ? " paused" : "")
+                + (node.isOverrun() ? " overrun" : "")
+                + (node.isCatchingUp() ? " catching-up" : "")
+                + (node.isObserver() ? " observer" : "");
+        return String.format(
+                "%-10s term %d vote %s follows %s  log %d..%d of %d  commit %d applied %d snapshot %d  peers %s of %d%s",
+                role,
+                node.term(),
+                RaftHarness.name(node.votedFor()),
+                RaftHarness.name(node.leader()),
+                node.firstIndex(),
+                node.lastIndex(),
+                node.lastTerm(),
+                node.commit(),
+                node.applied(),
+                node.snapshotIndex(),
+                RaftTestFormat.names(node.peers()),
+                node.clusterSize(),
+                flags);
+    }
+
+    private void printLog(RaftHarness.Server server) {
+        RaftLog log = server.storage.log;
+        for (long index = log.first(); index <= log.last(); index++) {
+            context.print(index + " (" + log.termAt(index) + ") "
+                    + RaftTestFormat.withServerNames(RaftTestFormat.entries(log.entriesAt(index))));
+        }
+    }
+
+    /** When each follower or candidate is to stand, counted from now. */
+    private void printTimers() {
+        for (RaftHarness.Server server : context.harness().servers) {
+            if (server.isUp() && server.runningNode().role() != Role.LEADER) {
+                long remaining = server.runningNode().deadline() - context.harness().now;
+                context.print(RaftHarness.name(server.id) + " stands in " + RaftHarness.seconds(remaining) + " s");
+            }
+        }
+    }
+
+    private void printSnapshots() {
+        for (RaftHarness.Server server : context.harness().servers) {
+            RaftSnapshot snapshot = server.storage.snapshot;
+            if (snapshot != null) {
+                context.print(RaftHarness.name(server.id) + " has a snapshot of index " + snapshot.index() + ", term "
+                        + snapshot.term() + ", peers " + RaftTestFormat.names(snapshot.peers()) + " of "
+                        + snapshot.clusterSize());
+            }
+        }
+    }
+
+    /** {@code report n1}: what that node tells of its peers when it is asked. */
+    private void printPeers(RaftNode node) {
+        long now = context.harness().now;
+        for (long remaining = node.peers(); remaining != 0; remaining &= remaining - 1) {
+            int peer = Long.numberOfTrailingZeros(remaining);
+            long lastContact = node.lastContact(peer);
+            context.print(RaftHarness.name(peer)
+                    + (node.isPeerCurrent(peer, now) ? " current" : " outdated")
+                    + (lastContact < 0
+                            ? ", never heard"
+                            : ", heard " + RaftHarness.seconds(now - lastContact) + " s ago")
+                    + ", lag " + node.lag(peer));
+        }
+    }
+}

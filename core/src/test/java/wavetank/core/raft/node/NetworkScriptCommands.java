@@ -1,0 +1,55 @@
+package wavetank.core.raft.node;
+
+import java.util.List;
+import wavetank.core.raft.Message;
+import wavetank.core.raft.state.CatchupState;
+
+/** What happens to messages on their way; messages made by hand. */
+final class NetworkScriptCommands implements InteractionRunner.CommandSet {
+    private final InteractionContext context;
+
+    NetworkScriptCommands(InteractionContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public boolean execute(String verb, List<String> args) {
+        RaftHarness harness = context.harness();
+        switch (verb) {
+            case "cut" -> harness.links.cut(context.id(args.get(0)), context.id(args.get(1)));
+            case "split" -> harness.links.split(context.peerSet(args));
+            case "heal" -> harness.heal();
+            case "keep" -> harness.links.hold(context.id(args.get(0)), context.id(args.get(1)));
+            case "flow" -> harness.links.release(context.id(args.get(0)), context.id(args.get(1)));
+            case "late" -> harness.deliverHeld(context.id(args.get(0)), context.id(args.get(1)));
+            case "from" -> inject(args);
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** {@code from n1 to n3 append x term=1 prev=1:1 commit=1}: n3 receives that now, whether n1 ever sent it or not. */
+    private void inject(List<String> args) {
+        int from = context.id(args.get(0));
+        int to = context.id(args.get(2));
+        Message message = MessageSyntax.parse(args.subList(3, args.size()));
+        message.from = (byte) from;
+        message.to = (byte) to;
+        if (message.kind == Message.CATCHUP_ENTRY) {
+            message.inbox = currentInbox(context.harness().node(to));
+        }
+        context.harness().deliver(context.harness().server(to), message);
+    }
+
+    /** The inbox of the catch-up that runs, or of the last one that was done. */
+    private static long currentInbox(RaftNode node) {
+        CatchupState running = node.catchup;
+        CatchupState ended = node.rare.endedCatchup;
+        if (running != null) {
+            return running.inbox;
+        }
+        return ended == null ? 0 : ended.completedInbox;
+    }
+}

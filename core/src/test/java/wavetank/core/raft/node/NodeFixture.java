@@ -1,0 +1,216 @@
+package wavetank.core.raft.node;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import wavetank.core.kernel.Micros;
+import wavetank.core.kernel.RandomSource;
+import wavetank.core.raft.PooledMessages;
+import wavetank.core.raft.RaftEffects;
+import wavetank.core.raft.RaftMessage;
+import wavetank.core.raft.RaftOptions;
+import wavetank.core.raft.RaftProfile;
+import wavetank.core.raft.RaftTimings;
+import wavetank.core.raft.Role;
+import wavetank.core.raft.TestOperation;
+import wavetank.core.raft.storage.RaftSnapshot;
+import wavetank.core.raft.storage.RaftStorage;
+
+/**
+ * One node, peer 1 of {0, 1, 2}, put into a state; then messages, time and calls; then what it did, as text. The election timeout is
+ * always 4 s. What is committed is applied at once, unless {@link #holdApplies}.
+ */
+public final class NodeFixture {
+    static final int SELF = 1;
+    private static final RaftTimings FIXED = new RaftTimings(
+            4 * Micros.SECOND, 4 * Micros.SECOND + 1, Micros.SECOND, 10 * Micros.SECOND, 10 * Micros.SECOND);
+
+    public final RaftStorage storage = RaftStorage.bootstrap(0b111, 3);
+    private final RecordingEffects recorder = new RecordingEffects(storage);
+    private RaftProfile profile = RaftProfile.V2_14_5;
+    private boolean recovering;
+    private boolean scaleUp;
+    private boolean observer;
+    private boolean autoApply = true;
+    private boolean recording;
+    private long now;
+    private RaftNode node = newNode();
+
+    // ---- what lies on disk
+
+    NodeFixture peers(long set, int clusterSize) {
+        storage.peers = set;
+        storage.clusterSize = clusterSize;
+        return this;
+    }
+
+    NodeFixture voted(long term, int vote) {
+        storage.term = term;
+        storage.vote = (byte) vote;
+        return this;
+    }
+
+    /** Entries of those terms, named e1, e2, …; the last one carries a commit of {@code commit}. */
+    public NodeFixture log(long commit, long... terms) {
+        long prevTerm = storage.snapshot == null ? 0 : storage.snapshot.term();
+        long index = storage.snapshotIndex();
+        for (int i = 0; i < terms.length; i++) {
+            long entryCommit = i == terms.length - 1 ? commit : storage.snapshotIndex();
+            storage.log.append(terms[i], entryCommit, prevTerm, index, TestOperation.batch("e" + (index + 1)));
+            prevTerm = terms[i];
+            index++;
+        }
+        storage.term = Math.max(storage.term, prevTerm);
+        return this;
+    }
+
+    NodeFixture snapshot(long index, long term) {
+        storage.snapshot =
+                new RaftSnapshot(index, term, storage.peers, storage.clusterSize, new TextSnapshot("state" + index));
+        storage.term = Math.max(storage.term, term);
+        return this;
+    }
+
+    /** The version of the server, instead of 2.14.5. */
+    NodeFixture profile(RaftProfile version) {
+        profile = version;
+        return this;
+    }
+
+    NodeFixture recovering() {
+        recovering = true;
+        return this;
+    }
+
+    NodeFixture scaleUp() {
+        scaleUp = true;
+        return this;
+    }
+
+    NodeFixture observer() {
+        observer = true;
+        return this;
+    }
+
+    NodeFixture holdApplies() {
+        autoApply = false;
+        return this;
+    }
+
+    NodeFixture releaseApplies() {
+        autoApply = true;
+        applyAndFlush();
+        return this;
+    }
+
+    private RaftNode newNode() {
+        RaftOptions options = new RaftOptions(0, SELF, profile, FIXED, recovering, scaleUp, observer);
+        return new RaftNode(options, storage, new RandomSource(7));
+    }
+
+    // ---- what the node is
+
+    public NodeFixture started() {
+        node = newNode();
+        recorder.attach(node);
+        node.start(now, recorder);
+        applyAndFlush();
+        return this;
+    }
+
+    /** Elected with the vote of peer 2, its first entry acknowledged by it, announced. */
+    NodeFixture leading() {
+        started().electionTimeout();
+        receive(new RaftMessage.VoteResponse(2, node.term(), true, false));
+        acknowledge(2);
+        assert node.isLeader() : node.role();
+        return this;
+    }
+
+    // ---- what happens
+
+    /** From here on, effects are shown. */
+    NodeFixture recordEffects() {
+        recorder.lines.clear();
+        recording = true;
+        return this;
+    }
+
+    NodeFixture receive(RaftMessage message) {
+        return call((node, out) -> node.step(now, PooledMessages.of(message), out));
+    }
+
+    /** Peer {@code peer} acknowledges the last index. */
+    NodeFixture acknowledge(int peer) {
+        return receive(new RaftMessage.AppendResponse(peer, node.lastTerm(), node.lastIndex(), true, 0));
+    }
+
+    NodeFixture call(BiConsumer<RaftNode, RaftEffects> action) {
+        long deadline = node.electionAt();
+        action.accept(node, recorder);
+        node.flush(now, recorder);
+        boolean hasElectionTimer = node.role() == Role.FOLLOWER || node.role() == Role.CANDIDATE;
+        if (recording && hasElectionTimer && node.electionAt() != deadline) {
+            recorder.lines.add("election in " + (node.electionAt() - now) / Micros.MILLISECOND + " ms");
+        }
+        applyAndFlush();
+        return this;
+    }
+
+    NodeFixture propose(String... names) {
+        return call((node, out) -> {
+            for (String name : names) {
+                node.propose(now, node.term(), new TestOperation(name), out);
+            }
+        });
+    }
+
+    NodeFixture electionTimeout() {
+        now = node.electionAt();
+        return call((node, out) -> node.tick(now, out));
+    }
+
+    /** Time goes on; whatever is due is done when it is due. */
+    NodeFixture advanceMillis(long millis) {
+        long until = now + millis * Micros.MILLISECOND;
+        while (node.deadline() <= until) {
+            now = node.deadline();
+            call((node, out) -> node.tick(now, out));
+        }
+        now = until;
+        return this;
+    }
+
+    long now() {
+        return now;
+    }
+
+    private void applyAndFlush() {
+        assert node.invariant();
+        if (autoApply) {
+            apply();
+        }
+        node.flush(now, recorder);
+        assert node.invariant();
+    }
+
+    private void apply() {
+        if (node.processed() < node.snapshotIndex() && node.snapshotIndex() <= node.commit()) {
+            node.applied(now, node.snapshotIndex(), recorder);
+        }
+        while (node.nextToApply() <= node.commit()) {
+            long index = node.nextToApply();
+            recorder.lines.add("apply " + index + " " + RaftTestFormat.entries(node.entriesAt(index)));
+            node.applied(now, index, recorder);
+        }
+    }
+
+    // ---- what can be seen
+
+    public RaftNode node() {
+        return node;
+    }
+
+    List<String> effects() {
+        return List.copyOf(recorder.lines);
+    }
+}

@@ -1,0 +1,613 @@
+package wavetank.core.raft.node;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.Micros;
+import wavetank.core.kernel.RandomSource;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.raft.LogLevel;
+import wavetank.core.raft.Message;
+import wavetank.core.raft.RaftEffects;
+import wavetank.core.raft.RaftOptions;
+import wavetank.core.raft.RaftProfile;
+import wavetank.core.raft.RaftTimings;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.Role;
+import wavetank.core.raft.TestOperation;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.storage.RaftSnapshot;
+import wavetank.core.raft.storage.RaftStorage;
+import wavetank.core.raft.storage.WriteKind;
+
+/**
+ * A few members of one group over a small network: virtual time, delays, crashes, freezes, cut links, loss. What is committed is applied
+ * at once, into a chain of hashes that stands for the layer above. After every event the checker looks at all members.
+ */
+final class RaftHarness {
+    private static final int GROUP = 0;
+
+    /** What has been sent and has not arrived. */
+    private record PendingDelivery(long time, long sequence, Message message) implements Comparable<PendingDelivery> {
+        @Override
+        public int compareTo(PendingDelivery other) {
+            return time != other.time ? Long.compare(time, other.time) : Long.compare(sequence, other.sequence);
+        }
+    }
+
+    /** A server: its disk outlives its node. */
+    final class Server {
+        final int id;
+        final RaftStorage storage;
+        final HashChain chain = new HashChain();
+        private final Sink sink;
+        private final Deque<Message> backlog = new ArrayDeque<>();
+
+        @Nullable
+        RaftNode node;
+
+        boolean frozen;
+
+        /** It is killed as soon as it has next written term and vote. */
+        boolean crashAfterVoteWrite;
+
+        /** It is killed when it comes for that time to a point just before or just after it writes something; 0 = never. */
+        int crashCountdown;
+
+        /** The layer above goes no further than that. */
+        private long applyLimit = Long.MAX_VALUE;
+
+        private boolean hasNewSnapshot;
+
+        /** The last index handed to the layer above. */
+        private long lastApplied;
+
+        /** When what this turn sends leaves the server: later than now if it had to sync a file first. */
+        private long departure;
+
+        Server(int id, RaftStorage storage) {
+            this.id = id;
+            this.storage = storage;
+            this.sink = new Sink(this);
+        }
+
+        boolean isUp() {
+            return node != null;
+        }
+
+        RaftNode runningNode() {
+            RaftNode current = node;
+            if (current == null) {
+                throw new AssertionError(name(id) + " is down");
+            }
+            return current;
+        }
+    }
+
+    final long seed;
+    final RandomSource random;
+    final RaftTimings timings;
+    RaftProfile profile = RaftProfile.V2_14_5;
+    final List<Server> servers = new ArrayList<>();
+
+    /** The members the group began with; spares are nothing until they are added. */
+    final long initialPeers;
+
+    final HarnessSafetyChecker checker = new HarnessSafetyChecker(this);
+    final List<String> trace = new ArrayList<>();
+    private final PriorityQueue<PendingDelivery> queue = new PriorityQueue<>();
+    final HarnessLinks links;
+
+    /** Which messages are shown in the trace, when they are sent. */
+    Predicate<Message> traceFilter = message -> false;
+
+    private final long[][] lastArrival;
+    long now;
+    long minLatency = 250;
+    long maxLatency = 251;
+    long fsync;
+    double loss;
+
+    /** Every so many applied entries a member takes a snapshot; 0 = never by itself. */
+    int snapshotEvery;
+
+    boolean recovering;
+    boolean scaleUp;
+    boolean tracing;
+    private long sequence;
+    private long lossDraws;
+
+    RaftHarness(long seed, int members, int clusterSize, boolean membersKnown, int spares, RaftTimings timings) {
+        this.seed = seed;
+        this.random = new RandomSource(seed);
+        this.timings = timings;
+        int count = members + spares;
+        links = new HarnessLinks(count);
+        lastArrival = new long[count][count];
+        initialPeers = (1L << members) - 1;
+        for (int i = 0; i < count; i++) {
+            long known = membersKnown ? initialPeers : 1L << i;
+            servers.add(
+                    new Server(i, i >= members ? RaftStorage.missing() : RaftStorage.bootstrap(known, clusterSize)));
+        }
+    }
+
+    static RaftHarness group(long seed, int members) {
+        return new RaftHarness(seed, members, members, true, 0, RaftTimings.PRODUCTION);
+    }
+
+    static String name(int peer) {
+        return peer == RaftView.NO_PEER ? "-" : "n" + (peer + 1);
+    }
+
+    Server server(int id) {
+        return servers.get(id);
+    }
+
+    RaftNode node(int id) {
+        return server(id).runningNode();
+    }
+
+    // ---- life and death
+
+    void start(int id) {
+        Server server = server(id);
+        if (server.isUp() || server.storage.isEmpty()) {
+            return;
+        }
+        RaftOptions options = new RaftOptions(GROUP, id, profile, timings, recovering, scaleUp, false);
+        RaftNode node = new RaftNode(options, server.storage, random);
+        server.node = node;
+        server.chain.clear();
+        server.lastApplied = 0;
+        server.hasNewSnapshot = false;
+        trace(server, "starts");
+        runStep(server, () -> node.start(now, server.sink));
+    }
+
+    /** A server that was never in the group is given the peer set that it is to be part of, as the layer above does, and started. */
+    void join(int id, long peers) {
+        if (server(id).storage.isEmpty()) {
+            server(id).storage.rebootstrap(peers, Long.bitCount(peers));
+        }
+        start(id);
+    }
+
+    void startAll() {
+        servers.forEach(server -> start(server.id));
+    }
+
+    void kill(int id) {
+        Server server = server(id);
+        server.node = null;
+        server.frozen = false;
+        server.crashAfterVoteWrite = false;
+        server.crashCountdown = 0;
+        server.backlog.clear();
+        trace(server, "is killed");
+        checker.onKilled(id);
+    }
+
+    void freeze(int id) {
+        server(id).frozen = true;
+    }
+
+    /** The backlog first, then timers. */
+    void thaw(int id) {
+        Server server = server(id);
+        server.frozen = false;
+        while (!server.backlog.isEmpty() && !server.frozen && server.isUp()) {
+            deliver(server, server.backlog.removeFirst());
+        }
+    }
+
+    void holdApplies(int id, boolean held) {
+        applyUpTo(id, held ? 0 : Long.MAX_VALUE);
+    }
+
+    /** The layer above applies up to that index and no further. */
+    void applyUpTo(int id, long index) {
+        Server server = server(id);
+        server.applyLimit = index;
+        if (index > 0 && server.isUp()) {
+            runStep(server, () -> {});
+        }
+    }
+
+    // ---- network
+
+    void heal() {
+        links.heal();
+        loss = 0;
+    }
+
+    /** What was kept back on that way arrives now. */
+    void deliverHeld(int from, int to) {
+        for (Message message : links.takeHeld(from, to)) {
+            if (server(to).isUp()) {
+                deliver(server(to), message);
+            }
+        }
+    }
+
+    private void send(Server from, int to, Message message) {
+        message.from = (byte) from.id;
+        message.to = (byte) to;
+        if (links.isCut(from.id, to) || isLost(from.id, to)) {
+            return;
+        }
+        boolean held = links.tryHold(message);
+        if (traceFilter.test(message)) {
+            trace(from, "to " + name(to) + ": " + MessageSyntax.format(message) + (held ? " (kept back)" : ""));
+        }
+        if (held) {
+            return;
+        }
+        long delay =
+                minLatency + random.below(maxLatency - minLatency, RandomStream.LATENCY, from.id, to, from.departure);
+        long arrival = Math.max(from.departure + delay, lastArrival[from.id][to]);
+        lastArrival[from.id][to] = arrival;
+        queue.add(new PendingDelivery(arrival, sequence++, message));
+    }
+
+    private boolean isLost(int from, int to) {
+        return loss > 0 && random.unit(RandomStream.NEMESIS, from, to, lossDraws++) < loss;
+    }
+
+    private void broadcast(Server from, Supplier<Message> factory) {
+        for (Server other : servers) {
+            if (other != from && other.isUp()) {
+                send(from, other.id, factory.get());
+            }
+        }
+    }
+
+    // ---- time
+
+    /** Runs all that happens up to and including now + duration. */
+    void run(long duration) {
+        runUntil(now + duration, () -> false);
+    }
+
+    /** Runs until the condition holds or the time is over; false then. */
+    boolean runUntil(long until, BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            long next = nextTime();
+            if (next > until) {
+                now = until;
+                return false;
+            }
+            now = next;
+            step();
+        }
+        return true;
+    }
+
+    private long nextTime() {
+        PendingDelivery delivery = queue.peek();
+        long next = delivery == null ? Micros.NEVER : delivery.time;
+        for (Server server : servers) {
+            if (server.isUp() && !server.frozen) {
+                next = Math.min(next, server.runningNode().deadline());
+            }
+        }
+        return Math.max(next, now);
+    }
+
+    private void step() {
+        PendingDelivery delivery = queue.peek();
+        if (delivery != null && delivery.time <= now) {
+            queue.remove();
+            Server to = server(delivery.message.to);
+            if (!links.isCut(delivery.message.from, to.id) && to.isUp()) {
+                deliver(to, delivery.message);
+            }
+            return;
+        }
+        for (Server server : servers) {
+            if (server.isUp() && !server.frozen && server.runningNode().deadline() <= now) {
+                RaftNode node = server.runningNode();
+                runStep(server, () -> node.tick(now, server.sink));
+                return;
+            }
+        }
+    }
+
+    void deliver(Server to, Message message) {
+        if (to.frozen) {
+            to.backlog.add(message);
+            return;
+        }
+        RaftNode node = to.runningNode();
+        runStep(to, () -> node.step(now, message, to.sink));
+    }
+
+    /** One turn of a server, and what it leads to in the same instant. */
+    void runStep(Server server, Runnable action) {
+        try {
+            runStepOrCrash(server, action);
+        } catch (KilledException killed) {
+            kill(server.id);
+        }
+    }
+
+    private void runStepOrCrash(Server server, Runnable action) {
+        RaftNode node = server.runningNode();
+        Role before = node.role();
+        server.departure = now;
+        action.run();
+        node.flush(now, server.sink);
+        applyAndSnapshot(server, node);
+        node.flush(now, server.sink);
+        if (node.role() != before) {
+            trace(server, "is " + node.role().name().toLowerCase(java.util.Locale.ROOT) + " in term " + node.term());
+        }
+        checker.check(server);
+    }
+
+    /** A server dies in the middle of a turn. */
+    private static final class KilledException extends RuntimeException {}
+
+    private void applyAndSnapshot(Server server, RaftNode node) {
+        assert node.invariant();
+        if (node.role() == Role.CLOSED) {
+            return;
+        }
+        applyCommitted(server, node);
+        if (snapshotEvery > 0 && node.applied() - node.snapshotIndex() >= snapshotEvery) {
+            node.snapshot(now, server.chain.state(), false, server.sink);
+        }
+    }
+
+    /** A snapshot that has come, then what is committed, each entry once: but again from a snapshot that is replayed. */
+    private void applyCommitted(Server server, RaftNode node) {
+        if (server.hasNewSnapshot && node.snapshotIndex() <= server.applyLimit) {
+            server.hasNewSnapshot = false;
+            RaftSnapshot snapshot = node.snapshot();
+            server.chain.restore((HashChain.State) snapshot.state());
+            server.lastApplied = snapshot.index();
+            checker.onApplied(server, snapshot.index());
+            node.applied(now, snapshot.index(), server.sink);
+        }
+        while (!server.hasNewSnapshot && server.lastApplied < Math.min(node.commit(), server.applyLimit)) {
+            long index = ++server.lastApplied;
+            server.chain.apply(index, node.termAt(index), node.entriesAt(index));
+            checker.onApplied(server, index);
+            node.applied(now, index, server.sink);
+        }
+    }
+
+    // ---- commands
+
+    /** Proposes through that server: itself if it leads, else forwarded. */
+    void propose(int id, String... names) {
+        Server server = server(id);
+        RaftNode node = server.runningNode();
+        runStep(server, () -> {
+            for (String name : names) {
+                node.forward(now, new TestOperation(name), server.sink);
+            }
+        });
+    }
+
+    void call(int id, Consumer<RaftNode> action) {
+        Server server = server(id);
+        runStep(server, () -> action.accept(server.runningNode()));
+    }
+
+    RaftEffects sink(int id) {
+        return server(id).sink;
+    }
+
+    /** The announced leader of the highest term, or nobody. */
+    int leader() {
+        int leader = RaftView.NO_PEER;
+        for (Server server : servers) {
+            if (server.isUp() && server.runningNode().isLeader()) {
+                boolean newer = leader == RaftView.NO_PEER
+                        || node(leader).term() < server.runningNode().term();
+                leader = newer ? server.id : leader;
+            }
+        }
+        return leader;
+    }
+
+    void trace(Server server, String text) {
+        if (tracing) {
+            trace.add(seconds(now) + " " + name(server.id) + " " + text);
+        }
+    }
+
+    static String seconds(long micros) {
+        return String.format(java.util.Locale.ROOT, "%.4f", micros / 1e6);
+    }
+
+    // ---- what a node wants done
+
+    /** Carries out what one server's node wants. */
+    private final class Sink implements RaftEffects {
+        private final Server server;
+
+        Sink(Server server) {
+            this.server = server;
+        }
+
+        @Override
+        public void voteRequest(long term, long lastTerm, long lastIndex) {
+            trace(server, "asks for votes in term " + term);
+            broadcast(server, () -> {
+                Message message = new Message();
+                message.kind = Message.VOTE_REQUEST;
+                message.term = term;
+                message.prevTerm = lastTerm;
+                message.prevIndex = lastIndex;
+                return message;
+            });
+        }
+
+        @Override
+        public void voteResponse(int to, long term, boolean granted, boolean empty) {
+            Message message = new Message();
+            message.kind = Message.VOTE_RESPONSE;
+            message.term = term;
+            message.success = granted;
+            message.empty = empty;
+            send(server, to, message);
+        }
+
+        @Override
+        public void appendEntry(long term, long commit, long prevTerm, long prevIndex, EntryBatch entries) {
+            broadcast(server, () -> entry(Message.APPEND_ENTRY, term, commit, prevTerm, prevIndex, entries));
+        }
+
+        private Message entry(byte kind, long term, long commit, long prevTerm, long prevIndex, EntryBatch entries) {
+            Message message = new Message();
+            message.kind = kind;
+            message.term = term;
+            message.commit = commit;
+            message.prevTerm = prevTerm;
+            message.prevIndex = prevIndex;
+            message.entries = entries;
+            return message;
+        }
+
+        @Override
+        public void catchupEntry(
+                int to,
+                long inbox,
+                long term,
+                long commit,
+                long prevTerm,
+                long prevIndex,
+                EntryBatch entries,
+                long leaderTerm) {
+            Message message = entry(Message.CATCHUP_ENTRY, term, commit, prevTerm, prevIndex, entries);
+            message.inbox = inbox;
+            message.leaderTerm = leaderTerm;
+            send(server, to, message);
+        }
+
+        @Override
+        public void appendResponse(int to, long term, long index, boolean success, long inbox) {
+            if (inbox != 0) {
+                trace(server, "asks " + name(to) + " to be caught up from " + term + ":" + index);
+            }
+            Message message = new Message();
+            message.kind = Message.APPEND_RESPONSE;
+            message.term = term;
+            message.index = index;
+            message.success = success;
+            message.inbox = inbox;
+            send(server, to, message);
+        }
+
+        @Override
+        public void forwardProposal(EntryBatch entries) {
+            int leader = leader();
+            if (leader != RaftView.NO_PEER) {
+                Message message = new Message();
+                message.kind = Message.PROPOSAL;
+                message.entries = entries;
+                send(server, leader, message);
+            }
+        }
+
+        @Override
+        public void forwardRemovePeer(int peer) {
+            int leader = leader();
+            if (leader != RaftView.NO_PEER) {
+                Message message = new Message();
+                message.kind = Message.REMOVE_PEER;
+                message.index = peer;
+                send(server, leader, message);
+            }
+        }
+
+        @Override
+        public void beforeWrite(WriteKind text) {
+            crashIfDue();
+        }
+
+        private void crashIfDue() {
+            if (server.crashCountdown > 0 && --server.crashCountdown == 0) {
+                trace(server, "dies while it writes");
+                throw new KilledException();
+            }
+        }
+
+        @Override
+        public void persistedVote() {
+            server.departure += fsync;
+            if (server.crashAfterVoteWrite) {
+                throw new KilledException();
+            }
+            crashIfDue();
+        }
+
+        @Override
+        public void persistedPeers() {
+            trace(
+                    server,
+                    "has peers " + RaftTestFormat.names(server.storage.peers) + " of " + server.storage.clusterSize);
+        }
+
+        @Override
+        public void stored(long index, int bytes) {
+            checker.onStored(server, index);
+            crashIfDue();
+        }
+
+        @Override
+        public void truncated(long index) {
+            trace(server, "cuts its log to " + index);
+            checker.onTruncated(server, index);
+            server.lastApplied = Math.min(server.lastApplied, index);
+        }
+
+        @Override
+        public void persistedSnapshot(long index) {
+            trace(server, "has a snapshot at " + index);
+            crashIfDue();
+        }
+
+        @Override
+        public void committed(long commit) {
+            checker.onCommitted(server);
+        }
+
+        @Override
+        public void snapshotReceived(long index) {
+            trace(server, "goes on from the snapshot at " + index);
+            server.hasNewSnapshot = true;
+        }
+
+        @Override
+        public void leadershipChanged(boolean leader, long term) {
+            if (leader) {
+                trace(server, "leads in term " + term);
+            }
+        }
+
+        @Override
+        public void catchupChanged(boolean active) {
+            trace(server, active ? "is being caught up" : "is no longer being caught up");
+        }
+
+        @Override
+        public void closed() {
+            trace(server, "closes");
+        }
+
+        @Override
+        public void log(LogLevel level, String line) {
+            trace(server, level + " " + line);
+        }
+    }
+}

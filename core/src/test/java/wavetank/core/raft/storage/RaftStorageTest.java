@@ -1,0 +1,247 @@
+package wavetank.core.raft.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.MINUTE;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+import org.junit.jupiter.api.Test;
+import wavetank.core.raft.TestOperation;
+import wavetank.core.raft.node.NodeFixture;
+
+/** What of a log survives a power failure: all that was there at the last sync, nothing that came after it, unless it got lucky. */
+class RaftStorageTest {
+    private RaftStorage storage = RaftStorage.bootstrap(0b111, 3);
+
+    private void append(long now, long term) {
+        storage.syncIfDue(now);
+        long last = storage.log.last();
+        storage.log.append(term, 0, storage.log.termAt(last), last, TestOperation.batch("e" + term + "." + (last + 1)));
+    }
+
+    private void truncate(long now, long index) {
+        storage.syncIfDue(now);
+        storage.log.truncateAfter(index);
+    }
+
+    private List<String> entries() {
+        List<String> entries = new ArrayList<>();
+        for (long index = storage.log.first(); index <= storage.log.last(); index++) {
+            entries.add(index + ":" + storage.log.termAt(index) + ":" + storage.log.entriesAt(index));
+        }
+        return entries;
+    }
+
+    @Test
+    void losesEntriesWrittenAfterLastSync() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
+        append(9 * SECOND, 1);
+        append(11 * SECOND, 1);
+        assertThat(storage.powerOff(12 * SECOND, UnsyncedWritePolicy.LOSE, 0)).isEqualTo(1);
+        assertThat(storage.lastIndex()).isEqualTo(1);
+    }
+
+    @Test
+    void losesNothingRightAfterASync() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
+        append(9 * SECOND, 1);
+        append(11 * SECOND, 1);
+        assertThat(storage.powerOff(130 * SECOND, UnsyncedWritePolicy.LOSE, 0)).isZero();
+        assertThat(storage.lastIndex()).isEqualTo(2);
+    }
+
+    @Test
+    void losesNothingIfEachWriteIsSynced() {
+        storage.setSyncSchedule(0, SyncSchedule.ALWAYS);
+        append(1, 1);
+        append(1, 1);
+        assertThat(storage.powerOff(1, UnsyncedWritePolicy.LOSE, 0)).isZero();
+    }
+
+    /** Two changes in flight may leave nobody (a gap of 2.14.5): that set is on disk like any other. */
+    @Test
+    void emptyPeerSetDiffersFromMissingPeerFile() {
+        assertThat(RaftStorage.bootstrap(0, 0).isEmpty()).isFalse();
+        storage.wipe();
+        assertThat(storage.isEmpty()).isTrue();
+    }
+
+    @Test
+    void syncsNothingWhileNoProcessRuns() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
+        append(9 * SECOND, 1);
+        storage.setSyncSchedule(9 * SECOND, SyncSchedule.NONE);
+        assertThat(storage.powerOff(MINUTE, UnsyncedWritePolicy.LOSE, 0)).isEqualTo(1);
+    }
+
+    @Test
+    void runsOverdueSyncOnResume() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
+        append(9 * SECOND, 1);
+        storage.pauseSyncs(9 * SECOND);
+        assertThat(storage.unsyncedCount(20 * SECOND)).isEqualTo(1);
+
+        storage.resumeSyncs(30 * SECOND);
+        append(31 * SECOND, 1);
+        assertThat(storage.unsyncedCount(31 * SECOND)).isEqualTo(1);
+        assertThat(storage.unsyncedCount(150 * SECOND)).isZero();
+    }
+
+    @Test
+    void keepsSyncPhaseAcrossShortPause() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
+        append(SECOND, 1);
+        storage.pauseSyncs(SECOND);
+        storage.resumeSyncs(2 * SECOND);
+        assertThat(storage.unsyncedCount(9 * SECOND)).isEqualTo(1);
+        assertThat(storage.unsyncedCount(10 * SECOND)).isZero();
+    }
+
+    @Test
+    void keepsTermAndVoteAlthoughItLosesTheLog() {
+        append(1, 1);
+        storage.term = 7;
+        storage.vote = 2;
+        storage.powerOff(2, UnsyncedWritePolicy.LOSE, 0);
+        assertThat(storage.lastIndex()).isZero();
+        assertThat(List.of(storage.term(), (long) storage.vote())).containsExactly(7L, 2L);
+    }
+
+    @Test
+    void tornEntryIsTruncatedOnStart() {
+        NodeFixture fixture = new NodeFixture().log(1, 1, 1, 1);
+        fixture.storage.powerOff(1, UnsyncedWritePolicy.TORN, -1L);
+        assertThat(fixture.storage.lastIndex()).isEqualTo(3);
+        fixture.started();
+        assertThat(fixture.node().lastIndex()).isEqualTo(2);
+    }
+
+    @Test
+    void onlyAnUnsyncedEntryIsTorn() {
+        append(1, 1);
+        append(1, 1);
+        storage.log.markSynced();
+        truncate(2, 1);
+        assertThat(storage.powerOff(3, UnsyncedWritePolicy.TORN, -1L)).isZero();
+        assertThat(storage.firstUnreadable()).isZero();
+        assertThat(storage.lastIndex()).isEqualTo(1);
+    }
+
+    @Test
+    void theFirstSyncComesInTheSecondHalfOfTheInterval() {
+        assertThat(SyncSchedule.every(2 * MINUTE, 0, 0).nextAfter(0)).isEqualTo(MINUTE);
+        assertThat(SyncSchedule.every(2 * MINUTE, 0, 0.5).nextAfter(0)).isEqualTo(90 * SECOND);
+        assertThat(SyncSchedule.every(2 * MINUTE, 0, 0.5).nextAfter(90 * SECOND))
+                .isEqualTo(210 * SECOND);
+    }
+
+    /** Each number is a step: 0 syncs, 1 to 4 cut off so many entries, others append. */
+    @Property(tries = 500)
+    void powerFailureRestoresStateOfLastSync(@ForAll @Size(max = 60) List<@IntRange(min = 0, max = 12) Integer> steps) {
+        storage = RaftStorage.bootstrap(0b111, 3);
+        storage.setSyncSchedule(0, new SyncSchedule(100, 100));
+        List<String> atLastSync = entries();
+        long now = 0;
+        long term = 1;
+        for (int step : steps) {
+            if (step == 0) {
+                now += 100 - now % 100;
+                atLastSync = entries();
+            } else if (step <= 4) {
+                truncate(now, Math.max(0, storage.log.last() - step));
+                term++;
+            } else {
+                append(now, term);
+            }
+        }
+        storage.powerOff(now, UnsyncedWritePolicy.LOSE, 0);
+        assertThat(entries()).isEqualTo(atLastSync);
+    }
+
+    /** A reset, a snapshot of the leader, and a reset again, all between two syncs. */
+    @Test
+    void entriesRemovedByResetAreRestoredAtOriginalIndexes() {
+        append(1, 1);
+        append(1, 1);
+        storage.log.markSynced();
+        truncate(2, 0);
+        storage.log.compactTo(200);
+        storage.log.append(2, 200, 2, 200, TestOperation.batch("e2.201"));
+        truncate(3, 0);
+        append(4, 3);
+        storage.powerOff(5, UnsyncedWritePolicy.LOSE, 0);
+        assertThat(entries())
+                .containsExactly("1:1:" + TestOperation.batch("e1.1"), "2:1:" + TestOperation.batch("e1.2"));
+    }
+
+    /**
+     * Each number is a step: 0 syncs, 1 to 3 cut off so many entries, 4 resets the log, 5 and 6 compact it, 7 makes it go on from a snapshot of
+     * the leader, others append.
+     */
+    @Property(tries = 1000)
+    void powerFailureNeverMovesEntriesToOtherIndexes(
+            @ForAll @Size(max = 60) List<@IntRange(min = 0, max = 16) Integer> steps,
+            @ForAll UnsyncedWritePolicy mode,
+            @ForAll long randomBits) {
+        storage = RaftStorage.bootstrap(0b111, 3);
+        storage.setSyncSchedule(0, new SyncSchedule(100, 100));
+        long now = 0;
+        long term = 1;
+        for (int step : steps) {
+            long last = storage.log.last();
+            if (step == 0) {
+                now += 100 - now % 100;
+            } else if (step <= 4) {
+                truncate(now, step == 4 ? 0 : Math.max(0, last - step));
+                term++;
+            } else if (step <= 6) {
+                storage.log.compactTo(Math.max(storage.log.first() - 1, last - step + 4));
+            } else if (step == 7) {
+                storage.log.compactTo(last + step);
+            } else {
+                append(now, term);
+            }
+        }
+        long pending = storage.unsyncedCount(now);
+        long lost = storage.powerOff(now, mode, randomBits);
+        assertThat(lost).isBetween(0L, mode == UnsyncedWritePolicy.KEEP ? 0L : pending);
+        for (long index = storage.log.first(); index <= storage.log.last(); index++) {
+            assertThat(storage.log.entriesAt(index))
+                    .isEqualTo(TestOperation.batch("e" + storage.log.termAt(index) + "." + index));
+        }
+        assertThat(storage.unsyncedCount(now)).isZero();
+    }
+
+    /** A cut that has not reached the disk is over when a snapshot stands for all that came after it. */
+    @Test
+    void truncatedEntriesAreNotRestoredAfterSnapshot() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
+        for (int i = 0; i < 10; i++) {
+            append(9 * SECOND, 1);
+        }
+        truncate(11 * SECOND, 7);
+        append(12 * SECOND, 2);
+        append(12 * SECOND, 2);
+        storage.log.compactTo(9);
+        storage.powerOff(13 * SECOND, UnsyncedWritePolicy.LOSE, 0);
+        storage.log.compactTo(9); // as the next start does
+        assertThat(entries()).isEmpty();
+    }
+
+    /** What could not be read and is lost is written anew, and can be read then. */
+    @Test
+    void losingEntriesClearsTheirCorruption() {
+        storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
+        append(9 * SECOND, 1);
+        append(11 * SECOND, 1);
+        storage.corruptLog(new FileCorruption.BitFlips(1, -1), () -> 0);
+        storage.powerOff(12 * SECOND, UnsyncedWritePolicy.LOSE, 0);
+        append(13 * SECOND, 1);
+        assertThat(storage.firstUnreadable()).isZero();
+    }
+}

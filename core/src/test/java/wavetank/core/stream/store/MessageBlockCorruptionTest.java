@@ -1,0 +1,61 @@
+package wavetank.core.stream.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.raft.storage.FileCorruption;
+
+/** Messages of 1 MiB, so that eight of them fill a file. */
+final class MessageBlockCorruptionTest {
+    private static final double IN_PAYLOAD = 0.5;
+    private static final double IN_HEADER = 0;
+
+    private final StreamStore store = new StreamStore(StreamConfig.builder().build());
+    private final MessageBlockCorruption blocks = new MessageBlockCorruption();
+
+    MessageBlockCorruptionTest() {
+        for (int seq = 1; seq <= 20; seq++) {
+            store.append(new StoredMessage(seq, "s", Headers.NONE, Payload.sized("x", 1 << 20), seq));
+        }
+    }
+
+    /** One bit a file: in its second half, there in a payload or a header. */
+    private void flip(double offsetFraction) {
+        int[] draw = {0};
+        blocks.corrupt(store, new FileCorruption.BitFlips(1, 0), () -> draw[0]++ % 2 == 0 ? 0.5 : offsetFraction);
+    }
+
+    @Test
+    void truncatesEachBlockBeforeFirstCorruptRecord() {
+        flip(IN_PAYLOAD);
+        assertThat(store.messages()).as("before anybody reads them").isEqualTo(20);
+        assertThat(blocks.recover(store, false)).isEqualTo(4 + 4 + 2);
+        assertThat(store.get(4)).isNotNull();
+        assertThat(store.get(5)).isNull();
+        assertThat(store.get(8)).isNull();
+        assertThat(store.get(9)).isNotNull();
+        assertThat(store.lastSeq()).isEqualTo(18);
+        assertThat(store.messages()).isEqualTo(10);
+        assertThat(blocks.recover(store, false)).as("the second time").isZero();
+    }
+
+    @Test
+    void validIndexHidesPayloadCorruptionOnly() {
+        flip(IN_PAYLOAD);
+        assertThat(blocks.recover(store, true)).isZero();
+        flip(IN_HEADER);
+        assertThat(blocks.recover(store, true)).isEqualTo(10);
+    }
+
+    @Test
+    void streamThatLosesAllMessagesResumesAtStartOfLastBlock() {
+        blocks.corrupt(store, new FileCorruption.BitFlips(1, 0), () -> 0);
+        assertThat(blocks.recover(store, false)).isEqualTo(20);
+        assertThat(store.messages()).isZero();
+        assertThat(store.lastSeq()).isEqualTo(16);
+        assertThat(store.firstSeq()).isEqualTo(17);
+    }
+}

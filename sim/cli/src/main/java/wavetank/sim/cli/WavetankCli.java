@@ -1,0 +1,118 @@
+package wavetank.sim.cli;
+
+import java.io.PrintWriter;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+import wavetank.sim.cli.command.CheckCommand;
+import wavetank.sim.cli.command.CompletionCommand;
+import wavetank.sim.cli.command.ConformanceCommand;
+import wavetank.sim.cli.command.CtlCommand;
+import wavetank.sim.cli.command.DeterminismCommand;
+import wavetank.sim.cli.command.ExplainCommand;
+import wavetank.sim.cli.command.HelpCommand;
+import wavetank.sim.cli.command.ImportCommand;
+import wavetank.sim.cli.command.NatsCommand;
+import wavetank.sim.cli.command.ReplayCommand;
+import wavetank.sim.cli.command.RunCommand;
+import wavetank.sim.cli.command.SchemaCommand;
+import wavetank.sim.cli.command.ServeCommand;
+import wavetank.sim.cli.command.ShellCommand;
+import wavetank.sim.cli.command.ShrinkCommand;
+import wavetank.sim.cli.command.SweepCommand;
+import wavetank.sim.cli.command.VersionCommand;
+import wavetank.sim.cli.command.WavetankCommand;
+import wavetank.sim.cli.support.CliConsole;
+
+/** The program without a process. */
+public final class WavetankCli {
+    /** Those that speak of all the others. */
+    private static final Set<String> NEED_ALL_COMMANDS = Set.of("completion", "help");
+
+    /** Those whose words belong to somebody else, from the first on that is not theirs. */
+    private static final Set<String> PASS_THROUGH_COMMANDS = Set.of("nats", "explain", "ctl");
+
+    private WavetankCli() {}
+
+    /** What makes each command, in the order of the help page. */
+    private static Map<String, Function<CliConsole, Object>> commandFactories() {
+        Map<String, Function<CliConsole, Object>> factories = new LinkedHashMap<>();
+        factories.put("run", RunCommand::new);
+        factories.put("sweep", SweepCommand::new);
+        factories.put("nats", NatsCommand::new);
+        factories.put("shell", ShellCommand::new);
+        factories.put("explain", ExplainCommand::new);
+        factories.put("serve", ServeCommand::new);
+        factories.put("ctl", CtlCommand::new);
+        factories.put("replay", ReplayCommand::new);
+        factories.put("shrink", ShrinkCommand::new);
+        factories.put("determinism", DeterminismCommand::new);
+        factories.put("check", CheckCommand::new);
+        factories.put("import", ImportCommand::new);
+        factories.put("conformance", ConformanceCommand::new);
+        factories.put("schema", SchemaCommand::new);
+        factories.put("completion", CompletionCommand::new);
+        factories.put("version", VersionCommand::new);
+        factories.put("help", HelpCommand::new);
+        return factories;
+    }
+
+    /** Runs a command line. Nothing escapes: whatever goes wrong becomes a line on stderr and an exit status. */
+    public static int run(List<String> args, CliConsole console) {
+        if (isPlainRun(args)) {
+            return new ErrorHandler(console, () -> false)
+                    .execute(() -> new RunCommand(console).run(args.subList(1, args.size())));
+        }
+        CommandLine commands = createCommandLine(console, requiredCommands(args));
+        WavetankCommand root = commands.getCommand();
+        ErrorHandler errorHandler = new ErrorHandler(console, root::isDebug);
+        commands.setParameterExceptionHandler(errorHandler);
+        commands.setExecutionExceptionHandler(errorHandler);
+        return errorHandler.execute(() -> commands.execute(args.toArray(new String[0])));
+    }
+
+    /** {@code run} and files, no options: nothing that needs a parser, which a tenth of such a run would wait for. */
+    private static boolean isPlainRun(List<String> args) {
+        return args.size() > 1
+                && args.get(0).equals("run")
+                && args.stream().noneMatch(arg -> arg.startsWith("-") || arg.startsWith("@"));
+    }
+
+    /** All commands, ready to parse. */
+    static CommandLine createCommandLine(CliConsole console) {
+        return createCommandLine(console, commandFactories().keySet());
+    }
+
+    /** Reading all commands by reflection takes as long as many a run: who names one gets along with that. */
+    private static Collection<String> requiredCommands(List<String> args) {
+        Set<String> all = commandFactories().keySet();
+        boolean isSingleCommand =
+                !args.isEmpty() && all.contains(args.get(0)) && !NEED_ALL_COMMANDS.contains(args.get(0));
+        return isSingleCommand ? args.subList(0, 1) : all;
+    }
+
+    private static CommandLine createCommandLine(CliConsole console, Collection<String> names) {
+        Map<String, Function<CliConsole, Object>> factories = commandFactories();
+        CommandLine commands = new CommandLine(new WavetankCommand(console));
+        for (String name : names) {
+            CommandLine command =
+                    new CommandLine(Objects.requireNonNull(factories.get(name)).apply(console));
+            boolean passesThrough = PASS_THROUGH_COMMANDS.contains(name);
+            command.setStopAtPositional(passesThrough).setUnmatchedOptionsArePositionalParams(passesThrough);
+            commands.addSubcommand(name, command);
+        }
+        commands.setColorScheme(CommandLine.Help.defaultColorScheme(console.hasColour() ? Ansi.ON : Ansi.OFF));
+        commands.setOut(printer(console));
+        return commands;
+    }
+
+    private static PrintWriter printer(CliConsole console) {
+        return new PrintWriter(new SinkWriter(console.out()), true);
+    }
+}

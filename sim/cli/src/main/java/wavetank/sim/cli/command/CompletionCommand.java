@@ -1,0 +1,40 @@
+package wavetank.sim.cli.command;
+
+import java.util.concurrent.Callable;
+import picocli.AutoComplete;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+
+@Command(
+        description = "Print a script that completes commands and flags in a shell.",
+        footer = {"", "To have it in this shell: source <(./wavetank completion bash)"})
+public final class CompletionCommand implements Callable<Integer> {
+    private enum Shell {
+        bash,
+        zsh
+    }
+
+    private final CliConsole console;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "bash|zsh", description = "The shell.")
+    private Shell shell = Shell.bash;
+
+    public CompletionCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    /** One script serves both: in zsh it switches the completion of bash on first. */
+    @Override
+    public Integer call() {
+        String script = AutoComplete.bash("wavetank", spec.commandLine().getParent());
+        console.out().accept(shell == Shell.zsh ? "#compdef wavetank\n" + script : script);
+        return ExitCodes.OK;
+    }
+}

@@ -1,0 +1,48 @@
+package wavetank.sim.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.scenario.conf.ClusterConfReader;
+import wavetank.sim.scenario.conf.ConfEnvironment;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.topology.ClusterDefinition;
+
+/** Servers as the configuration files of real ones describe them: a flag that several commands share. */
+final class ConfigOption {
+    @Option(
+            names = "--config",
+            paramLabel = "CONF",
+            description = "The configuration file of a nats-server, once for each server; servers that share one:"
+                    + " 'SERVER_NAME=n1 nats.conf' or 'nats.conf --name n1'.")
+    private List<String> files = new ArrayList<>();
+
+    boolean isPresent() {
+        return !files.isEmpty();
+    }
+
+    /** As it is typed, with a space before it, or empty. */
+    String toArguments() {
+        return files.stream().map(file -> " --config '" + file + "'").collect(Collectors.joining());
+    }
+
+    /** What the files say, if any are given; what in them is not simulated is told. */
+    Optional<ClusterDefinition> read(CliConsole console) {
+        if (files.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            ClusterDefinition definition =
+                    ClusterConfReader.read(files, "", ConfEnvironment.onDisk(console.environment()));
+            OptionValues.checkSize(definition.topology());
+            definition.warnings().forEach(console::printError);
+            return Optional.of(definition);
+        } catch (SyntaxException e) {
+            throw new UsageException("--config: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package wavetank.sim.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.DoubleStream;
+import java.util.stream.LongStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.core.JsonGenerator;
+import wavetank.sim.cli.output.JsonLine;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.conformance.ComparisonTable;
+import wavetank.sim.conformance.Quantiles;
+import wavetank.sim.conformance.TimingComparison;
+import wavetank.sim.conformance.TimingMeasurement;
+import wavetank.sim.scenario.text.SpellingSuggester;
+
+@Command(
+        description = "Time the simulated cluster and compare with a real one.",
+        sortOptions = false,
+        footer = {
+            "",
+            "The real times are those of nats-server v2.14.5 on loopback. A measure is ok when",
+            "its median is within 10 %% and its 95th percentile within 25 %% of the real one;",
+            "exit status 1 when one is not. Where it matters the machine of the real samples",
+            "is named, quiet, busy or busiest: a simulated sync takes as long as there."
+        })
+public final class ConformanceCommand implements Callable<Integer> {
+    private final CliConsole console;
+
+    @Parameters(
+            paramLabel = "NAME",
+            arity = "0..*",
+            description = "What to measure, such as a or a-T3; all if none is given.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "Runs of each, seeds 1 to N; the longest ones take fewer.")
+    private int seeds;
+
+    @Option(names = "--json", description = "Print JSON, an object per measure, and nothing else.")
+    private boolean json;
+
+    public ConformanceCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        if (seeds < 1) {
+            throw new UsageException("--seeds must be at least 1");
+        }
+        List<TimingMeasurement> selected = selectedMeasures();
+        int status = ExitCodes.OK;
+        if (!json) {
+            console.out().accept(ComparisonTable.header());
+        }
+        for (TimingMeasurement measure : selected) {
+            TimingComparison comparison = measure.compare(sample(measure));
+            console.out().accept(json ? formatJson(comparison) : ComparisonTable.row(comparison));
+            status = comparison.isOk() ? status : ExitCodes.FAILED;
+        }
+        return status;
+    }
+
+    /** A run knows nothing of the others, and each time goes to its seed's place: the threads do not show. */
+    private double[] sample(TimingMeasurement measure) {
+        return LongStream.rangeClosed(1, measure.runCount(seeds))
+                .parallel()
+                .mapToObj(measure::times)
+                .flatMapToDouble(DoubleStream::of)
+                .toArray();
+    }
+
+    private List<TimingMeasurement> selectedMeasures() {
+        List<String> known =
+                TimingMeasurement.ALL.stream().map(TimingMeasurement::name).toList();
+        for (String name : names) {
+            if (TimingMeasurement.ALL.stream().noneMatch(measure -> matches(measure, name))) {
+                throw new UsageException("unknown measure '" + name + "'" + SpellingSuggester.didYouMean(name, known)
+                        + ", there are " + String.join(", ", known));
+            }
+        }
+        return TimingMeasurement.ALL.stream()
+                .filter(measure -> names.isEmpty() || names.stream().anyMatch(name -> matches(measure, name)))
+                .toList();
+    }
+
+    private static boolean matches(TimingMeasurement measure, String name) {
+        return measure.name().equals(name) || measure.name().startsWith(name + "-");
+    }
+
+    private static String formatJson(TimingComparison comparison) {
+        return JsonLine.of(out -> {
+            out.writeStringProperty("type", "conformance");
+            out.writeStringProperty("name", comparison.measurement().name());
+            out.writeStringProperty("title", comparison.measurement().title());
+            out.writeStringProperty(
+                    "machine", comparison.measurement().machine().label());
+            out.writeStringProperty("unit", "ms");
+            writeQuantiles(out, "wavetank", comparison.simulated());
+            writeQuantiles(out, "real", comparison.real());
+            out.writeNumberProperty("median_ratio", comparison.medianRatio());
+            out.writeNumberProperty("p95_ratio", comparison.p95Ratio());
+            out.writeBooleanProperty("ok", comparison.isOk());
+            out.writeStringProperty("note", comparison.measurement().note());
+        });
+    }
+
+    private static void writeQuantiles(JsonGenerator out, String name, Quantiles q) {
+        out.writeObjectPropertyStart(name);
+        out.writeNumberProperty("n", q.count());
+        out.writeNumberProperty("min", q.min());
+        out.writeNumberProperty("p25", q.quantile(0.25));
+        out.writeNumberProperty("median", q.median());
+        out.writeNumberProperty("p75", q.quantile(0.75));
+        out.writeNumberProperty("p95", q.quantile(0.95));
+        out.writeNumberProperty("max", q.max());
+        out.writeEndObject();
+    }
+}

@@ -1,0 +1,57 @@
+package wavetank.sim.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.serve.ControlClient;
+import wavetank.sim.serve.ControlResponse;
+
+@Command(
+        description = "Do something to a cluster that serve serves: faults, time, status.",
+        sortOptions = false,
+        customSynopsis = "wavetank ctl [-s URL] VERB ARGS...",
+        footer = {
+            "",
+            "VERB ARGS is an action as scenarios and the shell have it, status, or speed 10x:",
+            "  wavetank ctl kill n4-c1",
+            "  wavetank ctl partition n1 n2 --from n3",
+            "  wavetank ctl advance 10s"
+        })
+public final class CtlCommand implements Callable<Integer> {
+    private final CliConsole console;
+
+    @Option(
+            names = {"-s", "--server"},
+            paramLabel = "URL",
+            description = "Any server of it, up or not (default: nats://127.0.0.1:4222).")
+    private String url = "nats://127.0.0.1:4222";
+
+    @Parameters(paramLabel = "VERB", arity = "1..*", description = "What to do, and to whom.")
+    private List<String> words = new ArrayList<>();
+
+    public CtlCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        ControlResponse response;
+        try {
+            response = ControlClient.send(url, String.join(" ", words));
+        } catch (ControlClient.UnreachableException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
+        if (response.isOk()) {
+            console.out().accept(response.text() + "\n");
+            return ExitCodes.OK;
+        }
+        console.printError(response.text());
+        return ExitCodes.FAILED;
+    }
+}

@@ -1,0 +1,139 @@
+package wavetank.sim.cli.command;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import wavetank.sim.cli.Main;
+import wavetank.sim.cli.output.RunArtifacts;
+import wavetank.sim.cli.output.RunRecord;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.cli.support.ScenarioFiles;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.scenario.Scenario;
+
+@Command(
+        description =
+                "Play scenarios twice, the second time in a Java machine with other habits, and compare every message.",
+        sortOptions = false)
+public final class DeterminismCommand implements Callable<Integer> {
+    /** Other hash codes, another language, another time zone. */
+    private static final List<String> ALTERNATE_JVM_OPTIONS = List.of(
+            "-XX:+UnlockExperimentalVMOptions",
+            "-XX:hashCode=2",
+            "-Duser.language=tr",
+            "-Duser.country=TR",
+            "-Duser.timezone=Asia/Kolkata",
+            "-XX:+UseSerialGC",
+            "-XX:-UsePerfData");
+
+    private final CliConsole console;
+
+    @Parameters(paramLabel = "PATH", arity = "1..*", description = "Scenario files, or directories of them.")
+    private List<String> paths = new ArrayList<>();
+
+    @Option(
+            names = {"--seed", "--seeds"},
+            paramLabel = "A..B",
+            description = "With these seeds; default the scenario's.")
+    private String seeds = "";
+
+    public DeterminismCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        int status = ExitCodes.OK;
+        for (Scenario scenario : ScenarioFiles.load(paths, Optional.empty(), console)) {
+            List<Long> seedList = OptionValues.seeds(seeds, console).orElse(scenario.seeds()).stream()
+                    .boxed()
+                    .toList();
+            for (long seed : seedList) {
+                status = Math.max(status, compare(scenario, seed));
+            }
+        }
+        return status;
+    }
+
+    private int compare(Scenario scenario, long seed) throws IOException, InterruptedException {
+        Path tempDir = Files.createTempDirectory("wavetank");
+        try {
+            Path record = tempDir.resolve("record.ndjson");
+            RunRecord run = new RunRecord(
+                    scenario.file(),
+                    ScenarioFiles.selfContainedText(scenario, false),
+                    seed,
+                    CliStyle.MODERN,
+                    true,
+                    OptionalLong.empty());
+            try (RunArtifacts files =
+                    new RunArtifacts(tempDir.resolve("first").toString(), record.toString(), "", "", "")) {
+                files.run(scenario, run, new NoOpOutput());
+            }
+            replayInChildJvm(record, tempDir.resolve("second"));
+            String difference = firstDifference(tempDir.resolve("first"), tempDir.resolve("second"));
+            console.out()
+                    .accept(scenario.file() + " seed " + seed + ": " + (difference.isEmpty() ? "the same" : difference)
+                            + "\n");
+            return difference.isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
+        } finally {
+            for (String name : List.of("first", "second", "record.ndjson")) {
+                Files.deleteIfExists(tempDir.resolve(name));
+            }
+            Files.delete(tempDir);
+        }
+    }
+
+    /** In a process of its own. */
+    private static void replayInChildJvm(Path record, Path trace) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ALTERNATE_JVM_OPTIONS);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of("replay", record.toString(), "--trace", trace.toString()));
+        Process process = new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        process.getOutputStream().close();
+        if (process.waitFor() > ExitCodes.FAILED) {
+            throw new UsageException("the second run could not be played");
+        }
+    }
+
+    /** The first lines that differ; empty when none do. */
+    static String firstDifference(Path first, Path second) throws IOException {
+        try (BufferedReader firstReader = Files.newBufferedReader(first);
+                BufferedReader secondReader = Files.newBufferedReader(second)) {
+            String a = firstReader.readLine();
+            String b = secondReader.readLine();
+            int lineNumber = 1;
+            while (a != null && a.equals(b)) {
+                a = firstReader.readLine();
+                b = secondReader.readLine();
+                lineNumber++;
+            }
+            return a == null && b == null
+                    ? ""
+                    : "not the same from line " + lineNumber + " of the trace on\n  " + describeLine(a) + "\n  "
+                            + describeLine(b);
+        }
+    }
+
+    private static String describeLine(@Nullable String line) {
+        return line == null ? "nothing more" : line;
+    }
+}

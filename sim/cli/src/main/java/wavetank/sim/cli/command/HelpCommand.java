@@ -1,0 +1,56 @@
+package wavetank.sim.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.scenario.text.SpellingSuggester;
+
+@Command(description = "Show help: of all, of a command, or of the exit codes.")
+public final class HelpCommand implements Callable<Integer> {
+    private static final String EXIT_CODES = "exit-codes";
+
+    private final CliConsole console;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "COMMAND|exit-codes", arity = "0..1", description = "What to explain.")
+    private String topic = "";
+
+    public HelpCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        console.out().accept(page());
+        return ExitCodes.OK;
+    }
+
+    private String page() {
+        CommandLine root = spec.commandLine().getParent();
+        Map<String, CommandLine> commands = root.getSubcommands();
+        if (topic.isEmpty()) {
+            return root.getUsageMessage();
+        }
+        if (topic.equals(EXIT_CODES)) {
+            return ExitCodes.HELP_TEXT;
+        }
+        CommandLine command = commands.get(topic);
+        if (command == null) {
+            List<String> topics = new ArrayList<>(commands.keySet());
+            topics.add(EXIT_CODES);
+            throw new UsageException("no help on '" + topic + "'" + SpellingSuggester.didYouMean(topic, topics));
+        }
+        return command.getUsageMessage();
+    }
+}

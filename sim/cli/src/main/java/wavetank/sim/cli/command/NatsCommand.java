@@ -1,0 +1,120 @@
+package wavetank.sim.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.cli.support.LazyTerminalPrompter;
+import wavetank.sim.cli.support.SubprocessRunner;
+import wavetank.sim.natscli.NatsCli;
+import wavetank.sim.natscli.client.CliEnvironment;
+import wavetank.sim.natscli.client.CommandIo;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.natscli.prompt.Prompter;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.run.command.SimDialer;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.SettleSpec;
+import wavetank.sim.scenario.topology.AccountSpec;
+
+@Command(
+        description = "Run one command of the nats tool against a settled cluster.",
+        sortOptions = false,
+        customSynopsis = {
+            "wavetank nats [-f FILE] [--topology SPEC | --config CONF...] [--at T]",
+            "                     [--style S] [--seed N] ARGS..."
+        },
+        footer = {
+            "",
+            "Flags of wavetank come first; from the first word or flag that is none of them, all belongs to the tool.",
+            "What only listens, as events does, hears the rest of the timeline.",
+            "Example: wavetank nats --topology c1:3,c2:3 server report jetstream"
+        })
+public final class NatsCommand implements Callable<Integer> {
+    private final CliConsole console;
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "The cluster of this scenario.")
+    private String file = "";
+
+    @Mixin
+    private ClusterOptions clusterOptions = new ClusterOptions();
+
+    @Option(
+            names = "--at",
+            paramLabel = "T",
+            description = "Play the timeline up to T first: 45s, or end (default: 0s, before it begins).")
+    private String at = "0s";
+
+    @Option(
+            names = "--style",
+            paramLabel = "S",
+            description = "Whose texts to print: modern, classic-utf8, classic or docs.")
+    private String style = "";
+
+    @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
+    private String seed = "";
+
+    @Parameters(paramLabel = "ARGS", description = "The command, as it would be typed after nats.")
+    private List<String> args = new ArrayList<>();
+
+    public NatsCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        CliStyle outputStyle = OptionValues.style(style, console);
+        Scenario scenario = clusterOptions.loadScenario(file, console);
+        long runSeed = ClusterOptions.resolveSeed(seed, console, scenario);
+        ScenarioRun run = runUntil(scenario, runSeed, outputStyle, OptionValues.parseTime(at));
+        SimDialer dialer = new SimDialer(run.cluster(), () -> SimDialer.firstReachable(run.cluster()));
+        AccountSpec.User credentials = scenario.defaultCredentials();
+        CliEnvironment environment = CliEnvironment.of(outputStyle, scenario.zone(), console.environment(), dialer)
+                .withDefaultUser(credentials.user(), credentials.password())
+                .withContext(scenario.title())
+                .withPrograms(new SubprocessRunner());
+        try (LazyTerminalPrompter terminal = new LazyTerminalPrompter(console.hasColour())) {
+            Prompter prompter = console.isInteractive() ? terminal : Prompter.piped(console::readLine);
+            CommandIo io = new CommandIo(
+                    console.out(), console.err(), prompter, console.width(), console.rows(), console.hasColour());
+            int exit = NatsCli.run(args, io, environment);
+            if (dialer.finishCommand()) {
+                run.runRemaining();
+            }
+            return exit == 0 ? ExitCodes.OK : ExitCodes.FAILED;
+        }
+    }
+
+    /** The run as it is at that time; its own output is nobody's. */
+    private static ScenarioRun runUntil(Scenario scenario, long seed, CliStyle style, long time) {
+        if (time == Micros.NEVER) {
+            ScenarioRun run = new ScenarioRun(withoutSettling(scenario), seed, style, new NoOpOutput());
+            run.run(OptionalLong.empty());
+            return run;
+        }
+        ScenarioRun run = new ScenarioRun(scenario, seed, style, new NoOpOutput());
+        run.setUp();
+        run.runTo(time);
+        return run;
+    }
+
+    /** Up to the end of {@code run for}, with the faults in force then. */
+    private static Scenario withoutSettling(Scenario scenario) {
+        Scenario.Builder builder = scenario.toBuilder();
+        builder.settle = new SettleSpec(
+                false, scenario.settle().core(), scenario.settle().leaveDown());
+        builder.expect = List.of();
+        return builder.build();
+    }
+}

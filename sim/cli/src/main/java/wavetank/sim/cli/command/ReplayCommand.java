@@ -1,0 +1,109 @@
+package wavetank.sim.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import wavetank.sim.cli.output.ResultDirectory;
+import wavetank.sim.cli.output.RunRecord;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.cli.support.OutputPaths;
+import wavetank.sim.cli.support.ScenarioFiles;
+import wavetank.sim.cli.support.TextFileWriter;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.serve.SessionRecording;
+
+@Command(
+        description = "Play again what serve or run has recorded, and compare.",
+        sortOptions = false,
+        customSynopsis = "wavetank replay RUN [--trace FILE]")
+public final class ReplayCommand implements Callable<Integer> {
+    private final CliConsole console;
+
+    @Parameters(paramLabel = "RUN", description = "What serve --record or run --record has written.")
+    private String recording = "";
+
+    @Option(names = "--trace", paramLabel = "FILE", description = "Write every message and change, a line each.")
+    private String trace = "";
+
+    public ReplayCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        List<String> recorded = ScenarioFiles.readText(recording, ResultDirectory.RECORD)
+                .lines()
+                .toList();
+        OutputPaths.checkDistinct(List.of(recording), trace);
+        try (TextFileWriter traceFile = trace.isEmpty() ? null : new TextFileWriter(trace)) {
+            Optional<Consumer<String>> traceSink =
+                    Optional.ofNullable(traceFile).map(file -> file::append);
+            return !recorded.isEmpty() && RunRecord.isHeader(recorded.get(0))
+                    ? replayRuns(recorded, traceSink)
+                    : replaySession(recorded, traceSink);
+        } catch (SessionRecording.InvalidRecordingException e) {
+            throw new UsageException(recording + ": " + e.getMessage());
+        }
+    }
+
+    private int replayRuns(List<String> recorded, Optional<Consumer<String>> traceSink) {
+        int status = ExitCodes.OK;
+        for (int from = 0; from < recorded.size(); ) {
+            int end = from + 1;
+            while (end < recorded.size() && !RunRecord.isHeader(recorded.get(end))) {
+                end++;
+            }
+            status = Math.max(status, replayRun(recorded.subList(from, end), traceSink));
+            from = end;
+        }
+        return status;
+    }
+
+    /** Plays a run and compares line by line. */
+    private int replayRun(List<String> recorded, Optional<Consumer<String>> traceSink) {
+        RunRecord run = RunRecord.parse(recorded.get(0));
+        traceSink.ifPresent(trace -> trace.accept(run.traceHeader()));
+        List<String> replayed = new ArrayList<>();
+        run.replay(replayed::add, traceSink);
+        int first = 0;
+        while (first < replayed.size()
+                && first < recorded.size()
+                && replayed.get(first).equals(recorded.get(first))) {
+            first++;
+        }
+        boolean same = first == replayed.size() && first == recorded.size();
+        console.out()
+                .accept(run.file() + " seed " + run.seed() + ": "
+                        + (same ? "as recorded" : "not as recorded from line " + (first + 1) + " on") + "\n");
+        if (!same) {
+            console.out()
+                    .accept("  recorded: " + lineAt(recorded, first) + "\n  played: " + lineAt(replayed, first) + "\n");
+        }
+        return same ? ExitCodes.OK : ExitCodes.FAILED;
+    }
+
+    private static String lineAt(List<String> lines, int number) {
+        return number < lines.size() ? lines.get(number) : "nothing more";
+    }
+
+    private int replaySession(List<String> recorded, Optional<Consumer<String>> traceSink)
+            throws SessionRecording.InvalidRecordingException {
+        SessionRecording.ReplayResult outcome = SessionRecording.replay(recorded, traceSink);
+        console.out()
+                .accept(recording + ": " + outcome.inputs() + " inputs, " + DurationFormat.format(outcome.time())
+                        + ", digest "
+                        + Long.toHexString(outcome.replayedDigest())
+                        + (outcome.matches()
+                                ? ", as recorded"
+                                : ", but recorded was " + Long.toHexString(outcome.recordedDigest()))
+                        + "\n");
+        return outcome.matches() ? ExitCodes.OK : ExitCodes.FAILED;
+    }
+}

@@ -1,0 +1,298 @@
+package wavetank.sim.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.cli.output.FailureOnlyOutput;
+import wavetank.sim.cli.output.GithubReport;
+import wavetank.sim.cli.output.JUnitReport;
+import wavetank.sim.cli.output.JsonRunOutput;
+import wavetank.sim.cli.output.ResultDirectory;
+import wavetank.sim.cli.output.RunArtifacts;
+import wavetank.sim.cli.output.RunRecord;
+import wavetank.sim.cli.output.ScenarioTally;
+import wavetank.sim.cli.output.SeedTally;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.cli.support.OutputPaths;
+import wavetank.sim.cli.support.ScenarioFiles;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.cli.support.Version;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.run.output.CompositeOutput;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.run.output.TextOutput;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.Seeds;
+
+@Command(description = "Run scenarios.", sortOptions = false)
+public final class RunCommand implements Callable<Integer> {
+    /** One seed or several, by two names. */
+    static final class SeedOptions {
+        @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
+        private String seed = "";
+
+        @Option(names = "--seeds", paramLabel = "A..B", description = "A run for each of these seeds.")
+        private String seeds = "";
+
+        String text() {
+            return seed.isEmpty() ? seeds : seed;
+        }
+    }
+
+    private final CliConsole console;
+
+    @Parameters(
+            paramLabel = "PATH",
+            arity = "1..*",
+            description = "Scenario files, or directories, whose scenario files are run by name, a line each.")
+    private List<String> paths = new ArrayList<>();
+
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+
+    @ArgGroup(exclusive = true)
+    private SeedOptions seedOptions = new SeedOptions();
+
+    @Option(
+            names = "--style",
+            paramLabel = "S",
+            description = "Whose texts the nats tool prints: modern, classic-utf8, classic or docs.")
+    private String style = "";
+
+    @Option(names = "--until", paramLabel = "T", description = "Stop at this virtual time, such as 45s.")
+    private String until = "";
+
+    @Option(names = "--json", description = "Print JSON, an object per line, and nothing else.")
+    private boolean json;
+
+    @Option(names = "--trace", paramLabel = "FILE", description = "Write every message and change, a line each.")
+    private String trace = "";
+
+    @Option(
+            names = "--record",
+            paramLabel = "FILE",
+            description = "Write what replay plays again and shrink makes smaller.")
+    private String record = "";
+
+    @Option(names = "--html", paramLabel = "FILE", description = "Draw the run: a page for a browser.")
+    private String html = "";
+
+    @Option(
+            names = "--metrics",
+            paramLabel = "FILE",
+            description = "Write what Prometheus would have measured: OpenMetrics, with virtual times.")
+    private String metrics = "";
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Keep all there is to know of each run in a folder of its own.")
+    private String outDirectory = "";
+
+    @Option(names = "--junit", paramLabel = "FILE", description = "Write the outcome as JUnit XML.")
+    private String junit = "";
+
+    @Option(
+            names = "--report",
+            paramLabel = "github",
+            description = "Also tell GitHub Actions what does not hold: as annotations, and on the page of the job.")
+    private String report = "";
+
+    /** Follows the runs if that is wanted. Neither a field of that type nor lambdas that hold one: each start would wait for the class. */
+    private Optional<GithubReport> github = Optional.empty();
+
+    @Option(
+            names = "--checks",
+            paramLabel = "on|off",
+            description = "off: hold no rules against what happens, expectations only.")
+    private String checks = "on";
+
+    @Option(names = "--quiet", description = "Print results and what does not hold, nothing else.")
+    private boolean quiet;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Runs at a time; by default one for each processor. What is printed does not depend on it.")
+    private int jobs = Runtime.getRuntime().availableProcessors();
+
+    public RunCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    /** Runs these, all else by default. */
+    public int run(List<String> files) throws Exception {
+        paths = files;
+        return call();
+    }
+
+    /** A scenario's runs, one for each seed, in order; each is waited for when it is called. */
+    private record ScheduledRuns(Scenario scenario, List<Callable<RunExecutor.CompletedRun>> runs) {}
+
+    @Override
+    public Integer call() throws Exception {
+        if (report.isEmpty()) {
+            return runAll();
+        }
+        GithubReport githubReport =
+                new GithubReport(report, console, config.toArguments(), json ? console.err() : console.out());
+        github = Optional.of(githubReport);
+        try {
+            return githubReport.recordingErrors(this::runAll);
+        } finally {
+            githubReport.write();
+        }
+    }
+
+    private Integer runAll() throws Exception {
+        CliStyle outputStyle = OptionValues.style(style, console);
+        Optional<Seeds> seeds = OptionValues.seeds(seedOptions.text(), console);
+        OptionalLong end = until.isEmpty() ? OptionalLong.empty() : OptionalLong.of(OptionValues.parseTime(until));
+        if (end.isPresent() && end.getAsLong() == Micros.NEVER) {
+            end = OptionalLong.empty();
+        }
+        boolean checkInvariants = OptionValues.parseOnOff(checks);
+        List<Scenario> scenarios = new ArrayList<>();
+        for (Scenario scenario : ScenarioFiles.load(paths, config.read(console), console)) {
+            scenarios.add(seeds.map(scenario::withSeeds).orElse(scenario));
+        }
+        if (!html.isEmpty() || !metrics.isEmpty()) {
+            requireSingleRun(scenarios);
+        }
+        OutputPaths.checkDistinct(ScenarioFiles.fileNames(scenarios), trace, record, html, metrics, junit);
+        if (!outDirectory.isEmpty()) {
+            ResultDirectory.checkDistinctNames(outDirectory, scenarios);
+        }
+        JUnitReport junitReport = new JUnitReport();
+        if (!junit.isEmpty()) {
+            junitReport.write(junit); // what cannot be written shall be known before the runs, not after them
+        }
+        ScenarioTally scenarioTally =
+                !json && paths.stream().anyMatch(ScenarioFiles::isDirectory) ? new ScenarioTally() : null;
+        int status = ExitCodes.OK;
+        try (RunArtifacts files = new RunArtifacts(trace, record, html, metrics, outDirectory);
+                RunExecutor workers = new RunExecutor(jobs)) {
+            List<ScheduledRuns> all = new ArrayList<>();
+            for (Scenario scenario : scenarios) {
+                all.add(new ScheduledRuns(
+                        scenario,
+                        scheduleRuns(
+                                scenario, outputStyle, checkInvariants, end, files, scenarioTally != null, workers)));
+            }
+            for (ScheduledRuns scheduled : all) {
+                status = Math.max(
+                        status,
+                        RunExecutor.statusOf(
+                                () -> awaitAndReport(scheduled, files, junitReport, scenarioTally), console));
+            }
+        }
+        if (scenarioTally != null) {
+            console.out().accept(scenarioTally.summary());
+        }
+        if (!junit.isEmpty()) {
+            junitReport.write(junit);
+        }
+        return status;
+    }
+
+    private void requireSingleRun(List<Scenario> scenarios) {
+        if (scenarios.stream().mapToLong(s -> s.seeds().count()).sum() > 1) {
+            throw new UsageException(
+                    html.isEmpty()
+                            ? "--metrics measures one run: choose a scenario and a --seed"
+                            : "--html draws one run; --out has a page for each of several");
+        }
+    }
+
+    /** A run alone prints while it goes on, and so do runs that write to one file: each begins when it is waited for. */
+    private List<Callable<RunExecutor.CompletedRun>> scheduleRuns(
+            Scenario scenario,
+            CliStyle outputStyle,
+            boolean checkInvariants,
+            OptionalLong end,
+            RunArtifacts files,
+            boolean failuresOnly,
+            RunExecutor workers) {
+        boolean sequential =
+                files.hasSharedFile() || jobs == 1 || (!scenario.seeds().isMultiple() && !failuresOnly);
+        String text = files.needsScenarioText() ? ScenarioFiles.selfContainedText(scenario, config.isPresent()) : "";
+        List<Callable<RunExecutor.CompletedRun>> runs = new ArrayList<>();
+        scenario.seeds().stream().forEach(seed -> {
+            RunRecord run = new RunRecord(scenario.file(), text, seed, outputStyle, checkInvariants, end);
+            RunOutput findings = github.isEmpty() ? null : github.get().track(scenario, run);
+            Function<Consumer<String>, RunResult> task = out -> {
+                RunOutput output = failuresOnly
+                        ? new FailureOnlyOutput(scenario, outputStyle, out)
+                        : createOutput(scenario, outputStyle, out);
+                return files.run(
+                        scenario, run, findings == null ? output : new CompositeOutput(List.of(output, findings)));
+            };
+            runs.add(
+                    sequential
+                            ? () -> new RunExecutor.CompletedRun("", task.apply(console.out()))
+                            : workers.submitRun(task));
+        });
+        return runs;
+    }
+
+    private int awaitAndReport(
+            ScheduledRuns scheduled, RunArtifacts files, JUnitReport junitReport, @Nullable ScenarioTally scenarioTally)
+            throws Exception {
+        return github.isEmpty()
+                ? collectResults(scheduled, files, junitReport, scenarioTally)
+                : github.get().recordingErrors(() -> collectResults(scheduled, files, junitReport, scenarioTally));
+    }
+
+    private int collectResults(
+            ScheduledRuns scheduled, RunArtifacts files, JUnitReport junitReport, @Nullable ScenarioTally scenarioTally)
+            throws Exception {
+        Scenario scenario = scheduled.scenario();
+        SeedTally tally = new SeedTally();
+        List<RunResult> results = RunExecutor.awaitAll(scheduled.runs(), tally, completed -> {
+            console.out().accept(completed.text());
+            junitReport.add(scenario, completed.result());
+            files.onRunCompleted(scenario, completed.result().seed());
+            if (writesOnlyToStdout()
+                    && (scenarioTally != null || scenario.seeds().isMultiple())) {
+                console.checkStdoutOpen();
+            }
+        });
+        for (SeedTally.UnmetQuota unmet : tally.unmet()) {
+            console.out().accept(json ? SeedTally.toJson(unmet) : unmet.text());
+            if (github.isPresent()) {
+                github.get().addUnmet(scenario, unmet);
+            }
+        }
+        if (scenarioTally != null) {
+            console.out().accept(scenarioTally.add(scenario, tally, results.get(results.size() - 1)));
+        } else if (scenario.seeds().isMultiple()) {
+            String seedText = scenario.seeds().text();
+            console.out().accept(json ? tally.toJson(scenario.file(), seedText) : tally.text(seedText));
+        }
+        return tally.status();
+    }
+
+    private boolean writesOnlyToStdout() {
+        return String.join("", trace, record, html, metrics, outDirectory, junit, report)
+                .isEmpty();
+    }
+
+    private RunOutput createOutput(Scenario scenario, CliStyle outputStyle, Consumer<String> out) {
+        return json
+                ? new JsonRunOutput(scenario, outputStyle, out)
+                : new TextOutput(scenario, Version.text(), outputStyle, quiet, out);
+    }
+}

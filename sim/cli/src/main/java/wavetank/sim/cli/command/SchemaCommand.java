@@ -1,0 +1,24 @@
+package wavetank.sim.cli.command;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.scenario.file.SchemaWriter;
+
+@Command(
+        description = "Print the JSON schema of scenario files, for editors.",
+        footer = {"", "First line of a scenario: # yaml-language-server: $$schema=wavetank.schema.json"})
+public final class SchemaCommand implements Callable<Integer> {
+    private final CliConsole console;
+
+    public SchemaCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        console.out().accept(SchemaWriter.schema().stripTrailing() + "\n");
+        return ExitCodes.OK;
+    }
+}

@@ -1,0 +1,154 @@
+package wavetank.sim.cli.command;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.cli.support.OutputPaths;
+import wavetank.sim.cli.support.TextFileWriter;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.serve.ServedCluster;
+import wavetank.sim.serve.SessionRecording;
+
+@Command(
+        description = "Put a simulated cluster behind the NATS protocol on loopback.",
+        sortOptions = false,
+        customSynopsis = {
+            "wavetank serve [FILE] [--topology SPEC | --config CONF...] [--port N]",
+            "                      [--http N] [--speed 1x|10x|max] [--record RUN] [--seed N]"
+        },
+        footer = {
+            "",
+            "Server k of the topology, from 0, listens on port + k, and for monitoring on http + k, unless the scenario or its",
+            "configuration says another. Users: app, password app; admin, password s3cr3t! (system account).",
+            "Prints a line per server and then ready; ends at SIGINT or SIGTERM."
+        })
+public final class ServeCommand implements Callable<Integer> {
+    private static final int DEFAULT_CLIENT_PORT = 4222;
+    private static final int DEFAULT_MONITORING_PORT = 8222;
+
+    private final CliConsole console;
+
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The cluster of this scenario, at t0.")
+    private String file = "";
+
+    @Mixin
+    private ClusterOptions clusterOptions = new ClusterOptions();
+
+    @Option(names = "--port", paramLabel = "N", description = "Of the first server's clients (default: 4222).")
+    private @Nullable Integer port;
+
+    @Option(names = "--http", paramLabel = "N", description = "Of the first server's monitoring (default: 8222).")
+    private @Nullable Integer http;
+
+    @Option(
+            names = "--speed",
+            paramLabel = "S",
+            description = "Virtual time by the wall clock's: 1x (the default), 10x, max.")
+    private String speed = "1x";
+
+    @Option(
+            names = "--record",
+            paramLabel = "RUN",
+            description = "Write what comes in to this file; replay RUN plays it again.")
+    private String record = "";
+
+    @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
+    private String seed = "";
+
+    public ServeCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Scenario scenario = clusterOptions.loadScenario(file, console);
+        List<Integer> ports = ports(scenario, port, DEFAULT_CLIENT_PORT, Topology.Ports::clients);
+        List<Integer> httpPorts = ports(scenario, http, DEFAULT_MONITORING_PORT, Topology.Ports::monitoring);
+        if (!ServedCluster.isValidSpeed(speed)) {
+            throw new UsageException("'" + speed + "' is no speed; 1x, 10x and max are");
+        }
+        long runSeed = ClusterOptions.resolveSeed(seed, console, scenario);
+        SessionRecording.Source source = new SessionRecording.Source(
+                scenario.file(), clusterOptions.scenarioText(file, scenario), epoch(scenario));
+        OutputPaths.checkDistinct(file.isEmpty() ? List.of() : List.of(file), record);
+        try (TextFileWriter recordFile = record.isEmpty() ? null : new TextFileWriter(record);
+                ServedCluster served = start(new ServedCluster.Settings(
+                        source,
+                        runSeed,
+                        ports,
+                        httpPorts,
+                        speed,
+                        Optional.ofNullable(recordFile).map(file -> file::writeLine),
+                        Optional.empty()))) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                served.stop();
+                if (recordFile != null) {
+                    recordFile.finish();
+                }
+            }));
+            IntConsumer printServer = i -> console.out()
+                    .accept(served.servers().get(i) + " " + served.url(i) + " " + served.httpUrl(i) + "\n");
+            IntStream.range(0, served.servers().size()).forEach(printServer);
+            served.onServerJoined(printServer);
+            console.out().accept("ready\n");
+            served.await();
+            Throwable failure = served.failure();
+            if (failure != null) {
+                throw new IllegalStateException("the simulator has ended: " + failure, failure);
+            }
+        }
+        return ExitCodes.OK;
+    }
+
+    /** Clients ask for what has come since an hour ago, by their own clocks: servers' clocks are right unless the scenario says what they show. */
+    private static Optional<Instant> epoch(Scenario scenario) {
+        return scenario.epoch().equals(Scenario.DEFAULT_EPOCH)
+                ? Optional.of(Instant.now()
+                        .minus(SessionRecording.Source.STARTUP_TIME)
+                        .truncatedTo(ChronoUnit.MILLIS))
+                : Optional.empty();
+    }
+
+    /** From the first one asked for on, else those that the servers have themselves, else from the usual one on. */
+    private static List<Integer> ports(
+            Scenario scenario,
+            @Nullable Integer requested,
+            int defaultPort,
+            Function<Topology.Ports, OptionalInt> configuredPort) {
+        List<Topology.Server> servers = scenario.topology().servers();
+        int first = requested == null ? defaultPort : requested;
+        if (first < 1 || first + servers.size() - 1 > ServedCluster.LAST_PORT) {
+            throw new UsageException("no ports for " + servers.size() + " servers from " + first + " on");
+        }
+        List<Integer> ports = new ArrayList<>();
+        for (Topology.Server server : servers) {
+            int next = first + ports.size();
+            ports.add(requested == null ? configuredPort.apply(server.ports()).orElse(next) : next);
+        }
+        return ports;
+    }
+
+    private static ServedCluster start(ServedCluster.Settings settings) {
+        try {
+            return ServedCluster.start(settings);
+        } catch (ServedCluster.PortInUseException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
+    }
+}

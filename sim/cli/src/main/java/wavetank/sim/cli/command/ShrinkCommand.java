@@ -1,0 +1,156 @@
+package wavetank.sim.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import wavetank.sim.cli.output.RunRecord;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.cli.support.ScenarioFiles;
+import wavetank.sim.cli.support.TextFileWriter;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.Seeds;
+import wavetank.sim.scenario.text.ShellWords;
+import wavetank.sim.shrink.RunFailure;
+import wavetank.sim.shrink.ScenarioShrinker;
+
+@Command(
+        description = "Make a scenario that fails smaller, as long as it fails in the same way.",
+        sortOptions = false,
+        footer = {
+            "",
+            "What a nemesis did by chance is written out as faults.",
+            "The result, on stdout or in the file of -o, has the seed with which it fails."
+        })
+public final class ShrinkCommand implements Callable<Integer> {
+    private final CliConsole console;
+
+    @Parameters(paramLabel = "FILE", description = "A scenario that fails, or the record of a run that does.")
+    private String file = "";
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "The seed with which it fails; default the first of its own that does.")
+    private String seed = "";
+
+    @Option(names = "-o", paramLabel = "FILE", description = "Write the smaller scenario there.")
+    private String target = "";
+
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+
+    @Option(names = "--runs", paramLabel = "N", description = "Give up after so many runs (default: 2000).")
+    private int maxRuns = 2_000;
+
+    @Option(names = "--jobs", paramLabel = "N", description = "Runs at a time; by default one for each processor.")
+    private int jobs = Runtime.getRuntime().availableProcessors();
+
+    private int attempts;
+
+    public ShrinkCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    /** A failure and the seed it comes with. */
+    private record FailingSeed(long seed, RunFailure failure) {}
+
+    @Override
+    public Integer call() throws Exception {
+        String text = ScenarioFiles.readText(file);
+        if (RunRecord.isHeader(text)) {
+            RunRecord run = findFailingRun(text);
+            return shrink(run.scenario(), run.text(), Seeds.of(run.seed(), run.seed()));
+        }
+        Scenario scenario = ScenarioFiles.load(file, config.read(console), console);
+        return shrink(
+                scenario,
+                ScenarioFiles.selfContainedText(scenario, config.isPresent()),
+                OptionValues.seed(seed, console).orElse(scenario.seeds()));
+    }
+
+    /** The first run of a record that fails, with the seed asked for if one is. */
+    private RunRecord findFailingRun(String record) {
+        Optional<Seeds> requestedSeed = OptionValues.seed(seed, console);
+        return record.lines()
+                .filter(RunRecord::isHeader)
+                .map(RunRecord::parse)
+                .filter(run -> requestedSeed.isEmpty() || requestedSeed.get().equals(Seeds.of(run.seed(), run.seed())))
+                .filter(run -> RunFailure.find(run.scenario(), run.seed()).isPresent())
+                .findFirst()
+                .orElseThrow(
+                        () -> new UsageException(file + ": no such run in it fails: there is nothing to look for"));
+    }
+
+    private int shrink(Scenario scenario, String text, Seeds seeds) {
+        try (RunExecutor workers = new RunExecutor(jobs)) {
+            FailingSeed failing = seeds.stream()
+                    .boxed()
+                    .flatMap(candidateSeed ->
+                            RunFailure.find(scenario, candidateSeed)
+                                    .map(f -> new FailingSeed(candidateSeed, f))
+                                    .stream())
+                    .findFirst()
+                    .orElseThrow(() -> new UsageException(
+                            file + " does not fail with seed " + seeds.text() + ": there is nothing to look for"));
+            ScenarioShrinker shrinker = new ScenarioShrinker(
+                    file, failing.seed(), failing.failure(), tests -> findFirstPassing(tests, workers), maxRuns);
+            String reduced = "# " + failing.failure().summary() + "\n" + shrinker.shrink(text);
+            if (target.isEmpty()) {
+                console.out().accept(reduced);
+            } else {
+                try (TextFileWriter writer = new TextFileWriter(target)) {
+                    writer.writeLine(reduced.stripTrailing());
+                }
+            }
+            console.err().accept(console.showsProgress() ? "\r" : "");
+            console.printError(failing.failure().summary() + ": " + countLines(text) + " lines became "
+                    + countLines(reduced) + " in "
+                    + shrinker.trialCount() + " runs"
+                    + (target.isEmpty() ? "" : "; ./wavetank run " + ShellWords.quote(target)));
+        }
+        return ExitCodes.OK;
+    }
+
+    private static long countLines(String text) {
+        return text.lines().filter(line -> !line.isBlank()).count();
+    }
+
+    /** Some at a time, in order, so that the answer does not depend on how many that are. */
+    private OptionalInt findFirstPassing(List<BooleanSupplier> tests, RunExecutor workers) {
+        for (int from = 0; from < tests.size(); from += jobs) {
+            attempts += Math.min(jobs, tests.size() - from);
+            if (console.showsProgress()) {
+                console.err().accept("\r" + attempts + " runs");
+            }
+            List<Callable<Boolean>> results = new ArrayList<>();
+            for (BooleanSupplier test : tests.subList(from, Math.min(from + jobs, tests.size()))) {
+                results.add(workers.submit(test::getAsBoolean));
+            }
+            for (int i = 0; i < results.size(); i++) {
+                if (await(results.get(i))) {
+                    return OptionalInt.of(from + i);
+                }
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    private static boolean await(Callable<Boolean> test) {
+        try {
+            return test.call();
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package wavetank.sim.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import wavetank.sim.cli.output.FailureOnlyOutput;
+import wavetank.sim.cli.output.JsonRunOutput;
+import wavetank.sim.cli.output.ResultDirectory;
+import wavetank.sim.cli.output.RunArtifacts;
+import wavetank.sim.cli.output.RunRecord;
+import wavetank.sim.cli.output.SeedTally;
+import wavetank.sim.cli.output.SweepTable;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.cli.support.ScenarioFiles;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.cli.support.Version;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.run.output.TextOutput;
+import wavetank.sim.scenario.Scenario;
+
+@Command(
+        description = "Run a scenario with many seeds, several at a time.",
+        sortOptions = false,
+        footer = {
+            "",
+            "Prints a line for each seed, in their order, and what does not hold; then a summary.",
+            "Of several scenarios, or of a directory, it prints a table: a line for each, with what",
+            "became of acknowledged messages."
+        })
+public final class SweepCommand implements Callable<Integer> {
+    private static final Pattern SHARD = Pattern.compile("(\\d{1,6})/(\\d{1,6})");
+
+    private final CliConsole console;
+
+    @Parameters(paramLabel = "PATH", arity = "1..*", description = "The scenario; or several, or directories of them.")
+    private List<String> paths = new ArrayList<>();
+
+    @Option(names = "--seeds", paramLabel = "A..B", required = true, description = "A run for each of these seeds.")
+    private String seeds = "";
+
+    @Option(names = "--jobs", paramLabel = "N", description = "Runs at a time; by default one for each processor.")
+    private int jobs = Runtime.getRuntime().availableProcessors();
+
+    @Option(names = "--shard", paramLabel = "I/N", description = "Only the I-th of N equal parts of the seeds.")
+    private String shard = "1/1";
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Keep all there is to know of each run that does not pass in a folder of its own.")
+    private String outDirectory = "";
+
+    @Option(names = "--json", description = "Print JSON, an object per line, and nothing else.")
+    private boolean json;
+
+    public SweepCommand(CliConsole console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        List<Long> shardSeeds = selectShard(OptionValues.seeds(seeds, console).orElseThrow().stream()
+                .boxed()
+                .toList());
+        List<Scenario> scenarios = ScenarioFiles.load(paths, Optional.empty(), console);
+        if (!outDirectory.isEmpty()) {
+            ResultDirectory.checkDistinctNames(outDirectory, scenarios);
+        }
+        boolean isTable = !json && (paths.size() > 1 || ScenarioFiles.isDirectory(paths.get(0)));
+        try (RunExecutor workers = new RunExecutor(jobs)) {
+            List<List<Callable<RunExecutor.CompletedRun>>> all = new ArrayList<>();
+            for (Scenario scenario : scenarios) {
+                List<Callable<RunExecutor.CompletedRun>> runs = new ArrayList<>();
+                shardSeeds.forEach(seed -> runs.add(workers.submitRun(out -> run(scenario, seed, isTable, out))));
+                all.add(runs);
+            }
+            return isTable ? printTable(scenarios, all) : printResults(scenarios, all);
+        }
+    }
+
+    /** Every N-th seed, so that each part has as much to do. */
+    private List<Long> selectShard(List<Long> all) {
+        Matcher matcher = SHARD.matcher(shard);
+        int index = matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
+        int shardCount = matcher.matches() ? Integer.parseInt(matcher.group(2)) : 0;
+        if (index < 1 || index > shardCount) {
+            throw new UsageException("bad shard '" + shard + "' (such as 1/4, the first of four parts)");
+        }
+        List<Long> shardSeeds = new ArrayList<>();
+        for (int i = index - 1; i < all.size(); i += shardCount) {
+            shardSeeds.add(all.get(i));
+        }
+        return shardSeeds;
+    }
+
+    private RunResult run(Scenario scenario, long seed, boolean failuresOnly, Consumer<String> out) {
+        RunOutput output;
+        if (failuresOnly) {
+            output = new FailureOnlyOutput(scenario, CliStyle.MODERN, out);
+        } else if (json) {
+            output = new JsonRunOutput(scenario, CliStyle.MODERN, out);
+        } else {
+            output = new TextOutput(scenario, Version.text(), CliStyle.MODERN, true, out);
+        }
+        RunResult result = new ScenarioRun(scenario, seed, CliStyle.MODERN, output).run(OptionalLong.empty());
+        if (!outDirectory.isEmpty() && result.verdict() != RunResult.Verdict.PASS) {
+            saveArtifacts(scenario, seed);
+        }
+        return result;
+    }
+
+    /** Few runs fail: they are played again for their files, and the others write none. */
+    private void saveArtifacts(Scenario scenario, long seed) {
+        String text = ScenarioFiles.selfContainedText(scenario, false);
+        try (RunArtifacts files = new RunArtifacts("", "", "", "", outDirectory)) {
+            files.run(
+                    scenario,
+                    new RunRecord(scenario.file(), text, seed, CliStyle.MODERN, true, OptionalLong.empty()),
+                    new NoOpOutput());
+        }
+    }
+
+    /** A run is over, and so are all before it. */
+    private void onRunCompleted(Scenario scenario, RunResult result) {
+        if (outDirectory.isEmpty()) {
+            console.checkStdoutOpen();
+        } else if (result.verdict() != RunResult.Verdict.PASS) {
+            ResultDirectory.linkLatest(outDirectory, scenario, result.seed());
+        }
+    }
+
+    private int printResults(List<Scenario> scenarios, List<List<Callable<RunExecutor.CompletedRun>>> all)
+            throws Exception {
+        int status = ExitCodes.OK;
+        for (int i = 0; i < all.size(); i++) {
+            Scenario scenario = scenarios.get(i);
+            List<Callable<RunExecutor.CompletedRun>> runs = all.get(i);
+            status = Math.max(status, RunExecutor.statusOf(() -> printResults(scenario, runs), console));
+        }
+        return status;
+    }
+
+    private int printResults(Scenario scenario, List<Callable<RunExecutor.CompletedRun>> runs) throws Exception {
+        SeedTally tally = new SeedTally();
+        RunExecutor.awaitAll(runs, tally, completed -> {
+            console.out().accept(completed.text());
+            onRunCompleted(scenario, completed.result());
+        });
+        tally.unmet().forEach(unmet -> console.out().accept(json ? SeedTally.toJson(unmet) : unmet.text()));
+        console.out().accept(json ? tally.toJson(scenario.file(), seeds) : tally.text(seeds));
+        return tally.status();
+    }
+
+    /** What does not hold comes after the table. */
+    private int printTable(List<Scenario> scenarios, List<List<Callable<RunExecutor.CompletedRun>>> all)
+            throws Exception {
+        SweepTable table = new SweepTable(scenarios);
+        console.out().accept(table.header());
+        StringBuilder failures = new StringBuilder();
+        int status = ExitCodes.OK;
+        for (int i = 0; i < all.size(); i++) {
+            Scenario scenario = scenarios.get(i);
+            List<Callable<RunExecutor.CompletedRun>> runs = all.get(i);
+            status = Math.max(status, RunExecutor.statusOf(() -> printRow(table, scenario, runs, failures), console));
+        }
+        console.out().accept(failures.isEmpty() ? "" : "\n" + failures);
+        return status;
+    }
+
+    private int printRow(
+            SweepTable table, Scenario scenario, List<Callable<RunExecutor.CompletedRun>> runs, StringBuilder failures)
+            throws Exception {
+        SeedTally tally = new SeedTally();
+        List<RunResult> results = RunExecutor.awaitAll(runs, tally, completed -> {
+            if (completed.result().verdict() != RunResult.Verdict.PASS) {
+                failures.append(scenario.file())
+                        .append(" --seed ")
+                        .append(completed.result().seed())
+                        .append('\n');
+                failures.append(completed.text());
+            }
+            onRunCompleted(scenario, completed.result());
+        });
+        tally.unmet()
+                .forEach(unmet -> failures.append(scenario.file()).append('\n').append(unmet.text()));
+        console.out().accept(table.row(scenario, results));
+        return tally.status();
+    }
+}

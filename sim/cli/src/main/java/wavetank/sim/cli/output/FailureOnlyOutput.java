@@ -1,0 +1,35 @@
+package wavetank.sim.cli.output;
+
+import java.util.function.Consumer;
+import wavetank.sim.cli.support.Version;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.run.output.Anomaly;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.run.output.TextOutput;
+import wavetank.sim.run.output.ViolationReport;
+import wavetank.sim.scenario.Scenario;
+
+/** A run among many: what does not hold, and nothing else. */
+public final class FailureOnlyOutput extends NoOpOutput {
+    private final TextOutput text;
+
+    public FailureOnlyOutput(Scenario scenario, CliStyle style, Consumer<String> out) {
+        this.text = new TextOutput(scenario, Version.text(), style, true, out);
+    }
+
+    @Override
+    public void onViolation(ViolationReport report) {
+        text.onViolation(report);
+    }
+
+    @Override
+    public void onAnomaly(Anomaly anomaly) {
+        text.onAnomaly(anomaly);
+    }
+
+    @Override
+    public void onExpectationFailed(long time, RunResult.Outcome outcome) {
+        text.onExpectationFailed(time, outcome);
+    }
+}

@@ -1,0 +1,200 @@
+package wavetank.sim.cli.output;
+
+import com.google.common.base.Ascii;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import wavetank.sim.cli.output.RunFindings.Finding;
+import wavetank.sim.cli.output.RunFindings.Kind;
+import wavetank.sim.cli.support.CliConsole;
+import wavetank.sim.cli.support.IoErrors;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.text.ShellWords;
+
+/**
+ * What GitHub Actions shows of runs: annotations, which it makes of lines that begin with {@code ::error}, and a page in the file that {@code GITHUB_STEP_SUMMARY}
+ * names.
+ */
+public final class GithubReport {
+    private static final String NAME = "github";
+
+    /** GitHub shows no more errors of a step. */
+    private static final int MAX_ANNOTATIONS = 10;
+
+    /** GitHub's runner cuts messages at 4,096 characters. */
+    private static final int MAX_MESSAGE_LENGTH = 4_000;
+
+    private static final int MAX_TITLE_LENGTH = 200;
+    private static final int MAX_LISTED_SEEDS = 10;
+
+    /** The same finding of one or more runs. */
+    record Problem(Finding first, List<Long> otherSeeds) {
+        /** All that is to be said of it. */
+        String text() {
+            String seeds = otherSeeds.stream()
+                    .limit(MAX_LISTED_SEEDS)
+                    .map(String::valueOf)
+                    .collect(Collectors.joining(", "));
+            int more = otherSeeds.size() - MAX_LISTED_SEEDS;
+            String also =
+                    otherSeeds.isEmpty() ? "" : "\nalso: seeds " + seeds + (more > 0 ? " and " + more + " more" : "");
+            return Ascii.truncate(first.text(), MAX_MESSAGE_LENGTH - also.length(), "…") + also;
+        }
+    }
+
+    private final String flags;
+    private final Consumer<String> out;
+    private final String workspace;
+    private final String summary;
+    private final List<RunFindings> runs = new ArrayList<>();
+    private final List<Finding> scenarioFindings = new ArrayList<>();
+
+    /**
+     * A report of runs to come.
+     *
+     * @param name of the report: there is one
+     * @param flags that a run needs beside its scenario, its seed and its own
+     * @param out where the runner looks for annotations: stdout or stderr
+     */
+    public GithubReport(String name, CliConsole console, String flags, Consumer<String> out) {
+        if (!name.equals(NAME)) {
+            throw new UsageException("unknown report '" + name + "', there is " + NAME);
+        }
+        this.flags = flags;
+        this.out = out;
+        this.workspace = console.getenv("GITHUB_WORKSPACE");
+        this.summary = console.getenv("GITHUB_STEP_SUMMARY");
+        append(""); // what cannot be written shall be known before the runs
+    }
+
+    /** Follows a run that has not begun. */
+    public RunFindings track(Scenario scenario, RunRecord run) {
+        RunFindings findings = new RunFindings(scenario, run, run.reproduceCommand() + flags);
+        runs.add(findings);
+        return findings;
+    }
+
+    /** Does something, and notes the mistake in a file that ends it. */
+    public int recordingErrors(Callable<Integer> work) throws Exception {
+        try {
+            return work.call();
+        } catch (ScenarioException e) {
+            scenarioFindings.add(new Finding(Kind.MISTAKE, e.file(), e.location(), Kind.MISTAKE.name(), e.problem()));
+            throw e;
+        }
+    }
+
+    /** Something is met in too few of a scenario's runs. */
+    public void addUnmet(Scenario scenario, SeedTally.UnmetQuota unmet) {
+        String text = "actual: " + unmet.actual() + "\nrepeat: ./wavetank run " + ShellWords.quote(scenario.file())
+                + " --seeds " + scenario.seeds().text() + flags;
+        scenarioFindings.add(
+                new Finding(Kind.UNMET, scenario.file(), unmet.location(), "UNMET " + unmet.expectation(), text));
+    }
+
+    /** Tells what has come together. */
+    public void write() {
+        List<Problem> problems = problems();
+        problems.stream().limit(MAX_ANNOTATIONS).forEach(problem -> out.accept(annotation(problem)));
+        if (!summary.isEmpty() && !(runs.isEmpty() && problems.isEmpty())) {
+            append(new GithubSummary(summarySize()).render(problems, runs));
+        }
+    }
+
+    /** The worst of each file, then the next of each: a file with many does not hide the others. */
+    private List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        scenarioFindings.forEach(finding -> problems.add(new Problem(finding, new ArrayList<>())));
+        for (RunFindings run : runs) {
+            run.findings().forEach(finding -> add(problems, finding, run.seed()));
+        }
+        problems.sort(Comparator.comparing(problem -> problem.first().kind()));
+        Map<String, Integer> seen = new HashMap<>();
+        SortedMap<Integer, List<Problem>> byRank = new TreeMap<>();
+        for (Problem problem : problems) {
+            int rank = seen.merge(problem.first().file(), 1, Integer::sum);
+            byRank.computeIfAbsent(rank, r -> new ArrayList<>()).add(problem);
+        }
+        return byRank.values().stream().flatMap(List::stream).toList();
+    }
+
+    private static void add(List<Problem> problems, Finding finding, long seed) {
+        for (Problem problem : problems) {
+            if (problem.first().isSameProblem(finding)) {
+                problem.otherSeeds().add(seed);
+                return;
+            }
+        }
+        problems.add(new Problem(finding, new ArrayList<>()));
+    }
+
+    // ---- annotations
+
+    private String annotation(Problem problem) {
+        Finding finding = problem.first();
+        SourceLocation location = finding.location();
+        String line =
+                location.equals(SourceLocation.UNKNOWN) ? "" : ",line=" + location.line() + ",col=" + location.column();
+        String title = Ascii.truncate(finding.title(), MAX_TITLE_LENGTH, "…");
+        return "::error file=" + escapeProperty(repositoryPath(finding.file())) + line + ",title="
+                + escapeProperty(title) + "::" + escapeData(problem.text()) + "\n";
+    }
+
+    /** GitHub knows files by their paths from the root of the repository, wherever a step runs. */
+    private String repositoryPath(String file) {
+        Path root = Path.of(workspace).toAbsolutePath().normalize();
+        Path path = Path.of(file).toAbsolutePath().normalize();
+        return workspace.isEmpty() || !path.startsWith(root)
+                ? file
+                : root.relativize(path).toString();
+    }
+
+    static String escapeData(String text) {
+        return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
+    }
+
+    static String escapeProperty(String text) {
+        return escapeData(text).replace(":", "%3A").replace(",", "%2C");
+    }
+
+    // ---- the page
+
+    /** What steps have written to it before: they share the room. */
+    private long summarySize() {
+        try {
+            return Files.size(Path.of(summary));
+        } catch (IOException e) {
+            throw writeError(e);
+        }
+    }
+
+    private void append(String text) {
+        if (summary.isEmpty()) {
+            return;
+        }
+        try {
+            Files.writeString(Path.of(summary), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException | InvalidPathException e) {
+            throw writeError(e);
+        }
+    }
+
+    private UsageException writeError(Exception e) {
+        return new UsageException("GITHUB_STEP_SUMMARY " + summary + ": cannot be written: " + IoErrors.describe(e));
+    }
+}

@@ -1,0 +1,129 @@
+package wavetank.sim.cli.output;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import wavetank.sim.cli.support.IoErrors;
+import wavetank.sim.cli.support.TextFileWriter;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.cli.support.Version;
+import wavetank.sim.export.HtmlReportExporter;
+import wavetank.sim.export.PerfettoExporter;
+import wavetank.sim.export.RunExporter;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.run.output.CompositeOutput;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.run.output.TextOutput;
+import wavetank.sim.scenario.Scenario;
+
+/**
+ * All there is to know of a run, in {@code DIR/<scenario>-<seed>}: {@code scenario.yaml}, {@code result.txt} (what it prints), {@code result.json} (its last line
+ * of JSON), {@code record.ndjson}, {@code trace.txt}, {@code trace.json} (for Perfetto), {@code junit.xml} and {@code run.html}. No name has the time of the day in it: two folders can be compared.
+ */
+public final class ResultDirectory implements AutoCloseable {
+    public static final String RECORD = "record.ndjson";
+
+    private final Scenario scenario;
+    private final CliStyle style;
+    private final Path path;
+    private final TextFileWriter record;
+    private final TextFileWriter text;
+    private final TextFileWriter trace;
+    private final RunOutput output;
+
+    ResultDirectory(String directory, Scenario scenario, RunRecord run) {
+        this.scenario = scenario;
+        this.style = run.style();
+        try {
+            this.path = Files.createDirectories(Path.of(directory).resolve(directoryName(scenario, run.seed())));
+        } catch (IOException | InvalidPathException e) {
+            throw new UsageException("--out " + directory + ": cannot be written: " + IoErrors.describe(e));
+        }
+        write("scenario.yaml", run.text());
+        this.record = new TextFileWriter(path.resolve(RECORD).toString());
+        this.text = new TextFileWriter(path.resolve("result.txt").toString());
+        this.trace = new TextFileWriter(path.resolve("trace.txt").toString());
+        this.output = new CompositeOutput(List.of(
+                run.recorder(scenario, record::writeLine),
+                new TextOutput(scenario, Version.text(), run.style(), false, text::append),
+                new NoOpOutput() {
+                    @Override
+                    public void onRunFinished(RunResult result) {
+                        finish(result);
+                    }
+                }));
+    }
+
+    private static String directoryName(Scenario scenario, long seed) {
+        return Path.of(scenario.file()).getFileName().toString().replaceFirst("\\.ya?ml$", "") + "-" + seed;
+    }
+
+    /** Refuses scenarios whose files have the same name: only the last one's folder would remain. */
+    public static void checkDistinctNames(String directory, List<Scenario> scenarios) {
+        Map<String, String> files = new HashMap<>();
+        for (Scenario scenario : scenarios) {
+            String other = files.put(directoryName(scenario, 0), scenario.file());
+            if (other != null) {
+                throw new UsageException("--out " + directory + ": " + other + " and " + scenario.file()
+                        + " would write to the same folders; give each a directory of its own");
+            }
+        }
+    }
+
+    /** Lets the link {@code latest} lead to that run's folder. Where there are no links, there is none. */
+    public static void linkLatest(String directory, Scenario scenario, long seed) {
+        Path link = Path.of(directory).resolve("latest");
+        try {
+            if (Files.isSymbolicLink(link)) {
+                Files.delete(link);
+            }
+            Files.createSymbolicLink(link, Path.of(directoryName(scenario, seed)));
+        } catch (IOException | UnsupportedOperationException e) {
+            return; // Windows wants a privilege for it; all that counts is in the folder
+        }
+    }
+
+    RunOutput output() {
+        return output;
+    }
+
+    Consumer<String> trace() {
+        return trace::append;
+    }
+
+    /** Who draws the run. */
+    List<RunExporter> exporters() {
+        HtmlReportExporter report = new HtmlReportExporter(page -> write("run.html", page));
+        return List.of(report, new PerfettoExporter(report, tracks -> write("trace.json", tracks)));
+    }
+
+    private void finish(RunResult result) {
+        JsonRunOutput json = new JsonRunOutput(scenario, style, line -> write("result.json", line));
+        json.onRunFinished(result);
+        JUnitReport report = new JUnitReport();
+        report.add(scenario, result);
+        write("junit.xml", report.toXml());
+    }
+
+    private void write(String name, String content) {
+        try {
+            Files.writeString(path.resolve(name), content);
+        } catch (IOException e) {
+            throw new UsageException(path.resolve(name) + ": cannot be written: " + IoErrors.describe(e));
+        }
+    }
+
+    @Override
+    public void close() {
+        record.close();
+        text.close();
+        trace.close();
+    }
+}

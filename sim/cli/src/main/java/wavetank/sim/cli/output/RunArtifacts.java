@@ -1,0 +1,96 @@
+package wavetank.sim.cli.output;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import wavetank.sim.cli.support.TextFileWriter;
+import wavetank.sim.export.HtmlReportExporter;
+import wavetank.sim.export.OpenMetricsExporter;
+import wavetank.sim.export.RunExporter;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.run.output.CompositeOutput;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.scenario.Scenario;
+
+/** The files that runs leave behind, as {@code --trace}, {@code --record}, {@code --html}, {@code --metrics} and {@code --out} want it. */
+public final class RunArtifacts implements AutoCloseable {
+    private final @Nullable TextFileWriter trace;
+    private final @Nullable TextFileWriter record;
+    private final @Nullable TextFileWriter html;
+    private final @Nullable TextFileWriter metrics;
+    private final String out;
+
+    /** Names of files and a directory, empty for none. */
+    public RunArtifacts(String trace, String record, String html, String metrics, String out) {
+        this.trace = trace.isEmpty() ? null : new TextFileWriter(trace);
+        this.record = record.isEmpty() ? null : new TextFileWriter(record);
+        this.html = html.isEmpty() ? null : new TextFileWriter(html);
+        this.metrics = metrics.isEmpty() ? null : new TextFileWriter(metrics);
+        this.out = out;
+    }
+
+    /** Whether several runs write to one file, so that each must wait for the last. */
+    public boolean hasSharedFile() {
+        return trace != null || record != null || html != null || metrics != null;
+    }
+
+    /** Whether a run must tell what it is made of. */
+    public boolean needsScenarioText() {
+        return record != null || !out.isEmpty();
+    }
+
+    /** Plays a run; {@code consoleOutput} gets what it tells, beside the files. */
+    public RunResult run(Scenario scenario, RunRecord run, RunOutput consoleOutput) {
+        List<RunOutput> outputs = new ArrayList<>(List.of(consoleOutput));
+        List<Consumer<String>> traces = new ArrayList<>();
+        if (trace != null) {
+            trace.append(run.traceHeader());
+            traces.add(trace::append);
+        }
+        if (record != null) {
+            outputs.add(run.recorder(scenario, record::writeLine));
+        }
+        List<RunExporter> exporters = new ArrayList<>();
+        if (html != null) {
+            exporters.add(new HtmlReportExporter(html::append));
+        }
+        if (metrics != null) {
+            exporters.add(new OpenMetricsExporter(metrics::append));
+        }
+        try (ResultDirectory directory = out.isEmpty() ? null : new ResultDirectory(out, scenario, run)) {
+            if (directory != null) {
+                outputs.add(directory.output());
+                traces.add(directory.trace());
+                exporters.addAll(directory.exporters());
+            }
+            outputs.addAll(exporters);
+            ScenarioRun scenarioRun = new ScenarioRun(
+                    scenario,
+                    run.seed(),
+                    run.style(),
+                    outputs.size() == 1 ? consoleOutput : new CompositeOutput(outputs),
+                    run.checks());
+            if (!traces.isEmpty()) {
+                scenarioRun.trace(text -> traces.forEach(sink -> sink.accept(text)));
+            }
+            exporters.forEach(exporter -> exporter.attach(scenarioRun));
+            return scenarioRun.run(run.until());
+        }
+    }
+
+    /** A run is over, and so are all before it. */
+    public void onRunCompleted(Scenario scenario, long seed) {
+        if (!out.isEmpty()) {
+            ResultDirectory.linkLatest(out, scenario, seed);
+        }
+    }
+
+    @Override
+    public void close() {
+        Stream.of(trace, record, html, metrics).filter(Objects::nonNull).forEach(TextFileWriter::close);
+    }
+}

@@ -1,0 +1,120 @@
+package wavetank.sim.cli.output;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.run.output.Anomaly;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.run.output.ViolationReport;
+import wavetank.sim.scenario.AllowedAnomaly;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.Numbers;
+
+/** What does not hold in one run, with its places in the scenario. */
+final class RunFindings extends NoOpOutput {
+    /** The worst first. */
+    enum Kind {
+        MISTAKE,
+        VIOLATION,
+        ANOMALY,
+        UNMET,
+        INCONCLUSIVE
+    }
+
+    /**
+     * Something that does not hold.
+     *
+     * @param location in the file; {@link SourceLocation#UNKNOWN} = no line says it
+     * @param title one line, which is the same in all runs where the same is wrong
+     * @param text when, what there was instead, and how to see it again
+     */
+    record Finding(Kind kind, String file, SourceLocation location, String title, String text) {
+        boolean isSameProblem(Finding other) {
+            return file.equals(other.file) && location.equals(other.location) && title.equals(other.title);
+        }
+    }
+
+    private final Scenario scenario;
+    private final RunRecord run;
+    private final String reproduceCommand;
+    private final List<Finding> findings = new ArrayList<>();
+    private @Nullable RunResult result;
+
+    /** {@code reproduceCommand}: the command that plays it again. */
+    RunFindings(Scenario scenario, RunRecord run, String reproduceCommand) {
+        this.scenario = scenario;
+        this.run = run;
+        this.reproduceCommand = reproduceCommand;
+    }
+
+    String file() {
+        return scenario.file();
+    }
+
+    long seed() {
+        return run.seed();
+    }
+
+    List<Finding> findings() {
+        return findings;
+    }
+
+    /** How the run ended, or null: it has not. */
+    @Nullable
+    RunResult result() {
+        return result;
+    }
+
+    private void add(Kind kind, SourceLocation location, String title, long at, String details) {
+        String prefix = "seed " + run.seed() + (at == Micros.NEVER ? "" : ", at " + DurationFormat.format(at));
+        findings.add(new Finding(
+                kind,
+                scenario.file(),
+                location,
+                kind + " " + title,
+                prefix + "\n" + details + "\nrepeat: " + reproduceCommand));
+    }
+
+    /** Its report names the commands itself. */
+    @Override
+    public void onViolation(ViolationReport report) {
+        String title = Kind.VIOLATION + " " + report.invariant() + " "
+                + report.invariant().title();
+        String text = String.join("\n", report.lines()).replace("\n  ", "\n");
+        findings.add(new Finding(Kind.VIOLATION, scenario.file(), SourceLocation.UNKNOWN, title, text));
+    }
+
+    @Override
+    public void onAnomaly(Anomaly anomaly) {
+        if (!anomaly.allowed()) {
+            SourceLocation location = scenario.allow().stream()
+                    .filter(allow ->
+                            allow.id().name().equals(anomaly.invariant().name()))
+                    .map(AllowedAnomaly::location)
+                    .findFirst()
+                    .orElse(SourceLocation.UNKNOWN);
+            String title = anomaly.invariant() + " " + anomaly.invariant().title() + ", not allowed";
+            String details = "actual: " + Numbers.formatGrouped(anomaly.count()) + ", the first then";
+            add(Kind.ANOMALY, location, title, anomaly.firstAt(), details);
+        }
+    }
+
+    @Override
+    public void onExpectationFailed(long time, RunResult.Outcome outcome) {
+        String actual = "actual: " + outcome.description().stripTrailing();
+        add(Kind.UNMET, outcome.location(), outcome.text(), time, actual);
+    }
+
+    @Override
+    public void onRunFinished(RunResult finalResult) {
+        result = finalResult;
+        if (finalResult.verdict() == RunResult.Verdict.INCONCLUSIVE) {
+            String actual = "actual: " + Numbers.formatGrouped(finalResult.acked());
+            add(Kind.INCONCLUSIVE, SourceLocation.UNKNOWN, "too few messages acknowledged", Micros.NEVER, actual);
+        }
+    }
+}

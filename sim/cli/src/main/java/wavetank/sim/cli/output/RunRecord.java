@@ -1,0 +1,125 @@
+package wavetank.sim.cli.output;
+
+import com.google.common.primitives.Longs;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+import wavetank.sim.cli.support.UsageException;
+import wavetank.sim.gocompat.JsonException;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.file.ScenarioReader;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.ShellWords;
+
+/**
+ * What a run is made of; with what {@code --json} prints after it, a record of the run that needs no other file.
+ *
+ * @param file what the scenario is called
+ * @param text of the scenario
+ * @param until where it was to stop, µs after t0
+ */
+public record RunRecord(String file, String text, long seed, CliStyle style, boolean checks, OptionalLong until) {
+    private static final String TYPE = "run";
+    private static final JsonFactory FACTORY = new JsonFactory();
+
+    /** The line that begins its trace. */
+    public String traceHeader() {
+        return "# " + file + " seed " + seed + "\n";
+    }
+
+    /** The command that plays it again. */
+    String reproduceCommand() {
+        return "./wavetank run " + ShellWords.quote(file) + " --seed " + seed + (checks ? "" : " --checks off")
+                + (until.isPresent() ? " --until " + DurationFormat.format(until.getAsLong()) : "");
+    }
+
+    /** Writes the record of a run that has not begun: lines without their ends. */
+    RunOutput recorder(Scenario scenario, Consumer<String> lines) {
+        lines.accept(header());
+        return new JsonRunOutput(scenario, style, line -> lines.accept(line.stripTrailing()));
+    }
+
+    private String header() {
+        String header = JsonLine.of(line -> {
+            line.writeStringProperty("type", TYPE);
+            line.writeStringProperty("file", file);
+            line.writeNumberProperty("seed", seed);
+            line.writeStringProperty("style", style.optionName());
+            line.writeBooleanProperty("checks", checks);
+            if (until.isPresent()) {
+                line.writeNumberProperty("until_us", until.getAsLong());
+            }
+            line.writeStringProperty("scenario", text);
+        });
+        return header.stripTrailing();
+    }
+
+    /** Whether a record begins with that line. */
+    public static boolean isHeader(String line) {
+        return line.startsWith("{\"type\":\"" + TYPE + "\",");
+    }
+
+    /** Reads such a line. */
+    public static RunRecord parse(String line) {
+        Map<String, String> fields = parseFields(line);
+        return new RunRecord(
+                field(fields, "file"),
+                field(fields, "scenario"),
+                longField(fields, "seed"),
+                CliStyle.forName(field(fields, "style")).orElseThrow(() -> corruptRecord("style")),
+                field(fields, "checks").equals("true"),
+                fields.containsKey("until_us") ? OptionalLong.of(longField(fields, "until_us")) : OptionalLong.empty());
+    }
+
+    private static Map<String, String> parseFields(String line) {
+        Map<String, String> fields = new TreeMap<>();
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), line)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token.isScalarValue()) {
+                    fields.put(parser.currentName(), parser.getString());
+                }
+            }
+        } catch (JacksonException e) {
+            throw new UsageException("the record is damaged: " + JsonException.reason(e));
+        }
+        return fields;
+    }
+
+    private static String field(Map<String, String> fields, String name) {
+        String value = fields.get(name);
+        if (value == null) {
+            throw corruptRecord(name);
+        }
+        return value;
+    }
+
+    private static long longField(Map<String, String> fields, String name) {
+        return Optional.ofNullable(Longs.tryParse(field(fields, name))).orElseThrow(() -> corruptRecord(name));
+    }
+
+    private static UsageException corruptRecord(String field) {
+        return new UsageException("the record is damaged: its first line has no '" + field + "' that can be read");
+    }
+
+    public Scenario scenario() {
+        return ScenarioReader.read(file, text);
+    }
+
+    /** Plays it again; {@code lines} takes the record that it makes, {@code trace} whole lines with their ends. */
+    public void replay(Consumer<String> lines, Optional<Consumer<String>> trace) {
+        Scenario scenario = scenario();
+        ScenarioRun run = new ScenarioRun(scenario, seed, style, recorder(scenario, lines), checks);
+        trace.ifPresent(run::trace);
+        run.run(until);
+    }
+}

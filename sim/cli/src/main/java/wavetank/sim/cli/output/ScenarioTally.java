@@ -1,0 +1,50 @@
+package wavetank.sim.cli.output;
+
+import java.util.Locale;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.Numbers;
+
+/** How the scenarios of a collection ended: a line each, and the sum. */
+public final class ScenarioTally {
+    private int passed;
+    private int failed;
+    private int inconclusive;
+
+    /** {@code last}: the run of the only seed, or of the last of several. */
+    public String add(Scenario scenario, SeedTally seeds, RunResult last) {
+        String verdict =
+                switch (seeds.status()) {
+                    case ExitCodes.OK -> {
+                        passed++;
+                        yield "PASS";
+                    }
+                    case ExitCodes.INCONCLUSIVE -> {
+                        inconclusive++;
+                        yield "INCONCLUSIVE";
+                    }
+                    default -> {
+                        failed++;
+                        yield "FAIL";
+                    }
+                };
+        String details = scenario.seeds().isMultiple()
+                ? seeds.text(scenario.seeds().text()).strip()
+                : String.format(
+                        Locale.ROOT,
+                        "seed=%d virtual=%s acked=%s lost=%s",
+                        last.seed(),
+                        DurationFormat.format(last.virtualMicros()),
+                        Numbers.formatGrouped(last.acked()),
+                        Numbers.formatGrouped(last.lost()));
+        return verdict + " " + scenario.file() + " " + details + "\n";
+    }
+
+    public String summary() {
+        return Numbers.formatGrouped(passed + failed + inconclusive) + " scenarios: " + Numbers.formatGrouped(passed)
+                + " passed, " + Numbers.formatGrouped(failed) + " failed, " + Numbers.formatGrouped(inconclusive)
+                + " inconclusive\n";
+    }
+}

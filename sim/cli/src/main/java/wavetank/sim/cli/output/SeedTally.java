@@ -1,0 +1,99 @@
+package wavetank.sim.cli.output;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import wavetank.sim.cli.support.ExitCodes;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.scenario.SourceLocation;
+
+/** How the runs of several seeds ended. */
+public final class SeedTally {
+    /** An expectation of a share of the seeds: in how many of them it was met. */
+    private static final class SeedQuota {
+        final SourceLocation location;
+        final double percent;
+        int met;
+        int runs;
+
+        SeedQuota(SourceLocation location, double percent) {
+            this.location = location;
+            this.percent = percent;
+        }
+
+        boolean isMet() {
+            return met * 100.0 >= percent * runs;
+        }
+    }
+
+    /** Such an expectation that was met in too few. */
+    public record UnmetQuota(SourceLocation location, String expectation, String actual) {
+        public String text() {
+            return "UNMET " + expectation + ": " + actual + "\n";
+        }
+    }
+
+    private final Map<String, SeedQuota> quotas = new LinkedHashMap<>();
+    private int passed;
+    private int failed;
+    private int inconclusive;
+
+    public void add(RunResult result) {
+        switch (result.verdict()) {
+            case PASS -> passed++;
+            case FAIL -> failed++;
+            case INCONCLUSIVE -> inconclusive++;
+        }
+        for (RunResult.Outcome outcome : result.expectations()) {
+            outcome.requiredPercent().ifPresent(percent -> {
+                SeedQuota quota =
+                        quotas.computeIfAbsent(outcome.text(), t -> new SeedQuota(outcome.location(), percent));
+                quota.runs++;
+                quota.met += outcome.met() ? 1 : 0;
+            });
+        }
+    }
+
+    /** What was met in too few of the seeds. */
+    public List<UnmetQuota> unmet() {
+        List<UnmetQuota> unmet = new ArrayList<>();
+        quotas.forEach((text, quota) -> {
+            if (!quota.isMet()) {
+                unmet.add(new UnmetQuota(quota.location, text, "in " + quota.met + " of " + quota.runs));
+            }
+        });
+        return unmet;
+    }
+
+    /** The highest status of the runs. */
+    public int status() {
+        if (inconclusive > 0) {
+            return ExitCodes.INCONCLUSIVE;
+        }
+        return failed > 0 || !unmet().isEmpty() ? ExitCodes.FAILED : ExitCodes.OK;
+    }
+
+    public String text(String seeds) {
+        return "seeds " + seeds + ": " + passed + " passed, " + failed + " failed, " + inconclusive + " inconclusive\n";
+    }
+
+    public String toJson(String file, String seeds) {
+        return JsonLine.of(line -> {
+            line.writeStringProperty("type", "seeds");
+            line.writeStringProperty("file", file);
+            line.writeStringProperty("seeds", seeds);
+            line.writeNumberProperty("passed", passed);
+            line.writeNumberProperty("failed", failed);
+            line.writeNumberProperty("inconclusive", inconclusive);
+        });
+    }
+
+    public static String toJson(UnmetQuota unmet) {
+        return JsonLine.of(line -> {
+            line.writeStringProperty("type", "unmet");
+            line.writeStringProperty("text", unmet.expectation());
+            line.writeStringProperty("actual", unmet.actual());
+        });
+    }
+}

@@ -1,0 +1,69 @@
+package wavetank.sim.cli.output;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import wavetank.sim.check.Invariant;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.text.Numbers;
+
+/** What became of acknowledged messages and of replicas in many runs of each of several scenarios: a line for each. */
+public final class SweepTable {
+    /** Servers differ in what they hold, or in what there is. */
+    private static final Set<Invariant> DIVERGENCE_INVARIANTS = Set.of(Invariant.D5, Invariant.M1);
+
+    private final int width;
+
+    public SweepTable(List<Scenario> scenarios) {
+        this.width = scenarios.stream().mapToInt(s -> s.title().length()).max().orElse(0);
+    }
+
+    public String header() {
+        return formatLine("scenario", "server", "runs", "acked", "runs that lose", "most lost", "that differ", "failed")
+                + formatLine(
+                        "-".repeat(width),
+                        "-".repeat(8),
+                        "----",
+                        "-".repeat(9),
+                        "-".repeat(14),
+                        "-".repeat(9),
+                        "-".repeat(11),
+                        "------");
+    }
+
+    public String row(Scenario scenario, List<RunResult> results) {
+        long acked = results.stream().mapToLong(RunResult::acked).sum();
+        long lossyRuns = results.stream().filter(r -> r.lost() > 0).count();
+        long maxLost = results.stream().mapToLong(RunResult::lost).max().orElse(0);
+        long divergentRuns = results.stream()
+                .filter(r -> r.anomalies().stream().anyMatch(a -> DIVERGENCE_INVARIANTS.contains(a.invariant())))
+                .count();
+        long failed = results.stream()
+                .filter(r -> r.verdict() != RunResult.Verdict.PASS)
+                .count();
+        return formatLine(
+                scenario.title(),
+                scenario.profile().keyword(),
+                Numbers.formatGrouped(results.size()),
+                Numbers.formatGrouped(acked),
+                Numbers.formatGrouped(lossyRuns),
+                Numbers.formatGrouped(maxLost),
+                Numbers.formatGrouped(divergentRuns),
+                Numbers.formatGrouped(failed));
+    }
+
+    private String formatLine(
+            String title,
+            String server,
+            String runs,
+            String acked,
+            String lossyRuns,
+            String maxLost,
+            String divergentRuns,
+            String failed) {
+        String format = "%-" + width + "s  %-8s  %4s  %9s  %14s  %9s  %11s  %6s%n";
+        return String.format(Locale.ROOT, format, title, server, runs, acked, lossyRuns, maxLost, divergentRuns, failed)
+                .replace(System.lineSeparator(), "\n");
+    }
+}

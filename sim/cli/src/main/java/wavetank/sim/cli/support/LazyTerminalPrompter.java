@@ -1,0 +1,81 @@
+package wavetank.sim.cli.support;
+
+import java.io.IOException;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+import org.jspecify.annotations.Nullable;
+import wavetank.sim.natscli.prompt.PromptTheme;
+import wavetank.sim.natscli.prompt.Prompter;
+import wavetank.sim.shell.TerminalPrompter;
+
+/** Asks whoever sits at the terminal; takes hold of it only when there is a question, since that takes time. */
+public final class LazyTerminalPrompter implements Prompter, AutoCloseable {
+    private final boolean colour;
+    private PromptTheme theme = PromptTheme.MODERN;
+    private @Nullable Terminal terminal;
+
+    public LazyTerminalPrompter(boolean colour) {
+        this.colour = colour;
+    }
+
+    @Override
+    public boolean isInteractive() {
+        return true;
+    }
+
+    @Override
+    public void setTheme(PromptTheme newTheme) {
+        theme = newTheme;
+    }
+
+    @Override
+    public String input(Input question) throws AbortedException {
+        return delegate().input(question);
+    }
+
+    @Override
+    public boolean confirm(Confirm question) throws AbortedException {
+        return delegate().confirm(question);
+    }
+
+    @Override
+    public String select(Select question) throws AbortedException {
+        return delegate().select(question);
+    }
+
+    @Override
+    public String readLine() {
+        try {
+            return delegate().readLine();
+        } catch (AbortedException e) {
+            return "";
+        }
+    }
+
+    private Prompter delegate() throws AbortedException {
+        Terminal open = terminal;
+        if (open == null) {
+            try {
+                open = TerminalBuilder.builder().system(true).build();
+            } catch (IOException e) {
+                throw new AbortedException("the terminal cannot be read");
+            }
+            terminal = open;
+        }
+        TerminalPrompter prompter = new TerminalPrompter(open, colour);
+        prompter.setTheme(theme);
+        return prompter;
+    }
+
+    @Override
+    public void close() {
+        Terminal open = terminal;
+        if (open != null) {
+            try {
+                open.close();
+            } catch (IOException e) {
+                // it is given back when the process ends, which is next
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO: describe the package. */
+@NullMarked
+package wavetank.sim.cli.support;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,454 @@
+package wavetank.sim.shell;
+
+import com.google.common.collect.ImmutableMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.explain.Explainer;
+import wavetank.sim.natscli.NatsCli;
+import wavetank.sim.natscli.client.ProgramRunner;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.natscli.prompt.Prompter;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.scenario.Trigger;
+import wavetank.sim.scenario.file.ActionLineParser;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.ShellWords;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.yaml.YamlNode;
+import wavetank.sim.scenario.yaml.YamlReader;
+
+/**
+ * A run that is led line by line. What was played is kept, so that it can be played again: from the beginning up to an earlier moment
+ * ({@code rewind}), with another seed, or from a file.
+ */
+public final class ShellSession {
+    /** The words that are no entries of a timeline, and what they do. */
+    static final ImmutableMap<String, String> BUILTINS = builtins();
+
+    /** Those of them that nothing follows. */
+    private static final List<String> NO_ARGUMENT_COMMANDS = List.of("undo", "history", "quit", "exit");
+
+    /** How entries of the file's own timeline are kept. */
+    private static final String PLAY = "play";
+
+    /** How it may end, as {@code run} does. */
+    public enum Status {
+        OK,
+        FAILED,
+        BAD_INPUT
+    }
+
+    private final String source;
+    private final String file;
+    private final Scenario base;
+    private final String text;
+    private final List<TimelineEntry> timeline;
+    private final List<YamlNode> timelineNodes;
+    private final CliStyle style;
+    private final SuppressibleOutput output;
+    private final Consumer<String> out;
+    private final BiConsumer<String, String> writer;
+    private final List<HistoryItem> history = new ArrayList<>();
+    private final List<String> answers = new ArrayList<>();
+    private Prompter prompter = Prompter.none();
+    private ProgramRunner programs = ProgramRunner.none();
+    private long seed;
+    private ScenarioRun run;
+    private int lineNumber;
+    private int timelinePosition;
+    private boolean hadBadInput;
+    private boolean echo = true;
+
+    /**
+     * A session at t0.
+     *
+     * @param source as messages call what is typed
+     * @param scenario where it begins; its timeline waits for {@code runEntry}
+     * @param text the scenario as a file has it
+     * @param output takes what happens
+     * @param out takes what the shell itself says
+     * @param writer writes a text (second) to a file (first); a failure is a {@link ScenarioException}
+     */
+    public ShellSession(
+            String source,
+            Scenario scenario,
+            String text,
+            long seed,
+            CliStyle style,
+            RunOutput output,
+            Consumer<String> out,
+            BiConsumer<String, String> writer) {
+        this.source = source;
+        this.file = scenario.file();
+        this.base = withoutTimeline(scenario, source);
+        this.text = text;
+        this.timeline = scenario.timeline();
+        this.timelineNodes = YamlReader.read(scenario.file(), text)
+                .flatMap(root -> root.find("timeline"))
+                .map(YamlNode::list)
+                .orElse(List.of());
+        this.seed = seed;
+        this.style = style;
+        this.output = new SuppressibleOutput(output);
+        this.out = out;
+        this.writer = writer;
+        this.run = startRun();
+        output.onRunStarted(seed);
+    }
+
+    private static ImmutableMap<String, String> builtins() {
+        return ImmutableMap.<String, String>builder()
+                .put("step [N]", "on to the next moment at which anything happens, or the Nth; shows it")
+                .put("play [T]", "the timeline of the scenario file, up to T after t0")
+                .put("rewind T", "back by T: everything typed is played again up to then")
+                .put("undo", "takes the last line back")
+                .put("seed [N]", "says the seed, or plays everything again with another")
+                .put("history", "what was typed and played")
+                .put("save FILE", "writes a scenario file that does it all again")
+                .put("help [VERB]", "this, or more about one")
+                .put("quit", "ends")
+                .buildOrThrow();
+    }
+
+    /** Without its timeline, and called as what is typed is. */
+    private static Scenario withoutTimeline(Scenario scenario, String source) {
+        Scenario.Builder builder = scenario.toBuilder();
+        builder.timeline = List.of();
+        builder.file = source;
+        return builder.build();
+    }
+
+    private ScenarioRun startRun() {
+        ScenarioRun started = new ScenarioRun(base, seed, style, output);
+        started.recordElections();
+        started.setPrompterFactory(stdout -> new RecordingPrompter(prompter, stdout, answers));
+        output.setMuted(true);
+        try {
+            started.startInteractive();
+        } catch (ScenarioException e) {
+            throw new ScenarioException(file, e.location(), e.problem());
+        }
+        output.setMuted(false);
+        return started;
+    }
+
+    /** Who answers the prompts of commands from now on. */
+    public void setPrompter(Prompter newPrompter) {
+        prompter = newPrompter;
+    }
+
+    /** What the commands that are typed may run messages through; those of a file's timeline never may. */
+    public void setPrograms(ProgramRunner runner) {
+        programs = runner;
+    }
+
+    /** Whether lines are repeated where they are played, as a run does; it is so until it is set otherwise. */
+    public void setEcho(boolean enabled) {
+        echo = enabled;
+    }
+
+    /** Time since t0, µs. */
+    public long time() {
+        return run.time();
+    }
+
+    public Status status() {
+        boolean failed =
+                history.stream().anyMatch(HistoryItem::failed) || run.result().isFailure();
+        return hadBadInput ? Status.BAD_INPUT : failed ? Status.FAILED : Status.OK;
+    }
+
+    /** What may be named now: servers, streams, consumers. */
+    public SortedSet<String> names() {
+        SortedSet<String> names = new TreeSet<>();
+        for (SimServer server : run.cluster().servers()) {
+            names.add(server.name());
+        }
+        for (GroupRef group : run.inspector().allGroups()) {
+            names.add(group instanceof GroupRef.Consumer consumer ? consumer.name() : group.text());
+        }
+        return names;
+    }
+
+    /** What may follow the words before, as far as that can be listed. */
+    public SortedSet<String> completions(String prefix) {
+        if (prefix.equals("nats") || prefix.startsWith("nats ")) {
+            return NatsCli.completions(List.of(prefix.split("\\s+")).subList(1, prefix.split("\\s+").length), names());
+        }
+        SortedSet<String> words = names();
+        for (String verb : verbs()) {
+            if (verb.startsWith(prefix + " ")) {
+                words.add(verb.substring(prefix.length() + 1));
+            }
+        }
+        if (prefix.equals("explain")) {
+            return new TreeSet<>(List.of("placement", "leader", "lag", "quorum", "peer-remove", "step", "violation"));
+        }
+        words.addAll(List.of("leader of", "one follower of", "followers of", "replicas of", "all", "one"));
+        return words;
+    }
+
+    /** What a line can begin with. */
+    public static List<String> verbs() {
+        List<String> verbs = new ArrayList<>(ActionLineParser.verbs());
+        BUILTINS.keySet().forEach(word -> verbs.add(word.split(" ", 2)[0]));
+        return verbs;
+    }
+
+    /**
+     * Does what a line says.
+     *
+     * @return whether more lines are wanted
+     * @throws ScenarioException when the line is wrong: nothing has happened then, and more lines are welcome
+     */
+    public boolean execute(String line) {
+        lineNumber++;
+        String[] words = line.strip().split("\\s+", 2);
+        String argument = words.length > 1 ? words[1] : "";
+        int offset = line.indexOf(argument, line.indexOf(words[0]) + words[0].length());
+        if (!argument.isEmpty() && NO_ARGUMENT_COMMANDS.contains(words[0])) {
+            throw error(offset, "'" + words[0] + "' stands alone");
+        }
+        switch (words[0]) {
+            case "" -> {}
+            case "quit", "exit" -> {
+                return false;
+            }
+            case "help" -> printHelp(argument);
+            case "history" -> printHistory();
+            case "save" -> save(argument, offset);
+            case "seed" -> seed(argument, offset);
+            case "rewind" -> rewind(argument, offset);
+            case "undo" -> undo();
+            case "step" -> step(argument, offset);
+            case "play" -> runTimeline(argument, offset);
+            default -> {
+                if (!line.strip().startsWith("#")) {
+                    runEntry(line);
+                }
+            }
+        }
+        return true;
+    }
+
+    /** A line was wrong, and whoever wrote it is not there to write another. */
+    public void markBadInput() {
+        hadBadInput = true;
+    }
+
+    private ScenarioException error(int offset, String problem) {
+        return new ScenarioException(source, new SourceLocation(lineNumber, Math.max(0, offset) + 1), problem);
+    }
+
+    // ---- entries
+
+    private void runEntry(String line) {
+        ActionLineParser.ParsedEntry parsed = run.parseLine(source, lineNumber, line);
+        runEntry(line.strip(), parsed.parseEntry(), parsed.node());
+    }
+
+    private void runEntry(String line, TimelineEntry entry, YamlNode value) {
+        TimelineEntry executable = HistoryItem.toExecutable(entry);
+        long start = run.time();
+        long failures = run.result().unmetCount();
+        answers.clear();
+        output.suppressEcho(echo ? "" : line.replaceFirst("^advance\\s+", "wait "));
+        try {
+            run.setPrograms(line.equals(PLAY) ? ProgramRunner.none() : programs);
+            run.execute(executable);
+        } catch (ScenarioException e) {
+            replayHistory();
+            throw e;
+        }
+        boolean isCommand = executable.action().orElse(null) instanceof wavetank.sim.scenario.Action.Show;
+        boolean failed = run.result().unmetCount() > failures || (isCommand && run.lastExit() != 0);
+        HistoryItem item = new HistoryItem(line, executable, value, answers, start, run.time(), failed);
+        history.add(item);
+        run.replaceLastEntry(item.forReplay());
+    }
+
+    private void step(String argument, int offset) {
+        long count = argument.isEmpty() ? 1 : parseCount(argument, offset);
+        for (long i = 0; i < count; i++) {
+            long start = run.time();
+            long[] seen = {0};
+            long elapsed = run.step(event -> {
+                seen[0]++;
+                out.accept(event);
+            });
+            out.accept(
+                    seen[0] == 0 ? "it is " + DurationFormat.format(run.time()) + ": timers and commands only\n" : "");
+            String line = "advance " + DurationFormat.format(elapsed).replace("µ", "u");
+            ActionLineParser.ParsedEntry parsed =
+                    ActionLineParser.parse(source, lineNumber, line, base, ActionLineParser.KnownAssets.NONE);
+            history.add(new HistoryItem(line, parsed.parseEntry(), parsed.node(), List.of(), start, run.time(), false));
+        }
+    }
+
+    private long parseCount(String text, int offset) {
+        if (!text.matches("\\d{1,9}") || Long.parseLong(text) == 0) {
+            throw error(offset, "bad number '" + text + "' (1 or more)");
+        }
+        return Long.parseLong(text);
+    }
+
+    private long parseDuration(String text, int offset, String example) {
+        try {
+            return DurationFormat.parse(text);
+        } catch (SyntaxException e) {
+            throw error(offset, e.getMessage() + ": '" + example + "'");
+        }
+    }
+
+    /** Entries of the file's own timeline, from where it stopped. */
+    private void runTimeline(String argument, int offset) {
+        if (timeline.isEmpty()) {
+            throw error(0, "there is no timeline to play (the shell was started without a scenario file that has one)");
+        }
+        long until = argument.isEmpty() ? Micros.NEVER : parseDuration(argument, offset, "play 45s");
+        while (timelinePosition < timeline.size()
+                && run.time() <= until
+                && dueTime(timeline.get(timelinePosition)) <= until) {
+            TimelineEntry next = timeline.get(timelinePosition);
+            YamlNode value = timelineNodes.get(timelinePosition);
+            timelinePosition++;
+            runEntry(PLAY, next, value);
+        }
+        if (until != Micros.NEVER && until > run.time()) {
+            runEntry("advance " + DurationFormat.format(until - run.time()).replace("µ", "u"));
+        }
+        out.accept(timelinePosition == timeline.size() ? "the timeline has been played\n" : "");
+    }
+
+    private long dueTime(TimelineEntry entry) {
+        if (entry.trigger() instanceof Trigger.At offset) {
+            return offset.micros();
+        }
+        return entry.trigger() instanceof Trigger.After after ? run.time() + after.micros() : run.time();
+    }
+
+    // ---- again
+
+    /** Everything that is kept, from the beginning; nobody hears of it. */
+    private void replayHistory() {
+        ScenarioRun fresh = startRun();
+        output.setMuted(true);
+        history.forEach(item -> fresh.execute(item.forReplay()));
+        output.setMuted(false);
+        run = fresh;
+        timelinePosition =
+                (int) history.stream().filter(item -> item.text().equals(PLAY)).count();
+    }
+
+    private void rewind(String argument, int offset) {
+        long amount = parseDuration(argument, offset, "rewind 10s");
+        if (amount > run.time()) {
+            throw error(offset, "that is before t0: it is " + DurationFormat.format(run.time()) + " now");
+        }
+        long target = run.time() - amount;
+        int previousSize = history.size();
+        List<HistoryItem> kept = new ArrayList<>();
+        Optional<HistoryItem> interrupted = Optional.empty();
+        for (HistoryItem item : history) {
+            if (item.end() <= target) {
+                kept.add(item);
+            } else if (interrupted.isEmpty()) {
+                interrupted = Optional.of(item);
+            }
+        }
+        history.clear();
+        history.addAll(kept);
+        replayHistory();
+        long remaining = target - run.time();
+        if (interrupted.isPresent() && interrupted.get().isWait() && remaining > 0) {
+            output.setMuted(true);
+            runEntry("advance " + DurationFormat.format(remaining).replace("µ", "u"));
+            output.setMuted(false);
+        }
+        String discarded = "; " + (previousSize - kept.size()) + " of " + previousSize + " lines are taken back";
+        out.accept(
+                "it is " + DurationFormat.format(run.time()) + (previousSize == kept.size() ? "" : discarded) + "\n");
+    }
+
+    private void undo() {
+        if (history.isEmpty()) {
+            throw error(0, "nothing has been done");
+        }
+        HistoryItem last = history.remove(history.size() - 1);
+        replayHistory();
+        out.accept("taken back: " + last.text() + "; it is " + DurationFormat.format(run.time()) + "\n");
+    }
+
+    private void seed(String argument, int offset) {
+        if (argument.isEmpty()) {
+            out.accept("seed " + seed + "\n");
+            return;
+        }
+        if (!argument.matches("\\d{1,18}")) {
+            throw error(offset, "bad seed '" + argument + "' (a whole number)");
+        }
+        seed = Long.parseLong(argument);
+        List<HistoryItem> previous = new ArrayList<>(history);
+        history.clear();
+        run = startRun();
+        output.setMuted(true);
+        previous.forEach(item -> runEntry(item.text(), item.forReplay(), item.node()));
+        output.setMuted(false);
+        out.accept("seed " + seed + ": everything has been played again; it is " + DurationFormat.format(run.time())
+                + "\n");
+    }
+
+    // ---- looking
+
+    private void printHistory() {
+        for (HistoryItem item : history) {
+            out.accept(String.format(
+                    java.util.Locale.ROOT, "%10s  %s\n", DurationFormat.formatMillis(item.start()), item.text()));
+        }
+    }
+
+    private void save(String name, int offset) {
+        String file = unquote(name, offset);
+        if (file.isEmpty()) {
+            throw error(offset, "'save' needs a file: 'save again.yaml'");
+        }
+        try {
+            writer.accept(file, SessionWriter.toYaml(text, seed, history, run.time()));
+        } catch (ScenarioException e) {
+            throw error(offset, "'" + file + "' " + e.problem());
+        }
+        out.accept("saved: ./wavetank run " + ShellWords.quote(file) + "\n");
+    }
+
+    private String unquote(String name, int offset) {
+        try {
+            return String.join(" ", ShellWords.split(name));
+        } catch (SyntaxException e) {
+            throw error(offset, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void printHelp(String verb) {
+        if (verb.isEmpty()) {
+            out.accept(ShellHelp.overview());
+        } else if (verb.equals("explain")) {
+            Explainer.QUESTIONS.forEach(query -> out.accept("explain " + query + "\n"));
+        } else {
+            out.accept(ShellHelp.forVerb(verb)
+                    .orElseThrow(() -> error(5, "there is no '" + verb + "' (help lists what there is)")));
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package wavetank.sim.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.ArchRule;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import wavetank.architecture.DeterminismRules;
+import wavetank.architecture.PackageRules;
+
+final class SimArchitectureTest {
+    private static final String CLI = "wavetank.sim.cli";
+    private static final String SERVE = "wavetank.sim.serve";
+
+    private static final JavaClasses SIM = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("-tests.jar"))
+            .importPackages("wavetank.sim");
+
+    /** All but the packages that face the machine. */
+    private static final JavaClasses DETERMINISTIC =
+            SIM.that(DescribedPredicate.not(DeterminismRules.in(CLI).or(DeterminismRules.in(SERVE))));
+
+    private static final SortedMap<String, List<String>> LAYERS = layers();
+
+    private static SortedMap<String, List<String>> layers() {
+        List<String> core = List.of(
+                "core.kernel",
+                "core.raft",
+                "core.api",
+                "core.placement",
+                "core.stream",
+                "core.consumer",
+                "core.backup",
+                "core.meta",
+                "core.server");
+        SortedMap<String, List<String>> layers = new TreeMap<>();
+        core.forEach(layer -> allow(layers, layer, List.of()));
+        allow(layers, "sim.loop", List.of("core.kernel"));
+        allow(layers, "sim.net", List.of("core.kernel", "sim.loop"));
+        allow(layers, "sim.gocompat", List.of("core.api", "core.kernel"));
+        allow(layers, "sim.json", List.of("core.api", "core.kernel", "sim.gocompat"));
+        allow(layers, "sim.natscli", List.of("core.api", "core.kernel", "sim.json", "sim.gocompat", "sim.backup"));
+        allow(layers, "sim.scenario", List.of("core.api", "core.kernel"));
+        allow(layers, "sim.importer", List.of("core.api", "core.kernel", "sim.json", "sim.gocompat", "sim.scenario"));
+        allow(layers, "sim.wire", List.of("core.api", "sim.json", "sim.gocompat"));
+        allow(layers, "sim.backup", with(core, "sim.json", "sim.gocompat", "sim.wire"));
+        allow(
+                layers,
+                "sim.cluster",
+                with(core, "sim.loop", "sim.net", "sim.json", "sim.gocompat", "sim.wire", "sim.backup"));
+        allow(layers, "sim.check", with(core, "sim.json", "sim.gocompat", "sim.cluster"));
+        allow(layers, "sim.trace", with(core, "sim.cluster"));
+        allow(layers, "sim.conformance", with(core, "sim.loop", "sim.json", "sim.gocompat", "sim.cluster"));
+        allow(layers, "sim.explain", with(core, "sim.loop", "sim.natscli", "sim.scenario", "sim.cluster"));
+        List<String> run = with(
+                core,
+                "sim.loop",
+                "sim.net",
+                "sim.json",
+                "sim.gocompat",
+                "sim.natscli",
+                "sim.scenario",
+                "sim.cluster",
+                "sim.check",
+                "sim.explain",
+                "sim.trace",
+                "sim.wire");
+        allow(layers, "sim.run", run);
+        allow(layers, "sim.shell", with(run, "sim.run"));
+        allow(layers, "sim.serve", with(run, "sim.run"));
+        allow(layers, "sim.shrink", with(run, "sim.run"));
+        allow(layers, "sim.export", with(run, "sim.run"));
+        allow(
+                layers,
+                "sim.cli",
+                with(
+                        run,
+                        "sim.run",
+                        "sim.shell",
+                        "sim.serve",
+                        "sim.conformance",
+                        "sim.shrink",
+                        "sim.export",
+                        "sim.importer"));
+        return layers;
+    }
+
+    private static List<String> with(List<String> base, String... more) {
+        return Stream.concat(base.stream(), Stream.of(more)).toList();
+    }
+
+    private static void allow(SortedMap<String, List<String>> layers, String layer, List<String> others) {
+        layers.put(
+                "wavetank." + layer,
+                others.stream().map(other -> "wavetank." + other).toList());
+    }
+
+    static Stream<ArchRule> rulesForAll() {
+        return Stream.of(
+                DeterminismRules.noRandomGenerator(),
+                DeterminismRules.noHashOrder(),
+                DeterminismRules.noDefaultLocale(),
+                PackageRules.layers(LAYERS));
+    }
+
+    static Stream<ArchRule> rulesForDeterministicCode() {
+        return Stream.of(
+                DeterminismRules.noWallClock(),
+                DeterminismRules.noThreads(),
+                DeterminismRules.noSockets(),
+                DeterminismRules.noConsole());
+    }
+
+    @ParameterizedTest
+    @MethodSource("rulesForAll")
+    void allPackagesFollowRule(ArchRule rule) {
+        rule.check(SIM);
+    }
+
+    @ParameterizedTest
+    @MethodSource("rulesForDeterministicCode")
+    void deterministicPackagesFollowRule(ArchRule rule) {
+        rule.check(DETERMINISTIC);
+    }
+
+    static Stream<Arguments> offenders() {
+        return Stream.of(
+                Arguments.of("wavetank.sim.natscli", LayerViolations.EngineUser.class),
+                Arguments.of("wavetank.sim.run", LayerViolations.CliUser.class),
+                Arguments.of("wavetank.sim.scenario", LayerViolations.EngineUser.class),
+                Arguments.of("wavetank.sim.loop", LayerViolations.CliUser.class));
+    }
+
+    /** The offender stands in for a class of that package. */
+    @ParameterizedTest
+    @MethodSource("offenders")
+    void detectsLayerViolation(String layer, Class<?> offender) {
+        SortedMap<String, List<String>> layers = new TreeMap<>(LAYERS);
+        layers.put("wavetank.sim.architecture", layers.getOrDefault(layer, List.of()));
+        JavaClasses offenders = new ClassFileImporter().importClasses(offender);
+        assertThatThrownBy(() -> PackageRules.layers(layers).check(offenders))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining(offender.getSimpleName());
+    }
+
+    @Test
+    void everyPackageHasALayer() {
+        assertThat(SIM.stream()
+                        .map(JavaClass::getPackageName)
+                        .filter(name -> !name.equals("wavetank.sim"))
+                        .distinct())
+                .allSatisfy(name -> assertThat(LAYERS.keySet()).anyMatch(layer -> isWithin(name, layer)));
+    }
+
+    private static boolean isWithin(String name, String layer) {
+        return name.equals(layer) || name.startsWith(layer + ".");
+    }
+
+    @Test
+    void everyPackageIsNullMarked() {
+        assertThat(PackageRules.unmarked(SIM)).isEmpty();
+    }
+}

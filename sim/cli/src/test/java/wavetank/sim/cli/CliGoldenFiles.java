@@ -1,0 +1,23 @@
+package wavetank.sim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Files that show what is written; {@code -Dgolden.rewrite=true} writes them anew. */
+public final class CliGoldenFiles {
+    private static final Path DIRECTORY = Path.of("sim/testdata/cli");
+
+    private CliGoldenFiles() {}
+
+    public static void compare(String name, String text) throws IOException {
+        Path file = DIRECTORY.resolve(name);
+        if (Boolean.getBoolean("golden.rewrite")) {
+            Files.createDirectories(DIRECTORY);
+            Files.writeString(file, text);
+        }
+        assertThat(text).isEqualTo(Files.readString(file));
+    }
+}

@@ -1,0 +1,242 @@
+package wavetank.sim.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.ClusterInfo;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.common.PeerInfo;
+import wavetank.core.api.monitor.MetaClusterInfo;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.json.ResponseReader;
+
+/**
+ * How the row of a server that goes away changes: killed, stopped or paused at 0, back at 20 s, while a message is published every 50 ms and the rows are read
+ * every 100 ms. The real series are in {@code evolution}, cut to the rows of the server concerned.
+ */
+final class PeerStatusEvolutionTest {
+    /** A reading falls between two pulses of a second, and one more of 100 ms. */
+    private static final long TOLERANCE = 1_100;
+
+    /** Less than a pulse of a leader: what the next pulse ends may last that long, or so short that no reading sees it. */
+    private static final long TRANSIENT_MILLIS = 950;
+
+    /** Times of elections lie that far apart. */
+    private static final long ELECTION_TOLERANCE = 6_000;
+
+    private static final long DOWNTIME = 20_000;
+
+    /** What is done to the server. */
+    enum Signal {
+        SIGKILL,
+        SIGTERM,
+        SIGSTOP
+    }
+
+    /** A row became this at that time, ms; a message under way is no lag. */
+    private record Change(long at, boolean current, boolean offline, boolean lags) {
+        boolean hasSameStatus(Change that) {
+            return current == that.current && offline == that.offline && lags == that.lags;
+        }
+    }
+
+    // ---- the real series
+
+    /** By repetition: the changes of one group's row, as far as its leader stays. */
+    private static SortedMap<String, List<Change>> readRealSeries(String file, String group, long until)
+            throws IOException {
+        SortedMap<String, List<Change>> byRepetition = new TreeMap<>();
+        try (InputStream in = Objects.requireNonNull(
+                PeerStatusEvolutionTest.class.getResourceAsStream("/conformance/evolution/" + file), file)) {
+            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            text.lines().skip(1).map(line -> List.of(line.split(",", -1))).forEach(f -> {
+                if (f.get(2).equals(group) && Long.parseLong(f.get(1)) < until) {
+                    add(
+                            byRepetition.computeIfAbsent(f.get(0), r -> new ArrayList<>()),
+                            new Change(
+                                    Long.parseLong(f.get(1)),
+                                    f.get(5).equals("True"),
+                                    f.get(6).equals("True"),
+                                    Long.parseLong(f.get(8)) > 1));
+                }
+            });
+        }
+        return byRepetition;
+    }
+
+    /** What is brief is seen in the one series and not in the other. */
+    private static void add(List<Change> changes, Change next) {
+        Change last = changes.isEmpty() ? null : changes.get(changes.size() - 1);
+        if (last != null && last.hasSameStatus(next)) {
+            return;
+        }
+        if (last != null && next.at() - last.at() <= TRANSIENT_MILLIS) {
+            changes.remove(changes.size() - 1);
+            add(changes, next);
+        } else {
+            changes.add(next);
+        }
+    }
+
+    // ---- the simulated one
+
+    private static List<Change> simulateSeries(Signal signal, boolean isLeader, String group, long seed, long until) {
+        TimingFixture fixture = fixtureWithDistinctLeaders(seed);
+        SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
+        SimServer target = isLeader
+                ? leader
+                : fixture.followers().stream()
+                        .filter(s -> s != fixture.metaLeader())
+                        .findFirst()
+                        .orElseThrow();
+        SimServer client = fixture.followers().stream()
+                .filter(s -> s != target)
+                .findFirst()
+                .orElseThrow();
+        fixture.publishSteadily(client, 20);
+        fixture.advance(2 * SECOND);
+        List<Change> changes = new ArrayList<>();
+        long start = fixture.now() + SECOND;
+        for (long at = -1_000; at < until; at += 100) {
+            fixture.advance(start + at * MILLISECOND - fixture.now());
+            if (at == 0) {
+                interrupt(fixture, target, signal);
+            } else if (at == DOWNTIME) {
+                recover(fixture, target, signal);
+            }
+            PeerInfo status =
+                    group.equals("stream") ? streamPeerStatus(fixture, target) : metaPeerStatus(fixture, target);
+            if (status != null) {
+                add(changes, new Change(at, status.current(), status.offline(), status.lag() > 1));
+            }
+        }
+        return changes;
+    }
+
+    /** A cluster whose stream and meta group have different leaders. */
+    private static TimingFixture fixtureWithDistinctLeaders(long seed) {
+        for (long candidateSeed = seed; ; candidateSeed += 1_000) {
+            TimingFixture fixture = TimingFixture.of(3, candidateSeed);
+            if (fixture.streamLeader() != fixture.metaLeader()) {
+                return fixture;
+            }
+        }
+    }
+
+    private static void interrupt(TimingFixture fixture, SimServer server, Signal signal) {
+        switch (signal) {
+            case SIGKILL -> fixture.cluster().kill(server);
+            case SIGTERM -> fixture.cluster().stop(server);
+            case SIGSTOP -> fixture.cluster().pause(server);
+        }
+    }
+
+    private static void recover(TimingFixture fixture, SimServer server, Signal signal) {
+        if (signal == Signal.SIGSTOP) {
+            fixture.cluster().resume(server);
+        } else {
+            fixture.cluster().start(server);
+        }
+    }
+
+    /** As the leader says it, if there is one that is not the server itself. */
+    private static @Nullable PeerInfo streamPeerStatus(TimingFixture fixture, SimServer peer) {
+        SimServer leader = fixture.streamLeader();
+        ClusterInfo info = leader == null || leader == peer ? null : fixture.streamCluster(leader);
+        return info == null || info.leader().isEmpty() ? null : findPeer(info.replicas(), peer);
+    }
+
+    /** As {@code /jsz} of the meta leader has it. */
+    private static PeerInfo metaPeerStatus(TimingFixture fixture, SimServer peer) {
+        SimClient client =
+                fixture.cluster().connect(TimingFixture.requireLeader(fixture.metaLeader()), "$SYS", "admin");
+        List<Payload> responses = new ArrayList<>();
+        ResponseListener collector = new ResponseListener() {
+            @Override
+            public void onResponse(Headers headers, Payload payload) {
+                responses.add(payload);
+            }
+
+            @Override
+            public void onNoResponders() {}
+        };
+        Payload onlyLeader = Payload.of("{\"leader_only\":true}");
+        client.request("$SYS.REQ.SERVER.PING.JSZ", Headers.NONE, onlyLeader, collector);
+        fixture.runUntil(() -> !responses.isEmpty());
+        client.close();
+        ApiResponse.Jsz jsz = (ApiResponse.Jsz) ResponseReader.read(responses.get(0));
+        MetaClusterInfo meta = Objects.requireNonNull(jsz.data().meta());
+        return findPeer(Objects.requireNonNull(meta.replicas()), peer);
+    }
+
+    private static PeerInfo findPeer(List<PeerInfo> peers, SimServer peer) {
+        return peers.stream()
+                .filter(status -> status.name().equals(peer.name()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    // ---- both
+
+    /** One that comes back from a pause may unseat leaders, so it is followed until then. */
+    @ParameterizedTest
+    @CsvSource({
+        "SIGKILL, follower, stream, 23000",
+        "SIGKILL, follower, meta, 23000",
+        "SIGTERM, follower, stream, 23000",
+        "SIGTERM, follower, meta, 23000",
+        "SIGSTOP, follower, stream, 20000",
+        "SIGSTOP, follower, meta, 20000",
+        "SIGKILL, leader, stream, 23000",
+        "SIGKILL, leader, meta, 23000",
+        "SIGTERM, leader, stream, 23000",
+        "SIGTERM, leader, meta, 23000",
+        "SIGSTOP, leader, stream, 23000",
+        "SIGSTOP, leader, meta, 20000"
+    })
+    void peerStatusChangesAsInTheRealCluster(Signal signal, String role, String group, long until) throws IOException {
+        boolean isLeader = role.equals("leader");
+        String file = "i-evolution-" + signal + "-" + role + "-T3.csv";
+        for (List<Change> expected : readRealSeries(file, group, until).values()) {
+            boolean wasMetaLeader = group.equals("meta") && expected.get(0).at() > -900;
+            if (wasMetaLeader) {
+                continue; // the server led the meta group, too
+            }
+            for (long seed = 1; seed <= 3; seed++) {
+                compare(
+                        simulateSeries(signal, isLeader, group, seed, until),
+                        expected,
+                        isLeader && group.equals("stream"));
+            }
+        }
+    }
+
+    /** {@code elected}: the first row is a new leader's, which takes office when its timer says so. */
+    private static void compare(List<Change> changes, List<Change> expected, boolean elected) {
+        assertThat(changes).as("real %s", expected).hasSameSizeAs(expected);
+        for (int i = 0; i < changes.size(); i++) {
+            assertThat(changes.get(i).hasSameStatus(expected.get(i)))
+                    .as("%s, real %s", changes, expected)
+                    .isTrue();
+            assertThat(Math.abs(changes.get(i).at() - expected.get(i).at()))
+                    .as("%s, real %s", changes, expected)
+                    .isLessThanOrEqualTo(elected && i == 0 ? ELECTION_TOLERANCE : TOLERANCE);
+        }
+    }
+}

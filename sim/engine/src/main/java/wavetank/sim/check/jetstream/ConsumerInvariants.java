@@ -1,0 +1,343 @@
+package wavetank.sim.check.jetstream;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.DeliverPolicy;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.core.consumer.ConsumerNode;
+import wavetank.core.consumer.ConsumerOp;
+import wavetank.core.consumer.ConsumerSnapshot;
+import wavetank.core.consumer.ConsumerState;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.MetaEntry;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.StateMachine;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.log.Operation;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
+import wavetank.sim.check.Invariant;
+import wavetank.sim.cluster.ClusterObserver;
+
+/** What holds of consumers (rows C1 to C6 of the fault model). */
+final class ConsumerInvariants implements ClusterObserver {
+    private final ReplicaLocator replicas;
+    private final StreamInvariants streams;
+    private final ApplyTracker applyTracker;
+    private final AssetViolationReporter reporter;
+
+    /** By account, stream and name; looked up only. */
+    private final Map<String, ConsumerHistory> histories = new HashMap<>();
+
+    /** The last index of the meta log that any server has applied. */
+    private long metaIndex;
+
+    ConsumerInvariants(
+            ReplicaLocator replicas,
+            StreamInvariants streams,
+            ApplyTracker applyTracker,
+            AssetViolationReporter reporter) {
+        this.replicas = replicas;
+        this.streams = streams;
+        this.applyTracker = applyTracker;
+        this.reporter = reporter;
+    }
+
+    @Override
+    public void beforeApply(
+            long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {
+        if (stateMachine instanceof ConsumerNode node) {
+            history(view.self(), node).onApplying(group, index, entries, node.config());
+        } else if (group.equals(MetaInvariants.GROUP) && index > metaIndex) {
+            metaIndex = index;
+            entries.forEachOperation(this::onMetaOperation);
+        }
+    }
+
+    /** Who comes from a backup is as far as it was then, also where one of the same name and age was further. */
+    private void onMetaOperation(Operation operation) {
+        if (operation instanceof MetaEntry.AssignConsumer assign
+                && assign.assignment().state() instanceof ConsumerSnapshot initialState) {
+            ConsumerAssignment consumer = assign.assignment();
+            histories.put(
+                    key(consumer.account(), consumer.stream(), consumer.name()),
+                    new ConsumerHistory(consumer.created(), initialState));
+        }
+    }
+
+    private static String key(String account, String stream, String consumer) {
+        return account + " > " + stream + " > " + consumer;
+    }
+
+    private ConsumerHistory history(int server, ConsumerNode node) {
+        ServerInspector inspector = replicas.inspector(server);
+        ConsumerAssignment assignment =
+                inspector == null ? null : inspector.hostedAssignment(node.account(), node.stream(), node.name());
+        assert assignment != null : node.name();
+        String name = key(node.account(), node.stream(), node.name());
+        ConsumerHistory history = histories.get(name);
+        if (history == null || !history.created.equals(assignment.created())) {
+            history = new ConsumerHistory(assignment.created());
+            histories.put(name, history);
+        }
+        return history;
+    }
+
+    /** That replica has applied what was announced: C1 and C2, on leaders. */
+    void onApplied(String group, RaftView view, ConsumerNode node) {
+        if (!node.isLeader()) {
+            return;
+        }
+        ConsumerHistory history = history(view.self(), node);
+        ConsumerState state = node.state();
+        if (view.term() >= history.term) {
+            history.term = view.term();
+            boolean hasRegressed =
+                    state.floorStream() < history.floorStream || state.floorConsumer() < history.floorConsumer;
+            if (hasRegressed
+                    && !(streams.hasRemovals(node.account(), node.stream())
+                            && isSettledUpTo(state, history.floorStream))) {
+                report(
+                        Invariant.C1,
+                        group,
+                        node,
+                        view.self(),
+                        "acknowledged up to " + history.floorStream + " (" + history.floorConsumer + ")",
+                        "up to " + state.floorStream() + " (" + state.floorConsumer() + ")");
+            }
+            history.floorStream = state.floorStream();
+            history.floorConsumer = state.floorConsumer();
+        }
+        checkBounds(group, view.self(), node);
+    }
+
+    /**
+     * Whether nothing up to there will be given out again. A purge moves the floor of the leader alone; the next leader may begin below it, though it knows what
+     * has been acknowledged.
+     */
+    private static boolean isSettledUpTo(ConsumerState state, long upTo) {
+        return state.deliveredStream() >= upTo
+                && state.pending()
+                        .subMap(Math.min(state.floorStream(), upTo) + 1, upTo + 1)
+                        .isEmpty();
+    }
+
+    /** C2. A consumer that has given out nothing yet only says where it begins, which may be behind all that is stored. */
+    private void checkBounds(String group, int server, ConsumerNode node) {
+        ConsumerState state = node.state();
+        boolean floorsInBounds =
+                state.floorStream() <= state.deliveredStream() && state.floorConsumer() <= state.deliveredConsumer();
+        StreamNode stream = stream(server, node);
+        boolean deliveredIsStored = stream == null
+                || state.deliveredConsumer() == 0
+                || state.deliveredStream() <= stream.store().lastSeq();
+        if (!floorsInBounds
+                || (!deliveredIsStored && state.deliveredStream() > streams.lastSeq(node.account(), node.stream()))) {
+            report(
+                    Invariant.C2,
+                    group,
+                    node,
+                    server,
+                    "acknowledged ≤ delivered ≤ stored",
+                    state.floorStream() + ", " + state.deliveredStream() + ", "
+                            + streams.lastSeq(node.account(), node.stream()));
+        }
+    }
+
+    private @Nullable StreamNode stream(int server, ConsumerNode node) {
+        ServerInspector inspector = replicas.inspector(server);
+        return inspector == null ? null : inspector.stream(node.account(), node.stream());
+    }
+
+    private void report(
+            Invariant invariant, String group, ConsumerNode node, int server, String expected, String actual) {
+        reporter.report(invariant, group, List.of(streamGroup(server, node)), server, expected, actual);
+    }
+
+    private String streamGroup(int server, ConsumerNode node) {
+        ServerInspector inspector = replicas.inspector(server);
+        StreamAssignment stream = inspector == null ? null : inspector.hostedAssignment(node.account(), node.stream());
+        return stream == null ? "" : stream.group().name();
+    }
+
+    /** C5 and C6. */
+    @Override
+    public void onDeliverySent(long now, int server, String account, Delivery message) {
+        ServerInspector inspector = replicas.inspector(server);
+        ConsumerNode node = inspector == null || message.isStatus() ? null : consumer(inspector, account, message);
+        if (node == null) {
+            return;
+        }
+        if (node.memberOrNull() == null) {
+            history(server, node).recordUnreplicatedDelivery(message.streamSeq());
+        }
+        String group = node.memberOrNull() == null ? "" : node.memberOrNull().group();
+        int maxDeliver = node.config().maxDeliver();
+        if (maxDeliver > 0 && message.delivered() > maxDeliver) {
+            report(
+                    Invariant.C5,
+                    group,
+                    node,
+                    server,
+                    "at most " + maxDeliver + " deliveries of " + message.streamSeq(),
+                    "delivery " + message.delivered());
+        }
+        boolean replicated = node.memberOrNull() != null
+                && node.config().ackPolicy() != AckPolicy.NONE
+                && !node.config().flowControl();
+        if (replicated && !applyTracker.isApplying(server, op -> isDeliveryOf(op, message))) {
+            report(
+                    Invariant.C6,
+                    group,
+                    node,
+                    server,
+                    "delivery " + message.consumerSeq() + " when it is committed",
+                    "it leaves before");
+        }
+    }
+
+    /** Whose account it is when the client has gone is not known: the names of stream and consumer must do. */
+    private static @Nullable ConsumerNode consumer(ServerInspector inspector, String account, Delivery message) {
+        if (!account.isEmpty()) {
+            return inspector.consumer(account, message.stream(), message.consumer());
+        }
+        for (StreamNode stream : inspector.streams()) {
+            ConsumerNode node = inspector.consumer(stream.account(), message.stream(), message.consumer());
+            if (node != null) {
+                return node;
+            }
+        }
+        return null;
+    }
+
+    /** What is to be given out again before a quorum knows of the first time takes its place, and leaves as soon as that is known (NATS {@code addReplicatedQueuedMsg}). */
+    private static boolean isDeliveryOf(Object operation, Delivery message) {
+        return operation instanceof ConsumerOp.Delivered delivered && delivered.streamSeq() == message.streamSeq();
+    }
+
+    // ---- at rest
+
+    /** Looks at every consumer; nothing may be under way. */
+    void checkFinalState() {
+        for (StreamAssignment stream : replicas.assignments().streams()) {
+            for (ConsumerAssignment consumer : replicas.assignments().consumers(stream.account(), stream.name())) {
+                checkFinalState(stream, consumer, replicas.mostAdvanced(consumer));
+            }
+        }
+    }
+
+    private void checkFinalState(
+            StreamAssignment stream, ConsumerAssignment consumer, List<ReplicaLocator.ConsumerReplica> current) {
+        if (current.isEmpty()) {
+            return;
+        }
+        ReplicaLocator.ConsumerReplica first = current.get(0);
+        StreamNode streamNode = stream(first.server(), first.node());
+        ConsumerHistory history = history(first.server(), first.node());
+        if (streamNode != null && history.isComplete()) {
+            checkAtLeastOnce(stream, consumer, first, streamNode.store(), history);
+        }
+        if (streamNode != null && history.hasAllAcks()) {
+            checkAckAccounting(stream, consumer, first, streamNode.store(), history);
+        }
+        for (ReplicaLocator.ConsumerReplica other : current) {
+            long firstSeq = streamNode == null ? 0 : streamNode.store().firstSeq();
+            boolean isBusy = isBusy(first.node()) || isBusy(other.node());
+            if (!isBusy && !hasEqualState(first.node().state(), other.node().state(), firstSeq)) {
+                reporter.report(
+                        Invariant.C4,
+                        consumer.group().name(),
+                        List.of(stream.group().name()),
+                        List.of(first.server(), other.server()),
+                        1,
+                        "equal replicas of " + consumer.name() + ": "
+                                + describe(first.node().state()),
+                        describe(other.node().state()));
+                return;
+            }
+        }
+    }
+
+    /** Whether something is not committed or applied yet; after a purge the leader's state has it all the same. */
+    private static boolean isBusy(ConsumerNode node) {
+        RaftMember member = node.memberOrNull();
+        return member != null && member.view().lastIndex() > member.view().applied();
+    }
+
+    /** Only a leader notes at once how far a purge has taken it: with the others, messages from before {@code firstSeq} may still be open. */
+    private static boolean hasEqualState(ConsumerState a, ConsumerState b, long firstSeq) {
+        return a.deliveredConsumer() == b.deliveredConsumer()
+                && a.pending()
+                        .tailMap(firstSeq)
+                        .keySet()
+                        .equals(b.pending().tailMap(firstSeq).keySet());
+    }
+
+    private static String describe(ConsumerState state) {
+        return "delivered " + state.deliveredStream() + " (" + state.deliveredConsumer() + "), acknowledged up to "
+                + state.floorStream() + " (" + state.floorConsumer() + "), open "
+                + state.pending().keySet();
+    }
+
+    /** C3. */
+    private void checkAtLeastOnce(
+            StreamAssignment stream,
+            ConsumerAssignment consumer,
+            ReplicaLocator.ConsumerReplica replica,
+            StreamStore store,
+            ConsumerHistory history) {
+        if (consumer.config().deliverPolicy() == DeliverPolicy.LAST_PER_SUBJECT) {
+            return;
+        }
+        long last = Math.min(replica.node().state().deliveredStream(), store.lastSeq());
+        for (long seq = Math.max(1, store.firstSeq()); seq <= last; seq++) {
+            StoredMessage message = store.get(seq);
+            if (message != null && replica.node().matchesFilter(message.subject()) && history.isUndelivered(seq)) {
+                reporter.report(
+                        Invariant.C3,
+                        consumer.group().name(),
+                        List.of(stream.group().name()),
+                        replica.server(),
+                        "message " + seq + " given out by " + consumer.name() + " before " + last,
+                        "it never was");
+                return;
+            }
+        }
+    }
+
+    /** C4. */
+    private void checkAckAccounting(
+            StreamAssignment stream,
+            ConsumerAssignment consumer,
+            ReplicaLocator.ConsumerReplica replica,
+            StreamStore store,
+            ConsumerHistory history) {
+        boolean isChecked = consumer.config().ackPolicy() != AckPolicy.NONE
+                && consumer.config().deliverPolicy() != DeliverPolicy.LAST_PER_SUBJECT;
+        if (!isChecked) {
+            return;
+        }
+        ConsumerState state = replica.node().state();
+        long last = Math.min(state.deliveredStream(), store.lastSeq());
+        for (long seq = Math.max(1, store.firstSeq()); seq <= last; seq++) {
+            boolean isPending = state.pending().containsKey(seq);
+            if (store.get(seq) != null && isPending != history.isPending(seq)) {
+                reporter.report(
+                        Invariant.C4,
+                        consumer.group().name(),
+                        List.of(stream.group().name()),
+                        replica.server(),
+                        "message " + seq + (isPending ? " acknowledged" : " open") + " at " + consumer.name(),
+                        describe(state));
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package wavetank.sim.check.jetstream;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.core.consumer.ConsumerNode;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.StateMachine;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.check.CheckerConfig;
+import wavetank.sim.check.Violation;
+import wavetank.sim.check.raft.RaftChecker;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.SimClient;
+
+/** Holds the rules above RAFT against streams, consumers and assignments (rows D, C, M and H of the fault model). */
+public final class JetStreamChecker implements ClusterObserver {
+    private final ApplyTracker applyTracker = new ApplyTracker();
+    private final StreamInvariants streams;
+    private final ReadInvariants reads;
+    private final ConsumerInvariants consumers;
+    private final MetaInvariants meta;
+    private final MembershipInvariants members;
+    private final CommandInvariants commands;
+
+    /** {@code raft}: knows what has happened to a group that excuses it. */
+    public JetStreamChecker(SimCluster cluster, CheckerConfig config, RaftChecker raft, Consumer<Violation> sink) {
+        AssetViolationReporter reporter = new AssetViolationReporter(config, raft, cluster::now, sink);
+        ReplicaLocator replicas = new ReplicaLocator(cluster);
+        this.streams = new StreamInvariants(replicas, applyTracker, reporter);
+        this.reads = new ReadInvariants(replicas, streams, reporter);
+        this.consumers = new ConsumerInvariants(replicas, streams, applyTracker, reporter);
+        this.meta = new MetaInvariants(replicas, new PlacementChecker(cluster), reporter);
+        this.members = new MembershipInvariants(replicas, reporter);
+        this.commands = new CommandInvariants(reporter);
+    }
+
+    /** Some servers may be cut off for good: what they hold then is not looked at. */
+    public void exclude(List<SimServer> servers) {
+        members.exclude(servers.stream().map(SimServer::index).toList());
+    }
+
+    /** Whether servers hold what they are assigned, and nothing else: it may take them a while. */
+    public boolean hasConverged() {
+        return members.problems().isEmpty() && !streams.isExpiring();
+    }
+
+    /** To be called before somebody complains of a group that does not go on. */
+    public void waiveHaltedReplicas() {
+        streams.waiveHaltedReplicas();
+    }
+
+    /** Whether a replica has no message of that sequence, and neither limits, a purge, a delete nor consumers can have taken it (D2). */
+    public boolean isMissing(StreamNode replica, long seq) {
+        return streams.isMissing(replica, seq);
+    }
+
+    /** Whether somebody has asked for the deletion of a stream of that name. */
+    public boolean isDeletionRequested(String account, String stream) {
+        return meta.isDeletionRequested(account, stream);
+    }
+
+    /**
+     * Looks at everything that must be so when faults are over, clients silent and all replicas current.
+     *
+     * @return how many messages there are that nobody has sent
+     */
+    public long checkFinalState() {
+        members.checkFinalState();
+        meta.checkFinalState();
+        consumers.checkFinalState();
+        return streams.checkFinalState();
+    }
+
+    @Override
+    public boolean observesHeartbeats() {
+        return false;
+    }
+
+    @Override
+    public void beforeApply(
+            long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {
+        applyTracker.begin(view, index, entries, stateMachine);
+        streams.beforeApply(now, group, view, index, entries, stateMachine);
+        consumers.beforeApply(now, group, view, index, entries, stateMachine);
+        meta.beforeApply(now, group, view, index, entries, stateMachine);
+    }
+
+    @Override
+    public void afterStep(long now, String group, RaftView view) {
+        meta.afterStep(now, group, view);
+        @Nullable StateMachine applied = applyTracker.end(view.self());
+        if (applied instanceof StreamNode node) {
+            streams.onApplied(group, node);
+        } else if (applied instanceof ConsumerNode node) {
+            consumers.onApplied(group, view, node);
+        }
+    }
+
+    @Override
+    public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
+        streams.onRequest(now, client, request, subject, headers, payload);
+        reads.onRequest(now, client, request, subject, headers, payload);
+        meta.onRequest(now, client, request, subject, headers, payload);
+        commands.onRequest(now, client, request, subject, headers, payload);
+    }
+
+    @Override
+    public void onResponse(long now, SimClient client, long request, int server, ApiResponse response) {
+        streams.onResponse(now, client, request, server, response);
+        reads.onResponse(now, client, request, server, response);
+    }
+
+    @Override
+    public void onDeliveryReceived(long now, SimClient client, long request, int server, Delivery message) {
+        reads.onDeliveryReceived(now, client, request, server, message);
+    }
+
+    @Override
+    public void onMessageLookup(long now, int server, Inbox to) {
+        reads.onMessageLookup(now, server, to);
+    }
+
+    @Override
+    public void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
+        streams.onPubAckSent(now, server, account, to, ack);
+    }
+
+    @Override
+    public void onDeliverySent(long now, int server, String account, Delivery message) {
+        consumers.onDeliverySent(now, server, account, message);
+    }
+}

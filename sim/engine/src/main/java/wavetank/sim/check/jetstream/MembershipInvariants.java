@@ -1,0 +1,130 @@
+package wavetank.sim.check.jetstream;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.consumer.ConsumerNode;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.GroupAssignment;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.check.Invariant;
+
+/** At rest servers hold what they are assigned, nothing else, and the members of each group are those of its assignment (M2 and M4). */
+final class MembershipInvariants {
+    /** What is not as it should be. {@code dependencies}: groups that this one rests on. */
+    record Problem(
+            Invariant invariant, String group, List<String> dependencies, int server, String expected, String actual) {}
+
+    private final ReplicaLocator replicas;
+    private final AssetViolationReporter reporter;
+
+    /** Servers that may be cut off for good. */
+    private List<Integer> excluded = List.of();
+
+    MembershipInvariants(ReplicaLocator replicas, AssetViolationReporter reporter) {
+        this.replicas = replicas;
+        this.reporter = reporter;
+    }
+
+    void exclude(List<Integer> servers) {
+        excluded = List.copyOf(servers);
+    }
+
+    void checkFinalState() {
+        for (Problem problem : problems()) {
+            reporter.report(
+                    problem.invariant(),
+                    problem.group(),
+                    problem.dependencies(),
+                    problem.server(),
+                    problem.expected(),
+                    problem.actual());
+        }
+    }
+
+    List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        MetaState meta = replicas.assignments();
+        for (int server : replicas.metaMembers()) {
+            ServerInspector inspector = replicas.inspector(server);
+            if (inspector != null && !excluded.contains(server)) {
+                findOrphans(meta, server, inspector, problems);
+                checkAssignedReplicas(meta, server, inspector, problems);
+            }
+        }
+        return problems;
+    }
+
+    /** M4, one way: no replica without assignment. */
+    private static void findOrphans(MetaState meta, int server, ServerInspector inspector, List<Problem> problems) {
+        for (StreamNode hosted : inspector.streams()) {
+            StreamAssignment stream = meta.stream(hosted.account(), hosted.name());
+            if (stream == null || !stream.group().isMember(server)) {
+                problems.add(new Problem(
+                        Invariant.M4,
+                        MetaInvariants.GROUP,
+                        List.of(),
+                        server,
+                        "no replica of " + hosted.name() + ", which is not assigned there",
+                        "there is one"));
+            }
+        }
+    }
+
+    private void checkAssignedReplicas(MetaState meta, int server, ServerInspector inspector, List<Problem> problems) {
+        for (StreamAssignment stream : meta.streams()) {
+            if (stream.group().isMember(server)) {
+                StreamNode node = inspector.stream(stream.account(), stream.name());
+                RaftMember member = node == null ? null : node.memberOrNull();
+                checkReplica(stream.name(), stream.group(), List.of(), server, node, member, problems);
+            }
+            for (ConsumerAssignment consumer : meta.consumers(stream.account(), stream.name())) {
+                if (consumer.group().isMember(server) && consumer.creationError() == null) {
+                    ConsumerNode node = inspector.consumer(consumer.account(), consumer.stream(), consumer.name());
+                    RaftMember member = node == null ? null : node.memberOrNull();
+                    String name = consumer.stream() + " > " + consumer.name();
+                    List<String> dependencies = List.of(stream.group().name());
+                    checkReplica(name, consumer.group(), dependencies, server, node, member, problems);
+                }
+            }
+        }
+    }
+
+    /** M4, the other way, and M2. */
+    private void checkReplica(
+            String name,
+            GroupAssignment group,
+            List<String> dependencies,
+            int server,
+            @Nullable Object replica,
+            @Nullable RaftMember member,
+            List<Problem> problems) {
+        if (replica == null) {
+            problems.add(new Problem(
+                    Invariant.M4, group.name(), dependencies, server, "a replica of " + name, "there is none"));
+            return;
+        }
+        long members = member == null ? 1L << server : member.view().peers();
+        if (members != group.peerSet()) {
+            problems.add(new Problem(
+                    Invariant.M2,
+                    group.name(),
+                    dependencies,
+                    server,
+                    "members of " + name + " as assigned: " + serverNames(group.peerSet()),
+                    serverNames(members)));
+        }
+    }
+
+    private String serverNames(long set) {
+        List<String> names = new ArrayList<>();
+        for (long remaining = set; remaining != 0; remaining &= remaining - 1) {
+            names.add(reporter.serverName(Long.numberOfTrailingZeros(remaining)));
+        }
+        return String.join(", ", names);
+    }
+}

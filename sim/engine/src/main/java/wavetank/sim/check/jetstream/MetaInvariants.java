@@ -1,0 +1,269 @@
+package wavetank.sim.check.jetstream;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.meta.MetaEntry;
+import wavetank.core.meta.MetaSnapshot;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.StateMachine;
+import wavetank.core.raft.log.Entry;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.log.Operation;
+import wavetank.core.server.ServerInspector;
+import wavetank.sim.check.Invariant;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.MetaGroupFaults;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.client.SimClient;
+
+/** What holds of assignments (rows M1, M3 and M5 of the fault model, and D4 for whole streams). */
+final class MetaInvariants implements ClusterObserver {
+    /** What a server had when it had applied an index. */
+    private record ObservedState(int server, MetaSnapshot state) {}
+
+    static final String GROUP = MetaGroupFaults.META;
+
+    private static final String DELETE = "$JS.API.STREAM.DELETE.";
+    private static final String ACCOUNT_PURGE = "$JS.API.ACCOUNT.PURGE.";
+
+    /** States that are kept for others to be compared with. */
+    private static final int MAX_RETAINED_STATES = 64;
+
+    /** Streams of which two times as many are compared at every other index only. */
+    private static final int STREAMS_PER_COMPARISON_STEP = 16;
+
+    /** A stream that a member could not create is taken back for so long (NATS {@code processStreamAssignmentResults}). */
+    private static final Duration ROLLBACK_WINDOW = Duration.ofSeconds(10);
+
+    private final ReplicaLocator replicas;
+    private final PlacementChecker placements;
+    private final AssetViolationReporter reporter;
+    private final TreeMap<Long, ObservedState> states = new TreeMap<>();
+
+    /** By server: up to where its state has been looked at. */
+    private final long[] checkedIndexes;
+
+    /** What the log says so far, each index counted once. */
+    private MetaState expectedState = new MetaState();
+
+    private long lastIndex;
+
+    /** Streams whose deletion somebody has asked for: by account and name; by account. */
+    private final Set<String> deletionRequests = new HashSet<>();
+
+    /** Streams that have been deleted: account, name and time of creation. */
+    private final Set<String> deletedStreams = new HashSet<>();
+
+    MetaInvariants(ReplicaLocator replicas, PlacementChecker placements, AssetViolationReporter reporter) {
+        this.replicas = replicas;
+        this.placements = placements;
+        this.reporter = reporter;
+        this.checkedIndexes = new long[SimCluster.MAX_SERVERS];
+    }
+
+    @Override
+    public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
+        if (subject.startsWith(DELETE)) {
+            deletionRequests.add(client.account() + " > " + subject.substring(DELETE.length()));
+        } else if (subject.startsWith(ACCOUNT_PURGE)) {
+            deletionRequests.add(subject.substring(ACCOUNT_PURGE.length()));
+        }
+    }
+
+    // ---- the log
+
+    @Override
+    public void beforeApply(
+            long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {
+        if (!group.equals(GROUP) || index <= lastIndex) {
+            return;
+        }
+        boolean gap = index > lastIndex + 1;
+        lastIndex = index;
+        if (gap) {
+            expectedState = copyAssignments(view.self());
+        }
+        for (int i = 0; i < entries.entryCount(); i++) {
+            if (entries.entry(i) instanceof Operation operation) {
+                applyEntry((MetaEntry) operation, view.self());
+            } else if (entries.entry(i) instanceof Entry.RemovePeer remove) {
+                placements.setRemoved(remove.peer(), true);
+            } else if (entries.entry(i) instanceof Entry.AddPeer add) {
+                placements.setRemoved(add.peer(), false);
+            }
+        }
+    }
+
+    private MetaState copyAssignments(int server) {
+        MetaState copy = new MetaState();
+        ServerInspector inspector = replicas.inspector(server);
+        if (inspector != null) {
+            inspector.assignments().streams().forEach(copy::put);
+        }
+        return copy;
+    }
+
+    private void applyEntry(MetaEntry entry, int server) {
+        if (entry instanceof MetaEntry.AssignStream assign) {
+            onAssigned(assign.assignment(), server);
+        } else if (entry instanceof MetaEntry.UpdateStream update) {
+            if (expectedState.stream(entry.account(), entry.stream()) != null) {
+                onAssigned(update.assignment(), server);
+            }
+        } else if (entry instanceof MetaEntry.RemoveStream remove) {
+            onRemoved(remove, server);
+        }
+    }
+
+    /** M3, and D4: a stream that was deleted does not come back. */
+    private void onAssigned(StreamAssignment assignment, int server) {
+        StreamAssignment before = expectedState.stream(assignment.account(), assignment.name());
+        boolean same = before != null && before.created().equals(assignment.created());
+        String placementError = placements.validate(same ? before : null, assignment);
+        if (!placementError.isEmpty()) {
+            reporter.report(
+                    Invariant.M3, GROUP, List.of(), server, "a legal place for " + assignment.name(), placementError);
+        }
+        expectedState.put(assignment);
+        if (deletedStreams.contains(identity(assignment))) {
+            reporter.report(
+                    Invariant.D4,
+                    GROUP,
+                    List.of(),
+                    server,
+                    "no " + assignment.name() + ": it was deleted",
+                    "it is back");
+        }
+    }
+
+    /** M5: somebody has asked for it, or the stream is so young that a member that could not create it has taken it back. */
+    private void onRemoved(MetaEntry.RemoveStream remove, int server) {
+        StreamAssignment deleted = expectedState.removeStream(remove.account(), remove.stream());
+        if (deleted == null) {
+            return;
+        }
+        deletedStreams.add(identity(deleted));
+        if (!isDeletionRequested(deleted) && !isWithinRollbackWindow(deleted.created())) {
+            reportUnrequestedDeletion(deleted, List.of(server), "it is deleted");
+        }
+    }
+
+    private boolean isDeletionRequested(StreamAssignment stream) {
+        return isDeletionRequested(stream.account(), stream.name());
+    }
+
+    /** Whether somebody has asked for the deletion of a stream of that name. */
+    boolean isDeletionRequested(String account, String stream) {
+        return deletionRequests.contains(account + " > " + stream) || deletionRequests.contains(account);
+    }
+
+    private void reportUnrequestedDeletion(StreamAssignment stream, List<Integer> servers, String actual) {
+        reporter.report(
+                Invariant.M5,
+                GROUP,
+                List.of(),
+                servers,
+                1,
+                stream.name() + " stays: nobody has asked for its deletion",
+                actual);
+    }
+
+    /** M5, where no log says so: whoever leads now has never heard of the stream. */
+    void checkFinalState() {
+        MetaState present = replicas.assignments();
+        for (StreamAssignment stream :
+                replicas.hasMetaLeader() ? expectedState.streams() : List.<StreamAssignment>of()) {
+            if (present.stream(stream.account(), stream.name()) == null && !isDeletionRequested(stream)) {
+                reportUnrequestedDeletion(stream, List.of(), "nobody knows of it");
+            }
+        }
+    }
+
+    private boolean isWithinRollbackWindow(Instant created) {
+        return created.plus(ROLLBACK_WINDOW).isAfter(placements.now());
+    }
+
+    private static String identity(StreamAssignment stream) {
+        return stream.account() + " > " + stream.name() + " " + ApiTime.format(stream.created());
+    }
+
+    // ---- the state
+
+    /** M1. A server that hears of its own removal stops there, within an entry. */
+    @Override
+    public void afterStep(long now, String group, RaftView view) {
+        int server = view.self();
+        boolean isRemoved = (view.peers() >>> server & 1) == 0;
+        if (!group.equals(GROUP) || isRemoved || view.applied() == checkedIndexes[server]) {
+            return;
+        }
+        checkedIndexes[server] = view.applied();
+        ServerInspector inspector = replicas.inspector(server);
+        if (inspector != null && reporter.isEnabled(Invariant.M1) && isDue(view.applied(), inspector.assignments())) {
+            compare(view.applied(), server, inspector.assignments().snapshot());
+        }
+    }
+
+    /** Many streams are not compared at each index: what differs once goes on to differ. Steps are powers of two, so that all look at the same indices. */
+    private static boolean isDue(long index, MetaState state) {
+        return index % Integer.highestOneBit(Math.max(1, state.size() / STREAMS_PER_COMPARISON_STEP)) == 0;
+    }
+
+    private void compare(long index, int server, MetaSnapshot state) {
+        @Nullable ObservedState observed = states.get(index);
+        if (observed == null) {
+            states.put(index, new ObservedState(server, state));
+            if (states.size() > MAX_RETAINED_STATES) {
+                states.pollFirstEntry();
+            }
+        } else if (!isSame(observed.state(), state)) {
+            reporter.report(
+                    Invariant.M1,
+                    GROUP,
+                    List.of(),
+                    List.of(observed.server(), server),
+                    1,
+                    "equal assignments at index " + index + " of the meta log",
+                    describeDifference(observed.state(), state));
+        }
+    }
+
+    /** Part by part: a record's own comparison is put together at run time, which every short run would wait for. */
+    private static boolean isSame(MetaSnapshot a, MetaSnapshot b) {
+        return a.size() == b.size()
+                && a.streams().equals(b.streams())
+                && a.consumers().equals(b.consumers());
+    }
+
+    private static String describeDifference(MetaSnapshot a, MetaSnapshot b) {
+        Map<String, Object> byName = new HashMap<>();
+        a.streams().forEach(stream -> byName.put(identity(stream), stream));
+        a.consumers().forEach(consumer -> byName.put(consumer.stream() + " > " + consumer.name(), consumer));
+        for (StreamAssignment stream : b.streams()) {
+            Object other = byName.get(identity(stream));
+            if (!stream.equals(other)) {
+                return other + " and " + stream;
+            }
+        }
+        for (var consumer : b.consumers()) {
+            Object other = byName.get(consumer.stream() + " > " + consumer.name());
+            if (!consumer.equals(other)) {
+                return other + " and " + consumer;
+            }
+        }
+        return a.streams().size() + " streams, " + a.consumers().size() + " consumers, and "
+                + b.streams().size() + ", " + b.consumers().size();
+    }
+}

@@ -1,0 +1,215 @@
+package wavetank.sim.check.jetstream;
+
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiErrors;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.check.Invariant;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.json.RequestReader;
+
+/**
+ * What clients read from streams (row H1 of the fault model). What leaders show makes one history with all publishes: a message that was acknowledged, or shown,
+ * before the read began is there. What other replicas show may be late, but does not go back for one client.
+ */
+final class ReadInvariants implements ClusterObserver {
+    private static final String GET = "$JS.API.STREAM.MSG.GET.";
+    private static final String DIRECT = "$JS.API.DIRECT.GET.";
+    private static final String ALL_SUBJECTS = ">";
+
+    /** What a read asks for, if not for a sequence. */
+    private static final long NEWEST = 0;
+
+    private static final long OTHER = -1;
+
+    /** Who has looked for the message, as it was then. {@code term}: of its leadership; {@link #NOT_LEADER} = it did not lead. */
+    private record ServingReplica(int server, StreamNode node, StreamHistory history, String group, long term) {
+        static final long NOT_LEADER = -1;
+
+        boolean isLeader() {
+            return term != NOT_LEADER;
+        }
+    }
+
+    /** A read that may still be answered; {@code readTarget}: a sequence, {@link #NEWEST} or {@link #OTHER}. */
+    private record PendingRead(
+            long invokedAt, String account, String stream, long readTarget, List<ServingReplica> servingReplicas) {}
+
+    /** The newest message that a replica has shown to a client. */
+    private record LastRead(StreamNode node, long seq) {}
+
+    private final ReplicaLocator replicas;
+    private final StreamInvariants streams;
+    private final AssetViolationReporter reporter;
+
+    /** By client and request. */
+    private final Long2ObjectOpenHashMap<PendingRead> pendingReads = new Long2ObjectOpenHashMap<>();
+
+    /** By client, server and group; looked up only. */
+    private final Map<String, LastRead> lastReads = new HashMap<>();
+
+    ReadInvariants(ReplicaLocator replicas, StreamInvariants streams, AssetViolationReporter reporter) {
+        this.replicas = replicas;
+        this.streams = streams;
+        this.reporter = reporter;
+    }
+
+    @Override
+    public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
+        boolean isRead = request != 0 && (subject.startsWith(GET) || subject.startsWith(DIRECT));
+        if (isRead
+                && RequestReader.read(subject, payload) instanceof ApiRequest.MessageGet get
+                && isSingleMessageRead(get)) {
+            String rest = subject.substring(subject.startsWith(GET) ? GET.length() : DIRECT.length());
+            String stream = rest.split("\\.", 2)[0];
+            long target = rest.equals(stream) ? readTarget(get) : OTHER;
+            pendingReads.put(
+                    StreamInvariants.key(client.id(), request),
+                    new PendingRead(now, client.account(), stream, target, new ArrayList<>(1)));
+        }
+    }
+
+    private static boolean isSingleMessageRead(ApiRequest.MessageGet get) {
+        return get.multi().equals(ApiRequest.MultiGet.NONE) && !get.withoutHeaders();
+    }
+
+    private static long readTarget(ApiRequest.MessageGet get) {
+        if (get.lastBySubject().equals(ALL_SUBJECTS)) {
+            return NEWEST;
+        }
+        return get.seq() > 0 && get.nextBySubject().isEmpty() ? get.seq() : OTHER;
+    }
+
+    @Override
+    public void onMessageLookup(long now, int server, Inbox to) {
+        PendingRead read = to.isSubject() ? null : pendingReads.get(StreamInvariants.key(to.client(), to.request()));
+        ServerInspector inspector = replicas.inspector(server);
+        StreamNode node = read == null || inspector == null ? null : inspector.stream(read.account, read.stream);
+        if (read == null || inspector == null || node == null) {
+            return;
+        }
+        RaftMember member = node.memberOrNull();
+        long term = member == null ? 0 : member.view().term();
+        StreamHistory history = streams.history(server, node);
+        history.recordConfig(node.config());
+        read.servingReplicas.add(new ServingReplica(
+                server,
+                node,
+                history,
+                StreamInvariants.groupName(inspector, node),
+                node.isLeader() ? term : ServingReplica.NOT_LEADER));
+    }
+
+    @Override
+    public void onResponse(long now, SimClient client, long request, int server, ApiResponse response) {
+        PendingRead read = pendingReads.remove(StreamInvariants.key(client.id(), request));
+        ServingReplica replica = read == null ? null : findReplica(read, server);
+        if (read == null || replica == null) {
+            return;
+        }
+        if (response instanceof ApiResponse.StoredMessage message) {
+            long key = MessageKey.of(message.headers(), message.data());
+            checkFound(now, client, read, replica, message.seq(), key);
+        } else if (response instanceof ApiResponse.Failed failed
+                && failed.error().equals(ApiErrors.NO_MESSAGE_FOUND)) {
+            checkFreshness(client, read, replica, 0);
+        }
+    }
+
+    @Override
+    public void onDeliveryReceived(long now, SimClient client, long request, int server, Delivery message) {
+        PendingRead read = pendingReads.remove(StreamInvariants.key(client.id(), request));
+        ServingReplica replica = read == null ? null : findReplica(read, server);
+        boolean isFromMirror = read != null && !message.stream().equals(read.stream);
+        if (read == null || replica == null || isFromMirror) {
+            return;
+        }
+        Headers headers = message.headers();
+        if (!headers.get("Nats-Sequence").isEmpty()) {
+            long key = MessageKey.of(headers, message.payload());
+            checkFound(now, client, read, replica, Long.parseLong(headers.get("Nats-Sequence")), key);
+        } else if (headers.get("Status").equals("404")) {
+            checkFreshness(client, read, replica, 0);
+        }
+    }
+
+    private static @Nullable ServingReplica findReplica(PendingRead read, int server) {
+        return read.servingReplicas.stream()
+                .filter(replica -> replica.server == server)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void checkFound(
+            long now, SimClient client, PendingRead read, ServingReplica replica, long seq, long message) {
+        if (!replica.history.recordRead(seq, message)) {
+            reporter.report(
+                    Invariant.H1,
+                    replica.group,
+                    List.of(),
+                    replica.server,
+                    "the message of sequence " + seq + " that clients know",
+                    "another one is read");
+        }
+        checkFreshness(client, read, replica, seq);
+        if (replica.isLeader()) {
+            replica.history.order.observe(now, seq);
+        }
+    }
+
+    /** {@code seq}: of what was found; 0 = nothing was. */
+    private void checkFreshness(SimClient client, PendingRead read, ServingReplica replica, long seq) {
+        if (replica.isLeader()) {
+            checkLeaderRead(read, replica, seq);
+        } else if (read.readTarget == NEWEST) {
+            checkMonotonicRead(client, replica, seq);
+        }
+    }
+
+    private void checkLeaderRead(PendingRead read, ServingReplica replica, long seq) {
+        long before = replica.history.order.highestCompletedBefore(read.invokedAt);
+        long missed = 0;
+        if (read.readTarget == NEWEST) {
+            missed = replica.history.firstRetained(seq, before);
+        } else if (seq == 0 && read.readTarget != OTHER && read.readTarget <= before) {
+            missed = replica.history.firstRetained(read.readTarget - 1, read.readTarget);
+        }
+        if (missed > 0) {
+            reporter.reportStaleRead(
+                    replica.group,
+                    replica.term,
+                    replica.server,
+                    "message " + missed + ", which was there before the read",
+                    seq == 0 ? "no message" : "message " + seq + " as the newest");
+        }
+    }
+
+    private void checkMonotonicRead(SimClient client, ServingReplica replica, long seq) {
+        LastRead before = lastReads.put(
+                client.id() + " " + replica.server + " " + replica.group, new LastRead(replica.node, Math.max(seq, 0)));
+        boolean isSame = before != null && before.node == replica.node;
+        long missed = before != null && isSame ? replica.history.firstRetained(seq, before.seq) : 0;
+        if (missed > 0) {
+            reporter.report(
+                    Invariant.H1,
+                    replica.group,
+                    List.of(),
+                    replica.server,
+                    "message " + missed + ", which that replica has shown to that client",
+                    seq == 0 ? "no message" : "message " + seq + " as the newest");
+        }
+    }
+}

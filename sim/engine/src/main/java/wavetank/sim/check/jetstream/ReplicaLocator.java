@@ -1,0 +1,142 @@
+package wavetank.sim.check.jetstream;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.consumer.ConsumerNode;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.GroupAssignment;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+
+/** Finds who holds what in a cluster at the moment; servers that are paused or down hold nothing that could be looked at. */
+final class ReplicaLocator {
+    /** A replica of a stream. */
+    record StreamReplica(int server, StreamNode node) {}
+
+    /** A replica of a consumer. */
+    record ConsumerReplica(int server, ConsumerNode node) {}
+
+    private final SimCluster cluster;
+
+    ReplicaLocator(SimCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    @Nullable
+    ServerInspector inspector(int server) {
+        return cluster.servers().get(server).insightOrNull();
+    }
+
+    /** Servers whose member of the meta group can be looked at. */
+    List<Integer> metaMembers() {
+        List<Integer> members = new ArrayList<>();
+        for (SimServer server : cluster.servers()) {
+            ServerInspector inspector = server.insightOrNull();
+            if (inspector != null && inspector.meta() != null) {
+                members.add(server.index());
+            }
+        }
+        return members;
+    }
+
+    /** Whether the meta group has a leader. */
+    boolean hasMetaLeader() {
+        return metaMembers().stream()
+                .map(this::inspector)
+                .anyMatch(inspector -> inspector != null && inspector.isMetaLeader());
+    }
+
+    /** The assignments as they are where most of the meta log has been applied. */
+    MetaState assignments() {
+        MetaState best = new MetaState();
+        long applied = -1;
+        for (int server : metaMembers()) {
+            ServerInspector inspector = inspector(server);
+            RaftView meta = inspector == null ? null : inspector.meta();
+            if (inspector != null && meta != null && meta.applied() > applied) {
+                best = inspector.assignments();
+                applied = meta.applied();
+            }
+        }
+        return best;
+    }
+
+    /** All of the stream of that name. */
+    List<StreamReplica> streamReplicas(String account, String stream) {
+        List<StreamReplica> replicas = new ArrayList<>();
+        for (SimServer server : cluster.servers()) {
+            ServerInspector inspector = server.insightOrNull();
+            StreamNode node = inspector == null ? null : inspector.stream(account, stream);
+            if (node != null) {
+                replicas.add(new StreamReplica(server.index(), node));
+            }
+        }
+        return replicas;
+    }
+
+    /** Those of a stream that have applied as much of its log as any other: they must be equal. */
+    List<StreamReplica> mostAdvanced(StreamAssignment stream) {
+        return mostAdvanced(
+                stream.group(),
+                (server, inspector) -> {
+                    StreamNode node = inspector.stream(stream.account(), stream.name());
+                    return node == null || node.isCatchingUp() ? null : new StreamReplica(server, node);
+                },
+                replica -> replica.node().memberOrNull());
+    }
+
+    /** Those of a consumer that have applied as much of its log as any other. */
+    List<ConsumerReplica> mostAdvanced(ConsumerAssignment consumer) {
+        return mostAdvanced(
+                consumer.group(),
+                (server, inspector) -> {
+                    ConsumerNode node = inspector.consumer(consumer.account(), consumer.stream(), consumer.name());
+                    return node == null ? null : new ConsumerReplica(server, node);
+                },
+                replica -> replica.node().memberOrNull());
+    }
+
+    /** What a server holds of a group. */
+    private interface Finder<T> {
+        @Nullable
+        T find(int server, ServerInspector inspector);
+    }
+
+    /** Whose log a replica follows; none where it is the only one. */
+    private interface MemberAccessor<T> {
+        @Nullable
+        RaftMember memberOf(T replica);
+    }
+
+    private <T> List<T> mostAdvanced(GroupAssignment group, Finder<T> finder, MemberAccessor<T> accessor) {
+        List<T> replicas = new ArrayList<>();
+        long applied = 0;
+        for (int server : group.peers()) {
+            ServerInspector inspector = inspector(server);
+            T replica = inspector == null ? null : finder.find(server, inspector);
+            if (replica == null) {
+                continue;
+            }
+            long replicaApplied = applied(accessor.memberOf(replica));
+            if (replicaApplied > applied) {
+                replicas.clear();
+            }
+            applied = Math.max(applied, replicaApplied);
+            if (replicaApplied == applied) {
+                replicas.add(replica);
+            }
+        }
+        return replicas;
+    }
+
+    private static long applied(@Nullable RaftMember member) {
+        return member == null ? 0 : member.view().applied();
+    }
+}

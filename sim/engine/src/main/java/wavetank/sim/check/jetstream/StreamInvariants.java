@@ -1,0 +1,497 @@
+package wavetank.sim.check.jetstream;
+
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.kernel.Micros;
+import wavetank.core.meta.MetaEntry;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.StateMachine;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.log.Operation;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.core.stream.StreamOp;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
+import wavetank.sim.check.Invariant;
+import wavetank.sim.check.Waiver;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.client.SimClient;
+
+/** What holds of messages between clients and streams (rows D1 to D6, H1 to H3 of the fault model; what clients read: {@link ReadInvariants}). */
+final class StreamInvariants implements ClusterObserver {
+    /** A publish that may still be answered. */
+    private static final class PendingPublish {
+        final long invokedAt;
+        final long message;
+
+        /** The last sequence that the publisher expects; {@link #ANY} = it does not say. */
+        final long expected;
+
+        /** The stream that has acknowledged it. */
+        @Nullable
+        StreamHistory stream;
+
+        String group = "";
+
+        PendingPublish(long invokedAt, long message, long expected) {
+            this.invokedAt = invokedAt;
+            this.message = message;
+            this.expected = expected;
+        }
+    }
+
+    private static final long ANY = -1;
+    private static final String PURGE = "$JS.API.STREAM.PURGE.";
+    private static final String DELETE = "$JS.API.STREAM.MSG.DELETE.";
+
+    private final ReplicaLocator replicas;
+    private final AssetViolationReporter reporter;
+    private final ApplyTracker applyTracker;
+
+    /** By account and name; looked up only. */
+    private final Map<String, StreamHistory> histories = new HashMap<>();
+
+    /** By name of the group; looked up only. */
+    private final Map<String, StreamHistory> byGroup = new HashMap<>();
+
+    /** By client and request. */
+    private final Long2ObjectOpenHashMap<PendingPublish> pendingPublishes = new Long2ObjectOpenHashMap<>();
+
+    /** Of each client and stream: the order of its own publishes. */
+    private final Map<String, RealTimeOrder> clientOrders = new HashMap<>();
+
+    /** {@link MessageKey} of everything that anybody has published. */
+    private final LongOpenHashSet published = new LongOpenHashSet();
+
+    /** Streams that have come with messages which nobody has sent here, by {@link #identity}; looked up only. */
+    private final Set<String> restoredStreams = new HashSet<>();
+
+    StreamInvariants(ReplicaLocator replicas, ApplyTracker applyTracker, AssetViolationReporter reporter) {
+        this.replicas = replicas;
+        this.applyTracker = applyTracker;
+        this.reporter = reporter;
+    }
+
+    // ---- what clients do
+
+    private static long key(SimClient client, long request) {
+        return key(client.id(), request);
+    }
+
+    static long key(long client, long request) {
+        return client << 32 | request;
+    }
+
+    @Override
+    public void onRequest(long now, SimClient client, long request, String subject, Headers headers, Payload payload) {
+        if (subject.startsWith(PURGE) || subject.startsWith(DELETE)) {
+            onRemovalRequested(client.account(), subject.substring(subject.lastIndexOf('.') + 1));
+        } else if (!isApiSubject(subject)) {
+            long message = MessageKey.of(headers, payload);
+            published.add(message);
+            if (request != 0) {
+                pendingPublishes.put(key(client, request), new PendingPublish(now, message, parseExpectedSeq(headers)));
+            }
+        }
+    }
+
+    /** Buckets and object stores keep their messages under {@code $KV} and {@code $O}. */
+    private static boolean isApiSubject(String subject) {
+        return subject.startsWith("$JS.") || subject.startsWith("$SYS.");
+    }
+
+    private static long parseExpectedSeq(Headers headers) {
+        String header = headers.get("Nats-Expected-Last-Sequence");
+        return !header.isEmpty() && header.matches("\\d{1,18}") ? Long.parseLong(header) : ANY;
+    }
+
+    private void onRemovalRequested(String account, String stream) {
+        for (ReplicaLocator.StreamReplica replica : replicas.streamReplicas(account, stream)) {
+            if (replica.node().memberOrNull() == null) {
+                history(replica.server(), replica.node()).recordUnloggedRemoval();
+            }
+        }
+        StreamAssignment assigned = replicas.assignments().stream(account, stream);
+        StreamHistory history = histories.get(account + " > " + stream);
+        if (history != null && assigned != null && !assigned.group().isReplicated()) {
+            history.recordUnloggedRemoval(); // its server may be paused now, and hear of it later
+        }
+    }
+
+    @Override
+    public void onResponse(long now, SimClient client, long request, int server, ApiResponse response) {
+        PendingPublish publish = pendingPublishes.remove(key(client, request));
+        StreamHistory stream = publish == null ? null : publish.stream;
+        if (publish == null || stream == null || !(response instanceof ApiResponse.PubAck ack)) {
+            return;
+        }
+        if (!stream.recordAck(ack.seq(), publish.message)) {
+            report(
+                    Invariant.H1,
+                    publish.group,
+                    "one message of sequence " + ack.seq(),
+                    "two were acknowledged under it");
+        }
+        if (ack.duplicate()) {
+            return;
+        }
+        if (publish.expected != ANY && ack.seq() != publish.expected + 1) {
+            report(Invariant.H2, publish.group, "a write right after " + publish.expected, "sequence " + ack.seq());
+        }
+        RealTimeOrder clientOrder =
+                clientOrders.computeIfAbsent(client.id() + " " + publish.group, c -> new RealTimeOrder());
+        if (!clientOrder.complete(publish.invokedAt, now, ack.seq())) {
+            report(Invariant.D6, publish.group, describeExpectedOrder(clientOrder, publish), "sequence " + ack.seq());
+        }
+        if (!stream.order.complete(publish.invokedAt, now, ack.seq())) {
+            report(Invariant.H1, publish.group, describeExpectedOrder(stream.order, publish), "sequence " + ack.seq());
+        }
+    }
+
+    private static String describeExpectedOrder(RealTimeOrder order, PendingPublish publish) {
+        return "a sequence after " + order.highestCompletedBefore(publish.invokedAt)
+                + ", which was acknowledged before the publish";
+    }
+
+    private void report(Invariant invariant, String group, String expected, String actual) {
+        reporter.report(invariant, group, List.of(), List.of(), 1, expected, actual);
+    }
+
+    // ---- what servers do
+
+    @Override
+    public void beforeApply(
+            long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {
+        if (stateMachine instanceof StreamNode node) {
+            history(view.self(), group, node).onApplying(group, index, entries);
+        } else if (group.equals(MetaInvariants.GROUP)) {
+            entries.forEachOperation(this::onMetaOperation);
+        }
+    }
+
+    private void onMetaOperation(Operation operation) {
+        if (operation instanceof MetaEntry.UpdateStream update) {
+            recordConfig(update.assignment());
+        } else if (operation instanceof MetaEntry.AssignStream assign
+                && assign.assignment().isRestored()) {
+            restoredStreams.add(identity(assign.assignment()));
+        }
+    }
+
+    private static String identity(StreamAssignment stream) {
+        return stream.account() + " > " + stream.name() + " " + stream.created();
+    }
+
+    private void recordConfig(StreamAssignment assignment) {
+        StreamHistory history = histories.get(assignment.account() + " > " + assignment.name());
+        if (history != null && history.created.equals(assignment.created())) {
+            history.recordConfig(assignment.config());
+        }
+    }
+
+    /** That replica has applied what was announced. */
+    void onApplied(String group, StreamNode node) {
+        StreamHistory history = byGroup.get(group);
+        if (history != null) {
+            if (history.onApplied(node.store())) {
+                reporter.grantWaiver(group, Waiver.PREMATURE_DELETE);
+            }
+            if (node.isHalted()) {
+                reporter.grantWaiver(group, Waiver.REPLICA_HALTED);
+            }
+        }
+    }
+
+    /** The highest sequence that the stream of that name has had on any replica. */
+    long lastSeq(String account, String stream) {
+        StreamHistory history = histories.get(account + " > " + stream);
+        long last = history == null ? 0 : history.lastSeq();
+        for (ReplicaLocator.StreamReplica replica : replicas.streamReplicas(account, stream)) {
+            last = Math.max(last, replica.node().store().lastSeq());
+        }
+        return last;
+    }
+
+    /** Whether somebody has removed messages from the stream of that name. */
+    boolean hasRemovals(String account, String stream) {
+        StreamHistory history = histories.get(account + " > " + stream);
+        return history != null && history.hasRemovals();
+    }
+
+    /** See {@link StreamHistory#isMissing}. */
+    boolean isMissing(StreamNode replica, long seq) {
+        StreamHistory history = histories.get(replica.account() + " > " + replica.name());
+        return history == null || history.isMissing(replica, seq);
+    }
+
+    private StreamHistory history(int server, String group, StreamNode node) {
+        StreamHistory known = byGroup.get(group);
+        if (known != null) {
+            return known;
+        }
+        StreamHistory history = history(server, node);
+        byGroup.put(group, history);
+        return history;
+    }
+
+    /** The ledger of the stream that a server holds; a new one when that is not the one that had its name before. */
+    StreamHistory history(int server, StreamNode node) {
+        ServerInspector inspector = replicas.inspector(server);
+        StreamAssignment assignment =
+                inspector == null ? null : inspector.hostedAssignment(node.account(), node.name());
+        assert assignment != null : node.name();
+        String name = node.account() + " > " + node.name();
+        StreamHistory history = histories.get(name);
+        if (history == null || !history.created.equals(assignment.created())) {
+            history = new StreamHistory(assignment.created());
+            histories.put(name, history);
+        }
+        return history;
+    }
+
+    /** D1: what is acknowledged has been committed; a stream alone, and a duplicate, need not ask anybody. */
+    @Override
+    public void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
+        PendingPublish publish = to.isSubject() ? null : pendingPublishes.get(key(to.client(), to.request()));
+        ServerInspector inspector = replicas.inspector(server);
+        StreamNode node = publish == null || inspector == null ? null : inspector.stream(account, ack.stream());
+        if (publish == null || inspector == null || node == null) {
+            return;
+        }
+        String group = groupName(inspector, node);
+        publish.stream = history(server, node);
+        publish.group = group;
+        boolean isUnreplicated = node.memberOrNull() == null;
+        if (!isUnreplicated && !ack.duplicate() && !applyTracker.isApplying(server, op -> hasReplyInbox(op, to))) {
+            reporter.report(
+                    Invariant.D1,
+                    group,
+                    List.of(),
+                    server,
+                    "an acknowledgment of " + ack.seq() + " when its entry is committed",
+                    "it is sent at commit " + node.member().view().commit());
+        }
+    }
+
+    private static boolean hasReplyInbox(Object operation, Inbox to) {
+        if (operation instanceof StreamOp.Batch batch) {
+            return batch.messages().stream().anyMatch(message -> hasReplyInbox(message, to));
+        }
+        return operation instanceof StreamOp.Message message
+                && message.reply().client() == to.client()
+                && message.reply().request() == to.request();
+    }
+
+    static String groupName(ServerInspector inspector, StreamNode node) {
+        StreamAssignment assignment = inspector.hostedAssignment(node.account(), node.name());
+        return assignment == null ? "" : assignment.group().name();
+    }
+
+    // ---- at rest
+
+    /** Notes who has halted while it fetched messages, which is no entry that it has applied; a consumer there gets no message any more. */
+    void waiveHaltedReplicas() {
+        for (StreamAssignment stream : replicas.assignments().streams()) {
+            if (replicas.streamReplicas(stream.account(), stream.name()).stream()
+                    .anyMatch(replica -> replica.node().isHalted())) {
+                reporter.grantWaiver(stream.group().name(), Waiver.REPLICA_HALTED);
+                replicas.assignments()
+                        .consumers(stream.account(), stream.name())
+                        .forEach(consumer ->
+                                reporter.grantWaiver(consumer.group().name(), Waiver.REPLICA_HALTED));
+            }
+        }
+    }
+
+    /** Whether a replica is about to let go of messages that others, perhaps, have not any more. */
+    boolean isExpiring() {
+        return replicas.assignments().streams().stream()
+                .flatMap(stream -> replicas.mostAdvanced(stream).stream())
+                .anyMatch(replica -> replica.node().isExpiring());
+    }
+
+    /** Looks at every stream; nothing may be under way. Returns how many messages there are that nobody has sent. */
+    long checkFinalState() {
+        long unexpected = 0;
+        for (StreamAssignment stream : replicas.assignments().streams()) {
+            List<ReplicaLocator.StreamReplica> current = replicas.mostAdvanced(stream);
+            if (!current.isEmpty()) {
+                FinalStateCheck check = new FinalStateCheck(stream, current);
+                check.checkDurability();
+                check.checkReplicaEquality();
+                check.checkRemovals();
+                check.checkDuplicates();
+                unexpected += check.countUnpublished();
+            }
+        }
+        return unexpected;
+    }
+
+    /** One stream at rest. */
+    private final class FinalStateCheck {
+        final StreamAssignment stream;
+        final String group;
+        final List<ReplicaLocator.StreamReplica> current;
+        final StreamHistory history;
+
+        FinalStateCheck(StreamAssignment stream, List<ReplicaLocator.StreamReplica> current) {
+            this.stream = stream;
+            this.group = stream.group().name();
+            this.current = current;
+            this.history = history(current.get(0).server(), current.get(0).node());
+        }
+
+        /** D2. */
+        void checkDurability() {
+            long maxMissing = 0;
+            List<Integer> servers = new ArrayList<>();
+            for (ReplicaLocator.StreamReplica replica : current) {
+                long missing = history.countMissing(replica.node());
+                if (missing > 0) {
+                    servers.add(replica.server());
+                }
+                maxMissing = Math.max(maxMissing, missing);
+            }
+            if (maxMissing > 0) {
+                reporter.report(
+                        Invariant.D2,
+                        group,
+                        List.of(),
+                        servers,
+                        maxMissing,
+                        "all that was acknowledged in " + stream.name(),
+                        maxMissing + " acknowledged messages are gone");
+            }
+        }
+
+        /** D5. */
+        void checkReplicaEquality() {
+            ReplicaLocator.StreamReplica first = current.get(0);
+            for (ReplicaLocator.StreamReplica other : current) {
+                String difference =
+                        describeDifference(first.node().store(), other.node().store());
+                if (!difference.isEmpty()) {
+                    reporter.report(
+                            Invariant.D5,
+                            group,
+                            List.of(),
+                            List.of(first.server(), other.server()),
+                            1,
+                            "equal replicas of " + stream.name(),
+                            difference);
+                    return;
+                }
+            }
+        }
+
+        private static String describeDifference(StreamStore a, StreamStore b) {
+            if (a.lastSeq() == 0 && b.lastSeq() == 0) {
+                return ""; // whether such a stream begins at 0 or 1 is no matter of its log
+            }
+            if (!a.snapshot(0).equals(b.snapshot(0))) {
+                return a.snapshot(0) + " and " + b.snapshot(0);
+            }
+            for (long seq = a.firstSeq(); seq <= a.lastSeq(); seq++) {
+                StoredMessage message = a.get(seq);
+                StoredMessage other = b.get(seq);
+                boolean same = message == null ? other == null : other != null && message.equals(other);
+                if (!same) {
+                    return "message " + seq + ": " + message + " and " + other;
+                }
+            }
+            return "";
+        }
+
+        /** D4. */
+        void checkRemovals() {
+            for (ReplicaLocator.StreamReplica replica : current) {
+                StreamStore store = replica.node().store();
+                for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
+                    if (store.get(seq) != null && history.isRemoved(seq)) {
+                        reporter.report(
+                                Invariant.D4,
+                                group,
+                                List.of(),
+                                replica.server(),
+                                "no message " + seq + ", which has been removed",
+                                "it is there");
+                        return;
+                    }
+                }
+            }
+        }
+
+        /** H3. */
+        void checkDuplicates() {
+            Map<String, StoredMessage> latest = new HashMap<>();
+            long window = stream.config().duplicateWindowNanos() / Micros.NANOS_PER_MICRO;
+            StreamStore store = current.get(0).node().store();
+            for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
+                StoredMessage message = store.get(seq);
+                String id = message == null ? "" : message.headers().get("Nats-Msg-Id");
+                StoredMessage before = message == null || id.isEmpty() ? null : latest.put(id, message);
+                if (message != null && before != null && message.timeMicros() - before.timeMicros() < window) {
+                    reporter.report(
+                            Invariant.H3,
+                            group,
+                            List.of(),
+                            current.get(0).server(),
+                            "id " + id + " once within " + window / Micros.SECOND + " s",
+                            "it is stored as " + before.seq() + " and " + seq);
+                    return;
+                }
+            }
+        }
+
+        /** The stream's leader has published it by itself, as a message told it that somebody had sent. */
+        private boolean isScheduled(StoredMessage message) {
+            return !message.headers().get("Nats-Scheduler").isEmpty();
+        }
+
+        /** Streams that copy others may have it from them. */
+        private boolean isFromBackup() {
+            boolean isMirrorOrSource = stream.config().mirror() != null
+                    || !stream.config().sources().isEmpty();
+            return stream.isRestored()
+                    || !restoredStreams.isEmpty() && (isMirrorOrSource || restoredStreams.contains(identity(stream)));
+        }
+
+        /** D3. */
+        long countUnpublished() {
+            if (isFromBackup()) {
+                return 0;
+            }
+            long unpublished = 0;
+            StreamStore store = current.get(0).node().store();
+            for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
+                StoredMessage message = store.get(seq);
+                boolean known = message == null || isScheduled(message) || published.contains(MessageKey.of(message));
+                unpublished += known ? 0 : 1;
+            }
+            if (unpublished > 0) {
+                reporter.report(
+                        Invariant.D3,
+                        group,
+                        List.of(),
+                        List.of(),
+                        unpublished,
+                        "only messages that somebody has sent in " + stream.name(),
+                        unpublished + " that nobody has sent");
+            }
+            return unpublished;
+        }
+    }
+}

@@ -1,0 +1,376 @@
+package wavetank.sim.check.raft;
+
+import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.Role;
+import wavetank.sim.check.CheckerConfig;
+import wavetank.sim.check.Invariant;
+import wavetank.sim.check.Severity;
+import wavetank.sim.check.Violation;
+import wavetank.sim.check.Waiver;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.raft.StorageLoss;
+
+/**
+ * What one group has shown so far, and whether what it shows next can be true. A look costs what has changed since the last one at that
+ * member: entries and commits once each, an election one entry, a leader's commit as many members as make a quorum.
+ */
+final class GroupChecker {
+    private final CheckerConfig config;
+    private final GroupViolationReporter reporter;
+    private final WaiverTracker waivers;
+    private final ElectionChurn churn = new ElectionChurn();
+    private final @Nullable MemberObservation[] observations;
+    private final TermVoteTracker termVotes;
+    private final MembershipChangeTracker changes;
+    private final LogInvariants log;
+
+    /** By server that has lost its log or part of it, or was reset: what it may have acknowledged before: its highest term and last index until then. */
+    private final long[] termAtLoss;
+
+    private final long[] lastAtLoss;
+
+    /** Servers that may have forgotten, when they start, for whom they have voted. */
+    private long possiblyLostVotes;
+
+    private final Long2IntOpenHashMap leaders = new Long2IntOpenHashMap();
+
+    /** The highest term that has had a leader. */
+    private long highestLeaderTerm;
+
+    /** All that have ever been peers of a leader. */
+    private long allTimePeers;
+
+    private long checkCount;
+
+    GroupChecker(String group, CheckerConfig config, Consumer<Violation> sink) {
+        this.config = config;
+        this.reporter = new GroupViolationReporter(group, config, this::severity, sink);
+        this.waivers = new WaiverTracker(config);
+        this.observations = new MemberObservation[SimCluster.MAX_SERVERS];
+        this.termVotes = new TermVoteTracker(SimCluster.MAX_SERVERS, reporter);
+        this.changes = new MembershipChangeTracker(config, waivers, reporter);
+        this.log = new LogInvariants(reporter);
+        this.termAtLoss = new long[SimCluster.MAX_SERVERS];
+        this.lastAtLoss = new long[SimCluster.MAX_SERVERS];
+        leaders.defaultReturnValue(RaftView.NO_PEER);
+    }
+
+    /** That server has nothing of this group any more. */
+    void onStateDeleted(int server) {
+        retireObservation(server);
+        termVotes.clear(server);
+    }
+
+    /** That server is about to lose, or has just lost, something of this group; {@link #onStateDeleted} comes after it, if it does. */
+    void onDataLoss(int server, StorageLoss loss) {
+        waivers.recordLoss(loss);
+        if (loss == StorageLoss.VOTE) {
+            possiblyLostVotes |= 1L << server;
+        }
+        retireObservation(server);
+    }
+
+    private void retireObservation(int server) {
+        MemberObservation observed = observations[server];
+        if (observed != null) {
+            termAtLoss[server] = Math.max(termAtLoss[server], termVotes.term(server));
+            lastAtLoss[server] = Math.max(lastAtLoss[server], observed.lastIndex);
+            observations[server] = null;
+        }
+    }
+
+    void onLeaderLost(long now) {
+        churn.onLeaderLost(now);
+    }
+
+    /** L4. */
+    void onLeaderElected(long now, int server) {
+        if (config.faultActive().getAsBoolean()) {
+            churn.reset();
+        } else if (churn.recordElection(now)) {
+            reporter.setTime(now);
+            reporter.report(Invariant.L4, server, ElectionChurn.LIMIT_DESCRIPTION, "another one");
+        }
+    }
+
+    /** Whether no server has anything of it, and none has lost anything: it was deleted. */
+    boolean isDeleted() {
+        for (MemberObservation observed : observations) {
+            if (observed != null) {
+                return false;
+            }
+        }
+        return severity(Invariant.S4) == Severity.VIOLATION;
+    }
+
+    void grantWaiver(Waiver waiver) {
+        waivers.grant(waiver);
+    }
+
+    void setReadTerm(long term, boolean isRead) {
+        waivers.setStaleLeaderRead(isRead && highestLeaderTerm > term);
+    }
+
+    Severity severity(Invariant invariant) {
+        waivers.setOwnChangeInFlight(hasOwnChangeInFlight());
+        waivers.setClockSkewed(config.clockSkewed().getAsBoolean());
+        waivers.setPeerSetFromLog(hasPeerSetFromLog());
+        return waivers.severity(invariant);
+    }
+
+    /** A member has moved. */
+    void check(long time, RaftView view) {
+        reporter.setTime(time);
+        int server = view.self();
+        MemberObservation observed = observations[server];
+        if (observed == null || observed.view != view) {
+            observed = new MemberObservation(view);
+            observations[server] = observed;
+            MembershipChangeTracker.trackInitialPeers(view, observed);
+            if ((possiblyLostVotes >>> server & 1) != 0) {
+                termVotes.clear(server);
+            }
+        }
+        boolean adding = MembershipChangeTracker.isAddingPeer(view, observed);
+        boolean elected = view.role() == Role.LEADER && observed.leaderTerm != view.term();
+        boolean compareLogs = elected || ++checkCount % config.checkInterval() == 0;
+        if (elected && isRebootstrapped(view)) {
+            waivers.recordRebootstrap();
+        }
+        if (elected && observed.stalePeers != 0 && observed.stalePeers == view.peers()) {
+            waivers.grant(Waiver.STALE_PEER_SET);
+        }
+        termVotes.check(view, observed);
+        changes.check(view, observed);
+        MembershipChangeTracker.trackAdoptedPeers(view, observed);
+        if (compareLogs) {
+            log.checkStored(view, observed);
+        }
+        if (view.role() == Role.LEADER) {
+            checkLeader(view, observed, server);
+            allTimePeers |= view.peers();
+        }
+        log.checkCommitMonotonic(view, observed, server);
+        if (compareLogs) {
+            log.checkCommitted(view, observed, server);
+        }
+        checkCommitQuorum(view, observed, server, adding);
+        checkIndexOrder(view, observed, server);
+        updateObservation(view, observed);
+    }
+
+    /** Whether a group that has committed something gets a leader from those alone who never had anything of it. */
+    private boolean isRebootstrapped(RaftView view) {
+        boolean empty = view.snapshotIndex() == 0 && (view.lastIndex() == 0 || view.termAt(1) == view.term());
+        if (!log.hasCommitted() || !empty) {
+            return false;
+        }
+        for (int server = 0; server < observations.length; server++) {
+            boolean voted = (view.voters() >>> server & 1) != 0;
+            if (voted && !isNew(server, view.term())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isNew(int server, long term) {
+        MemberObservation observed = observations[server];
+        boolean hadEntries = observed != null && observed.lastIndex > 0 && observed.view.termAt(1) != term;
+        return termAtLoss[server] == 0 && !hadEntries;
+    }
+
+    private void updateObservation(RaftView view, MemberObservation observed) {
+        boolean compacted = view.snapshotIndex() != observed.snapshot;
+        observed.commit = view.commit();
+        observed.lastIndex = view.lastIndex();
+        observed.lastTerm = view.lastTerm();
+        observed.peers = view.peers();
+        observed.quorum = view.quorumSize();
+        observed.snapshot = view.snapshotIndex();
+        observed.catchingUp = view.isCatchingUp();
+        if (compacted) {
+            prune();
+        }
+    }
+
+    /** What no log holds any more, nobody can hold against another; but for the last of it, which each leader must have. */
+    private void prune() {
+        long lowestIndex = Long.MAX_VALUE;
+        for (MemberObservation observed : observations) {
+            boolean hasEntries = observed != null && observed.view.firstIndex() <= observed.view.lastIndex();
+            if (hasEntries) {
+                lowestIndex = Math.min(lowestIndex, observed.view.firstIndex());
+            } else if (observed != null && observed.view.snapshotIndex() > 0) {
+                lowestIndex = Math.min(lowestIndex, observed.view.snapshotIndex() + 1);
+            }
+        }
+        if (lowestIndex != Long.MAX_VALUE) {
+            log.pruneBelow(lowestIndex - 1);
+        }
+    }
+
+    private boolean hasOwnChangeInFlight() {
+        for (int server = 0; server < observations.length; server++) {
+            MemberObservation observed = observations[server];
+            if (observed != null && observed.view.hasPendingChange(server)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasPeerSetFromLog() {
+        for (MemberObservation observed : observations) {
+            if (observed != null && observed.adoptedPeers != 0 && observed.adoptedPeers == observed.view.peers()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    // ---- leaders
+
+    private void checkLeader(RaftView view, MemberObservation observed, int server) {
+        long term = view.term();
+        if (observed.leaderTerm != term) {
+            checkNewLeader(view, server, term);
+            observed.leaderTerm = term;
+            return;
+        }
+        boolean isRetained =
+                observed.lastIndex <= view.snapshotIndex() || view.termAt(observed.lastIndex) == observed.lastTerm;
+        if (!isRetained) {
+            reporter.report(
+                    Invariant.S3,
+                    server,
+                    "entry " + observed.lastIndex + " of term " + observed.lastTerm + " stays while it leads",
+                    "term " + view.termAt(observed.lastIndex));
+        }
+    }
+
+    private void checkNewLeader(RaftView view, int server, long term) {
+        highestLeaderTerm = Math.max(highestLeaderTerm, term);
+        int other = leaders.putIfAbsent(term, server);
+        if (other != RaftView.NO_PEER && other != server) {
+            reporter.report(
+                    Invariant.S1,
+                    List.of(other, server),
+                    reporter.serverName(other) + " alone leads in term " + term,
+                    reporter.serverName(server) + " leads too");
+        }
+        checkVoters(view, server, term);
+        if (!log.isComplete(view)) {
+            if ((allTimePeers >>> server & 1) == 0) {
+                waivers.grant(Waiver.NON_MEMBER_ELECTED);
+            }
+            log.reportMissing(view, server);
+        }
+    }
+
+    /** While fewer peers are known than the cluster has, whoever votes may be one of them (NATS {@code shouldCountVoteFromPeer}). */
+    private void checkVoters(RaftView view, int server, long term) {
+        long nonMembers = view.voters() & ~view.peers();
+        if (nonMembers != 0 && Long.bitCount(view.peers()) >= view.clusterSize()) {
+            reporter.report(
+                    Invariant.S10,
+                    server,
+                    "votes of " + reporter.serverNames(view.peers()) + " in term " + term,
+                    "a vote of " + reporter.serverNames(nonMembers));
+        }
+    }
+
+    /**
+     * In the configuration before the commit, which may itself have changed it, or after it. While fewer peers are known than the cluster
+     * has, or some are being added, whoever acknowledges may be one of them.
+     */
+    private void checkCommitQuorum(RaftView view, MemberObservation before, int server, boolean adding) {
+        boolean advanced = view.commit() > before.commit && view.commit() > view.snapshotIndex();
+        if (view.role() != Role.LEADER || before.leaderTerm != view.term() || !advanced) {
+            return;
+        }
+        long index = view.commit();
+        long term = view.termAt(index);
+        if (term != view.term()) {
+            reporter.report(Invariant.S6, server, "an entry of term " + view.term(), "term " + term);
+        }
+        boolean allKnown = !adding && Long.bitCount(view.peers()) >= view.clusterSize();
+        boolean hasQuorum = isOnQuorum(index, term, before.peers, before.quorum)
+                || isOnQuorum(index, term, allKnown ? view.peers() : allServers(), view.quorumSize());
+        if (!hasQuorum) {
+            long leaving = MembershipChangeTracker.peersBeingRemoved(view, before.changeIndexes);
+            waivers.setRemovedPeerCounted(
+                    leaving != 0 && isOnQuorum(index, term, view.peers() | leaving, view.quorumSize()));
+            reporter.report(
+                    Invariant.S6,
+                    server,
+                    "entry " + index + " in " + view.quorumSize() + " logs of " + reporter.serverNames(view.peers()),
+                    "in those of " + reporter.serverNames(holders(index, term)));
+        }
+    }
+
+    private long allServers() {
+        return -1L >>> (Long.SIZE - observations.length);
+    }
+
+    private boolean isOnQuorum(long index, long term, long peers, int quorum) {
+        int missing = quorum;
+        for (long remaining = peers; remaining != 0 && missing > 0; remaining &= remaining - 1) {
+            missing -= hasEntry(Long.numberOfTrailingZeros(remaining), index, term) ? 1 : 0;
+        }
+        return missing <= 0;
+    }
+
+    /** Whether that server has the entry, or may have acknowledged it before it lost it. */
+    private boolean hasEntry(int server, long index, long term) {
+        MemberObservation observed = observations[server];
+        boolean has =
+                observed != null && (observed.view.snapshotIndex() >= index || observed.view.termAt(index) == term);
+        return has || (termAtLoss[server] >= term && lastAtLoss[server] >= index);
+    }
+
+    private long holders(long index, long term) {
+        long holders = 0;
+        for (int server = 0; server < observations.length; server++) {
+            holders |= hasEntry(server, index, term) ? 1L << server : 0;
+        }
+        return holders;
+    }
+
+    // ---- order
+
+    private void checkIndexOrder(RaftView view, MemberObservation observed, int server) {
+        boolean ordered = view.applied() <= view.processed()
+                && view.processed() <= view.commit()
+                && view.commit() <= view.lastIndex();
+        if (!ordered && !LogInvariants.isReplaying(view)) {
+            reporter.report(
+                    Invariant.S8,
+                    server,
+                    "applied ≤ processed ≤ commit ≤ last index",
+                    view.applied() + ", " + view.processed() + ", " + view.commit() + ", " + view.lastIndex());
+        }
+        checkSnapshotIndex(view, observed, server);
+    }
+
+    /** A snapshot that was received stands for the whole log; one that was taken stands for what is applied. */
+    private void checkSnapshotIndex(RaftView view, MemberObservation observed, int server) {
+        boolean applied = view.snapshotIndex() <= view.applied();
+        boolean received = view.snapshotIndex() > observed.snapshot && view.snapshotIndex() == view.lastIndex();
+        observed.restoring = !applied && (observed.restoring || (received && view.role() != Role.LEADER));
+        observed.lostSnapshotIndex = view.lastIndex() == 0 ? view.snapshotIndex() : observed.lostSnapshotIndex;
+        if ((!applied && !observed.restoring) || view.snapshotIndex() > view.lastIndex()) {
+            waivers.setSnapshotLost(view.snapshotIndex() == observed.lostSnapshotIndex);
+            reporter.report(
+                    Invariant.S8,
+                    server,
+                    "a snapshot of what is applied",
+                    "snapshot " + view.snapshotIndex() + ", applied " + view.applied());
+            waivers.setSnapshotLost(false);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package wavetank.sim.check.raft;
+
+import java.util.List;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.sim.check.Invariant;
+
+/** What the logs of a group hold and have committed, and whether they agree (S2, S4, S5). */
+final class LogInvariants {
+    /** As much of an entry as a report shows. */
+    private static final int MAX_TEXT = 160;
+
+    private final GroupViolationReporter reporter;
+    private final LogHistory history = new LogHistory();
+    private long highestCommitted;
+
+    LogInvariants(GroupViolationReporter reporter) {
+        this.reporter = reporter;
+    }
+
+    /** Whether anything has ever been committed. */
+    boolean hasCommitted() {
+        return highestCommitted > 0;
+    }
+
+    /** Nobody will ask below {@code index} any more. */
+    void pruneBelow(long index) {
+        history.pruneBelow(index);
+    }
+
+    // ---- stored
+
+    /** Looks at what is new at the end of the log; after a truncation, at all that is not committed. */
+    void checkStored(RaftView view, MemberObservation observed) {
+        boolean onlyAppended =
+                observed.matchedIndex <= view.lastIndex() && view.termAt(observed.matchedIndex) == observed.matchedTerm;
+        long from = onlyAppended ? observed.matchedIndex : Math.min(observed.comparedCommit, view.commit());
+        for (long index = Math.max(from + 1, view.firstIndex()); index <= view.lastIndex(); index++) {
+            checkLogMatching(view, index);
+        }
+        observed.matchedIndex = view.lastIndex();
+        observed.matchedTerm = view.lastTerm();
+    }
+
+    private void checkLogMatching(RaftView view, long index) {
+        if (index < history.first()) {
+            return;
+        }
+        LogHistory.Slot slot = history.getOrCreate(index);
+        LogHistory.ObservedEntry known = slot.findByTerm(view.termAt(index));
+        if (known == null) {
+            slot.add(view, index);
+        } else if (!known.matches(view, index)) {
+            reporter.report(
+                    Invariant.S2,
+                    List.of(known.holder, view.self()),
+                    "entry " + index + " of term " + known.term + " is " + describe(known.prevTerm, known.entries),
+                    describe(LogHistory.prevTermOf(view, index), view.entriesAt(index)));
+        }
+    }
+
+    private static String describe(long prevTerm, EntryBatch entries) {
+        String full = entries.toString();
+        String abbreviated = full.length() <= MAX_TEXT ? full : full.substring(0, MAX_TEXT) + "…";
+        return (prevTerm == LogHistory.UNKNOWN ? "" : "after term " + prevTerm + " ") + abbreviated;
+    }
+
+    // ---- leaders
+
+    /** By log matching, which is held at every entry, a leader that has the last committed entry has all before it. */
+    boolean isComplete(RaftView leader) {
+        return hasCommitted(leader, lastRequiredIndex(leader));
+    }
+
+    private long lastRequiredIndex(RaftView leader) {
+        long last = highestCommitted;
+        while (last >= history.first() && !isRequiredOfLeader(leader.term(), last)) {
+            last--;
+        }
+        return last;
+    }
+
+    /** What a leader lacks that is not {@linkplain #isComplete complete} is reported once; its log is what counts from there on. */
+    void reportMissing(RaftView view, int server) {
+        long last = lastRequiredIndex(view);
+        long lost = 0;
+        long first = last;
+        for (long index = last; index >= history.first() && !hasCommitted(view, index); index--) {
+            first = index;
+            lost++;
+        }
+        LogHistory.Slot slot = history.getOrCreate(first);
+        long expected = slot.committed == null ? 0 : slot.committed.term;
+        highestCommitted = first - 1;
+        reporter.report(
+                Invariant.S4,
+                server,
+                "entry " + first + " of term " + expected + ", committed in term " + slot.committedIn
+                        + ", in the log of the leader of term " + view.term(),
+                describeMissing(view, first) + (lost == 1 ? "" : ", and so on to " + last + " (" + lost + " entries)"));
+    }
+
+    private static String describeMissing(RaftView view, long index) {
+        long term = view.termAt(index);
+        return term == 0 ? "its log ends at " + view.lastIndex() : "it has one of term " + term;
+    }
+
+    private boolean isRequiredOfLeader(long term, long index) {
+        LogHistory.Slot slot = history.find(index);
+        return slot != null && slot.committed != null && slot.committedIn < term;
+    }
+
+    private boolean hasCommitted(RaftView view, long index) {
+        LogHistory.Slot slot = history.find(index);
+        LogHistory.ObservedEntry expected = slot == null ? null : slot.committed;
+        return expected == null || index <= view.snapshotIndex() || expected.term == view.termAt(index);
+    }
+
+    // ---- committed
+
+    /** What is committed stays so, unless the replica is reset or goes back to its snapshot to replay from there. */
+    void checkCommitMonotonic(RaftView view, MemberObservation observed, int server) {
+        if (view.commit() < observed.commit) {
+            if (view.lastIndex() != 0 && !isReplaying(view)) {
+                reporter.report(
+                        Invariant.S5, server, "a commit of at least " + observed.commit, "commit " + view.commit());
+            }
+            observed.comparedCommit = Math.min(observed.comparedCommit, view.commit());
+        }
+    }
+
+    /** Whether it goes back to its snapshot, to apply what follows again. */
+    static boolean isReplaying(RaftView view) {
+        return view.isPaused() && view.commit() == view.snapshotIndex();
+    }
+
+    void checkCommitted(RaftView view, MemberObservation observed, int server) {
+        long from = Math.max(Math.max(observed.comparedCommit, view.snapshotIndex()) + 1, view.firstIndex());
+        for (long index = Math.max(from, history.first()); index <= view.commit(); index++) {
+            checkCommittedEntry(view, server, index);
+        }
+        observed.comparedCommit = view.commit();
+        highestCommitted = Math.max(highestCommitted, view.commit());
+    }
+
+    private void checkCommittedEntry(RaftView view, int server, long index) {
+        LogHistory.Slot slot = history.getOrCreate(index);
+        LogHistory.ObservedEntry before = slot.committed;
+        if (before == null || !before.matches(view, index)) {
+            LogHistory.ObservedEntry own = slot.findByTerm(view.termAt(index));
+            slot.committed = own == null || !own.matches(view, index) ? slot.add(view, index) : own;
+            slot.committedIn = view.term();
+        }
+        if (before != null && before != slot.committed) {
+            reporter.report(
+                    Invariant.S5,
+                    List.of(before.holder, server),
+                    "entry " + index + " of term " + before.term + " is "
+                            + describe(LogHistory.UNKNOWN, before.entries),
+                    "term " + view.termAt(index) + ": " + describe(LogHistory.UNKNOWN, view.entriesAt(index)));
+        }
+    }
+}

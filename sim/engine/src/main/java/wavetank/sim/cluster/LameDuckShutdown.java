@@ -1,0 +1,70 @@
+package wavetank.sim.cluster;
+
+import java.util.List;
+import wavetank.core.kernel.Micros;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.server.JetStreamServer;
+import wavetank.sim.cluster.client.SimClient;
+
+/**
+ * Lame-duck mode of a server, after it has handed over what it led (NATS {@code lameDuckMode}): JetStream ends, clients have a grace period, are closed one by one, and
+ * the process ends.
+ */
+final class LameDuckShutdown {
+    /** NATS: not slower, so that ten clients do not take two minutes. */
+    private static final long MAX_CLOSE_INTERVAL = Micros.SECOND;
+
+    private final SimCluster cluster;
+    private final SimServer host;
+    private final JetStreamServer server;
+    private final Runnable endProcess;
+    private final int incarnation;
+
+    /** {@code endProcess}: ends the process. */
+    LameDuckShutdown(SimCluster cluster, SimServer host, JetStreamServer server, Runnable endProcess) {
+        this.cluster = cluster;
+        this.host = host;
+        this.server = server;
+        this.endProcess = endProcess;
+        this.incarnation = host.incarnation();
+    }
+
+    /** Does it, in so many µs, unless the process has ended by then. */
+    private void after(long delay, Runnable action) {
+        cluster.loop().at(cluster.now() + delay, () -> {
+            if (host.isRunning() && host.incarnation() == incarnation) {
+                cluster.whenAwake(host, action);
+            }
+        });
+    }
+
+    /** Begins, once what was handed over has had its time. */
+    void start(long delay) {
+        after(delay, () -> {
+            server.stopJetStream();
+            List<SimClient> clients = cluster.clientsOf(host);
+            if (clients.isEmpty()) {
+                endProcess.run();
+                return;
+            }
+            ClusterSpec.Options options = host.spec().options();
+            long closingNanos = options.lameDuckNanos() - options.lameDuckGraceNanos();
+            long interval = Math.min(closingNanos / Micros.NANOS_PER_MICRO / clients.size(), MAX_CLOSE_INTERVAL);
+            after(
+                    options.lameDuckGraceNanos() / Micros.NANOS_PER_MICRO,
+                    () -> closeClients(clients, 0, Math.max(interval, 1)));
+        });
+    }
+
+    private void closeClients(List<SimClient> clients, int next, long interval) {
+        if (clients.get(next).isConnected()) {
+            cluster.dropClient(clients.get(next), "Server Shutdown");
+        }
+        if (next == clients.size() - 1) {
+            endProcess.run();
+            return;
+        }
+        long randomDelay = cluster.random().below(interval, RandomStream.TICKER, host.index(), cluster.now(), next);
+        after(Math.max(randomDelay, interval / 2), () -> closeClients(clients, next + 1, interval));
+    }
+}

@@ -1,0 +1,405 @@
+package wavetank.sim.cluster.client;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.Outbox;
+import wavetank.core.api.subject.SubjectTree;
+import wavetank.core.kernel.RandomStream;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+
+/**
+ * One server's knowledge of who listens to what: its own clients, and which other servers have somebody (NATS {@code sublist.go}, {@code route.go}
+ * {@code RS+}). Others learn of a subscription when word of it has come over their connection; a server that is cut off hears nothing.
+ */
+public final class InterestTable {
+    /** What a server asks others for: once for all its clients with the same wish. */
+    private record Interest(String account, String subject, String queue) {}
+
+    /** Another server's interest, as told over one connection. */
+    private record RemoteInterest(int server, int connection, Interest interest) {}
+
+    /** Who is under a subject: either a subscription here or another server. */
+    private record Subscriber(@Nullable ClientSubscription local, @Nullable RemoteInterest remote) {
+        String queue() {
+            if (local != null) {
+                return local.queue();
+            }
+            return remote == null ? "" : remote.interest().queue();
+        }
+
+        String subject() {
+            if (local != null) {
+                return local.subject();
+            }
+            return remote == null ? "" : remote.interest().subject();
+        }
+    }
+
+    private final SimCluster cluster;
+    private final int self;
+    private final SortedMap<String, SubjectTree<Subscriber>> accounts = new TreeMap<>();
+
+    /** By wish: how many here have it. */
+    private final Map<Interest, Integer> localCounts = new LinkedHashMap<>();
+
+    private final Map<ClientSubscription, Subscriber> locals = new LinkedHashMap<>();
+    private final Map<RemoteInterest, Subscriber> remotes = new LinkedHashMap<>();
+
+    /** By what they want to know of. */
+    private final Map<Outbox.Interest, List<Runnable>> watchers = new LinkedHashMap<>();
+
+    private long choiceCount;
+
+    public InterestTable(SimCluster cluster, int self) {
+        this.cluster = cluster;
+        this.self = self;
+    }
+
+    private SubjectTree<Subscriber> tree(String account) {
+        return accounts.computeIfAbsent(account, name -> new SubjectTree<>());
+    }
+
+    // ---- who listens here
+
+    void subscribe(ClientSubscription subscription) {
+        Interest interest = interestOf(subscription);
+        Subscriber subscriber = new Subscriber(subscription, null);
+        locals.put(subscription, subscriber);
+        tree(interest.account()).add(interest.subject(), subscriber);
+        if (localCounts.merge(interest, 1, Integer::sum) == 1) {
+            propagate(interest, true);
+        }
+        notifyWatchers(interest);
+    }
+
+    void unsubscribe(ClientSubscription subscription) {
+        Subscriber subscriber = locals.remove(subscription);
+        if (subscriber == null) {
+            return;
+        }
+        Interest interest = interestOf(subscription);
+        tree(interest.account()).remove(interest.subject(), subscriber);
+        if (localCounts.merge(interest, -1, Integer::sum) == 0) {
+            localCounts.remove(interest);
+            propagate(interest, false);
+        }
+        notifyWatchers(interest);
+    }
+
+    private static Interest interestOf(ClientSubscription subscription) {
+        return new Interest(subscription.client().identity().account(), subscription.subject(), subscription.queue());
+    }
+
+    private void propagate(Interest interest, boolean subscribed) {
+        for (SimServer other : cluster.servers()) {
+            if (other.index() != self) {
+                propagate(other.index(), interest, subscribed);
+            }
+        }
+    }
+
+    private void propagate(int other, Interest interest, boolean subscribed) {
+        int connection = cluster.connection(self, other);
+        cluster.serverTransport()
+                .sendInterestUpdate(
+                        self,
+                        other,
+                        table -> table.onRemoteInterest(new RemoteInterest(self, connection, interest), subscribed));
+    }
+
+    // ---- who listens elsewhere
+
+    /** A connection to that server has come up: it is told everything. */
+    public void onRouteConnected(int other) {
+        List<RemoteInterest> stale = remotes.keySet().stream()
+                .filter(remote -> remote.server() == other)
+                .toList();
+        stale.forEach(remote -> onRemoteInterest(remote, false));
+        localCounts.keySet().forEach(interest -> propagate(other, interest, true));
+        onRouteChange();
+    }
+
+    private void onRemoteInterest(RemoteInterest remote, boolean subscribed) {
+        SubjectTree<Subscriber> tree = tree(remote.interest().account());
+        String subject = remote.interest().subject();
+        if (subscribed) {
+            Subscriber subscriber = new Subscriber(null, remote);
+            if (remotes.putIfAbsent(remote, subscriber) == null) {
+                tree.add(subject, subscriber);
+            }
+        } else {
+            Subscriber subscriber = remotes.remove(remote);
+            if (subscriber != null) {
+                tree.remove(subject, subscriber);
+            }
+        }
+        notifyWatchers(remote.interest());
+    }
+
+    // ---- who wants to know of listeners
+
+    private void notifyWatchers(Interest interest) {
+        if (!watchers.isEmpty()) {
+            notifyWatchers(new Outbox.Interest(interest.account(), interest.subject(), interest.queue()));
+        }
+    }
+
+    /** Somebody has begun to listen there, or has ceased to. */
+    public void notifyWatchers(Outbox.Interest interest) {
+        watchers.getOrDefault(interest, List.of()).forEach(Runnable::run);
+    }
+
+    public boolean isWatched(Outbox.Interest interest) {
+        return watchers.containsKey(interest);
+    }
+
+    /** A connection to another server has come up or is gone, and with it who listens there. */
+    public void onRouteChange() {
+        watchers.values().forEach(callbacks -> callbacks.forEach(Runnable::run));
+    }
+
+    public void watch(Outbox.Interest interest, Runnable callback) {
+        watchers.computeIfAbsent(interest, key -> new ArrayList<>()).add(callback);
+    }
+
+    public void unwatch(Outbox.Interest interest, Runnable callback) {
+        List<Runnable> callbacks = watchers.get(interest);
+        if (callbacks != null && callbacks.remove(callback) && callbacks.isEmpty()) {
+            watchers.remove(interest);
+        }
+    }
+
+    /** Whether somebody has subscribed to exactly that (NATS {@code registerNotification}). */
+    public boolean hasExactInterest(Outbox.Interest interest) {
+        boolean[] found = {false};
+        tree(interest.account())
+                .match(
+                        interest.subject(),
+                        subscriber -> found[0] |= subscriber.subject().equals(interest.subject())
+                                && subscriber.queue().equals(interest.queue())
+                                && isReachable(subscriber));
+        return found[0];
+    }
+
+    /** The process is gone, and all that it knew. */
+    public void clear() {
+        watchers.clear();
+        accounts.clear();
+        localCounts.clear();
+        locals.clear();
+        remotes.clear();
+    }
+
+    // ---- messages
+
+    /** Whether a message on that subject would reach somebody. */
+    public boolean hasInterest(String account, String subject) {
+        boolean[] found = {false};
+        tree(account).match(subject, subscriber -> found[0] |= isReachable(subscriber));
+        return found[0];
+    }
+
+    private boolean isReachable(Subscriber subscriber) {
+        RemoteInterest remote = subscriber.remote();
+        return remote == null || cluster.isConnectionOpen(self, remote.server(), remote.connection());
+    }
+
+    /**
+     * A message begins its way here.
+     *
+     * @param from the client that sent it, or null for the server's own
+     * @return whether anybody gets it
+     */
+    public boolean publish(@Nullable ProtocolClient from, String account, RoutedMessage message) {
+        if (cluster.crashPoints().isCrashing(self)) {
+            return true;
+        }
+        RemoteTargets targets = new RemoteTargets();
+        boolean found = false;
+        for (Subscriber subscriber : selectSubscribers(from, account, message.target())) {
+            found |= deliverOrCollect(subscriber, from, message, targets);
+        }
+        for (long remaining = targets.servers; remaining != 0; remaining &= remaining - 1) {
+            int server = Long.numberOfTrailingZeros(remaining);
+            List<String> queues = targets.queues.getOrDefault(server, List.of());
+            cluster.serverTransport()
+                    .sendToInterestTable(
+                            self, server, message.size(), table -> table.onRoutedMessage(account, message, queues));
+        }
+        return found;
+    }
+
+    /** All who listen for themselves, and one of each group. */
+    private List<Subscriber> selectSubscribers(@Nullable ProtocolClient from, String account, String subject) {
+        Matches matches = new Matches();
+        tree(account).match(subject, subscriber -> {
+            if (isReachable(subscriber)) {
+                matches.add(subscriber);
+            }
+        });
+        for (List<Subscriber> group : matches.queueGroups.values()) {
+            Subscriber selected = pickQueueMember(group, from);
+            if (selected != null) {
+                matches.selected.add(selected);
+            }
+        }
+        return matches.selected;
+    }
+
+    /**
+     * Whom a message reaches.
+     *
+     * @param local subscriptions at this server, those of the sender included
+     * @param remote other servers, and the groups of theirs that get it
+     */
+    record Recipients(List<ClientSubscription> local, SortedMap<Integer, List<String>> remote) {}
+
+    /** Whom {@link #publish} would give it to. */
+    Recipients recipients(@Nullable ProtocolClient from, String account, String subject) {
+        Recipients recipients = new Recipients(new ArrayList<>(), new TreeMap<>());
+        for (Subscriber subscriber : selectSubscribers(from, account, subject)) {
+            ClientSubscription local = subscriber.local();
+            RemoteInterest remote = subscriber.remote();
+            if (local != null) {
+                recipients.local().add(local);
+            } else if (remote != null) {
+                recipients
+                        .remote()
+                        .computeIfAbsent(remote.server(), server -> new ArrayList<>())
+                        .add(remote.interest().queue());
+            }
+        }
+        return recipients;
+    }
+
+    /** Those who listen to a subject. */
+    private static final class Matches {
+        final List<Subscriber> selected = new ArrayList<>(2);
+
+        /** By subject and queue: one of each gets it. */
+        Map<String, List<Subscriber>> queueGroups = Map.of();
+
+        void add(Subscriber subscriber) {
+            if (subscriber.queue().isEmpty()) {
+                selected.add(subscriber);
+                return;
+            }
+            if (queueGroups.isEmpty()) {
+                queueGroups = new LinkedHashMap<>();
+            }
+            queueGroups
+                    .computeIfAbsent(subscriber.subject() + " " + subscriber.queue(), key -> new ArrayList<>())
+                    .add(subscriber);
+        }
+    }
+
+    /** Other servers that get a message, a bit each, and for which groups of theirs. */
+    private static final class RemoteTargets {
+        long servers;
+        Map<Integer, List<String>> queues = Map.of();
+
+        void add(RemoteInterest remote) {
+            servers |= 1L << remote.server();
+            String queue = remote.interest().queue();
+            if (!queue.isEmpty()) {
+                if (queues.isEmpty()) {
+                    queues = new TreeMap<>();
+                }
+                queues.computeIfAbsent(remote.server(), key -> new ArrayList<>())
+                        .add(queue);
+            }
+        }
+    }
+
+    /** Whether the listener takes it: its own sender may not want to hear it. */
+    private static boolean deliverOrCollect(
+            Subscriber subscriber, @Nullable ProtocolClient from, RoutedMessage message, RemoteTargets targets) {
+        ClientSubscription local = subscriber.local();
+        RemoteInterest remote = subscriber.remote();
+        if (remote != null) {
+            targets.add(remote);
+            return true;
+        }
+        if (local == null || isSuppressedEcho(local, from)) {
+            return false;
+        }
+        local.client().deliver(local, message);
+        return true;
+    }
+
+    static boolean isSuppressedEcho(ClientSubscription local, @Nullable ProtocolClient from) {
+        return local.client() == from && !from.isEchoEnabled();
+    }
+
+    /** From a random member on, the first one in this cluster; else the first one met (NATS {@code processMsgResults}). */
+    private @Nullable Subscriber pickQueueMember(List<Subscriber> group, @Nullable ProtocolClient from) {
+        int start = group.size() == 1
+                ? 0
+                : (int) cluster.random().below(group.size(), RandomStream.QUEUE, self, choiceCount++, 0);
+        Subscriber otherClusterMember = null;
+        for (int i = 0; i < group.size(); i++) {
+            Subscriber member = group.get((start + i) % group.size());
+            ClientSubscription local = member.local();
+            RemoteInterest remote = member.remote();
+            if (local != null && !isSuppressedEcho(local, from) || remote != null && isInSameCluster(remote)) {
+                return member;
+            }
+            if (remote != null && otherClusterMember == null) {
+                otherClusterMember = member;
+            }
+        }
+        return otherClusterMember;
+    }
+
+    private boolean isInSameCluster(RemoteInterest remote) {
+        return cluster.servers()
+                .get(remote.server())
+                .cluster()
+                .equals(cluster.servers().get(self).cluster());
+    }
+
+    /** A message comes from another server. */
+    private void onRoutedMessage(String account, RoutedMessage message, List<String> queues) {
+        for (Subscriber subscriber : selectLocalSubscribers(account, message.target(), queues)) {
+            ClientSubscription local = subscriber.local();
+            if (local != null) {
+                local.client().deliver(local, message);
+            }
+        }
+    }
+
+    /** Whom it reaches here. */
+    List<ClientSubscription> localRecipients(String account, String subject, List<String> queues) {
+        List<ClientSubscription> reached = new ArrayList<>();
+        for (Subscriber subscriber : selectLocalSubscribers(account, subject, queues)) {
+            ClientSubscription local = subscriber.local();
+            if (local != null) {
+                reached.add(local);
+            }
+        }
+        return reached;
+    }
+
+    /** All who listen here, and one member of each of these groups. */
+    private List<Subscriber> selectLocalSubscribers(String account, String subject, List<String> queues) {
+        Matches matches = new Matches();
+        tree(account).match(subject, subscriber -> {
+            if (subscriber.local() != null) {
+                matches.add(subscriber);
+            }
+        });
+        for (List<Subscriber> group : matches.queueGroups.values()) {
+            Subscriber selected = queues.contains(group.get(0).queue()) ? pickQueueMember(group, null) : null;
+            if (selected != null) {
+                matches.selected.add(selected);
+            }
+        }
+        return matches.selected;
+    }
+}

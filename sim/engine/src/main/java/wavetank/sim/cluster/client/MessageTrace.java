@@ -1,0 +1,115 @@
+package wavetank.sim.cluster.client;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import wavetank.core.server.JetStreamServer;
+import wavetank.core.stream.PublishTrace;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.json.MessageTraceEvent;
+
+/** What one server notes of a message. It is told when the message has gone on, and the stream that is led there has decided (NATS {@code msgTrace}). */
+final class MessageTrace implements PublishTrace {
+    // Kinds of connections, by NATS's numbers.
+    private static final int CLIENT = 0;
+    private static final int ROUTE = 1;
+    private static final int GATEWAY = 2;
+
+    private static final String NO_ECHO = "Not delivered because of no echo";
+
+    private final SimCluster cluster;
+    private final SimServer server;
+    private final TracedMessage traced;
+    private final String hop;
+    private final List<MessageTraceEvent.Step> steps = new ArrayList<>();
+    private int hops;
+
+    /** What is still to be waited for: the server itself, and a stream. */
+    private int pendingSteps = 1;
+
+    private MessageTrace(
+            SimCluster cluster, int server, TracedMessage traced, MessageTraceEvent.Peer from, String hop) {
+        this.cluster = cluster;
+        this.server = cluster.servers().get(server);
+        this.traced = traced;
+        this.hop = hop;
+        steps.add(new MessageTraceEvent.Ingress(now(), from, traced.account(), traced.subject()));
+    }
+
+    /** Begins at the server of the message's client. */
+    static MessageTrace fromClient(SimCluster cluster, SimClient client, TracedMessage traced) {
+        return new MessageTrace(cluster, client.server(), traced, peer(client), "");
+    }
+
+    static MessageTrace fromServer(SimCluster cluster, int from, int server, TracedMessage traced) {
+        return new MessageTrace(cluster, server, traced, peer(cluster, server, from), traced.hop());
+    }
+
+    private static MessageTraceEvent.Peer peer(SimClient client) {
+        return new MessageTraceEvent.Peer(CLIENT, client.id(), client.library().name());
+    }
+
+    private static MessageTraceEvent.Peer peer(SimCluster cluster, int server, int other) {
+        SimServer otherServer = cluster.servers().get(other);
+        boolean sameCluster =
+                otherServer.cluster().equals(cluster.servers().get(server).cluster());
+        return new MessageTraceEvent.Peer(sameCluster ? ROUTE : GATEWAY, other + 1, otherServer.name());
+    }
+
+    private Instant now() {
+        return server.clock().at(cluster.now());
+    }
+
+    TracedMessage message() {
+        return traced;
+    }
+
+    int server() {
+        return server.index();
+    }
+
+    @Override
+    public boolean isTraceOnly() {
+        return traced.isTraceOnly();
+    }
+
+    /** {@code suppressedEcho}: it does not, for the message is its own. */
+    void recordClientEgress(ClientSubscription to, boolean suppressedEcho) {
+        String error = suppressedEcho ? NO_ECHO : "";
+        MessageTraceEvent.Peer peer = peer(to.client().identity());
+        steps.add(new MessageTraceEvent.Egress(now(), peer, "", to.subject(), to.queue(), error));
+    }
+
+    /** Gives the message as the other server gets it. */
+    TracedMessage recordServerEgress(int other) {
+        String next = (hop.isEmpty() ? "" : hop + ".") + ++hops;
+        steps.add(new MessageTraceEvent.Egress(now(), peer(cluster, server.index(), other), next, "", "", ""));
+        return traced.withHop(next);
+    }
+
+    void recordServiceImport(String service) {
+        steps.add(new MessageTraceEvent.Import(now(), SubjectRouter.SYSTEM_ACCOUNT, traced.subject(), service));
+    }
+
+    void awaitStream() {
+        pendingSteps++;
+    }
+
+    @Override
+    public void onResult(String stream, String subject, boolean stored, String error) {
+        steps.add(1, new MessageTraceEvent.Stored(now(), stream, subject, stored, error));
+        completeStep();
+    }
+
+    void completeStep() {
+        JetStreamServer process = server.serverOrNull();
+        if (--pendingSteps == 0 && process != null) {
+            RoutedMessage message = traced.message();
+            int size = message.headerBlock().length + message.body().length;
+            MessageTraceEvent report =
+                    new MessageTraceEvent(process.nextServerInfo(), traced.headers(), size, hops, steps);
+            cluster.publish(server.index(), traced.account(), traced.destination(), report.toPayload());
+        }
+    }
+}

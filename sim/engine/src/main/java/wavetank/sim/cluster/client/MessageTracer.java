@@ -1,0 +1,184 @@
+package wavetank.sim.cluster.client;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.Payload;
+import wavetank.core.server.JetStreamServer;
+import wavetank.core.stream.PublishRequest;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+
+/**
+ * Messages whose way is followed: each server that one comes through tells where it came from and where it went (NATS {@code msgtrace.go}). They reach
+ * whom they would reach otherwise, but come to another cluster over the one connection that there is.
+ */
+final class MessageTracer {
+    private final SimCluster cluster;
+    private final SubjectRouter router;
+
+    MessageTracer(SimCluster cluster, SubjectRouter router) {
+        this.cluster = cluster;
+        this.router = router;
+    }
+
+    /** Such a message has reached the server of its client. Whether anybody gets it, or nobody shall. */
+    boolean route(SimClient client, @Nullable ProtocolClient connection, TracedMessage traced) {
+        if (!traced.isTraceable()) {
+            return traced.isTraceOnly() || routeUntraced(client, connection, traced.untraced());
+        }
+        MessageTrace trace = MessageTrace.fromClient(cluster, client, traced);
+        boolean routed = !SubjectRouter.hasEmptyToken(traced.subject()) && routeFromOrigin(client, connection, trace);
+        trace.completeStep();
+        return routed;
+    }
+
+    /** The ordinary way. */
+    private boolean routeUntraced(SimClient client, @Nullable ProtocolClient connection, TracedMessage untraced) {
+        boolean routed =
+                cluster.interestTable(client.server()).publish(connection, untraced.account(), untraced.message());
+        return routeToHandler(client, untraced) || routed;
+    }
+
+    private boolean routeToHandler(SimClient client, TracedMessage message) {
+        Payload payload = Payload.of(message.message().body());
+        return router.routeToHandler(client, message.subject(), message.headers(), payload, message.reply());
+    }
+
+    private boolean routeFromOrigin(SimClient client, @Nullable ProtocolClient connection, MessageTrace trace) {
+        TracedMessage traced = trace.message();
+        InterestTable.Recipients recipients =
+                cluster.interestTable(trace.server()).recipients(connection, traced.account(), traced.subject());
+        SortedMap<Integer, List<String>> remote = recipients.remote();
+        for (SimServer server : router.allReachable(trace.server(), process -> hasStreamInterest(process, traced))) {
+            if (server.index() != trace.server()) {
+                remote.putIfAbsent(server.index(), List.of());
+            }
+        }
+        boolean routed = deliverToClients(trace, connection, recipients.local());
+        routed |= deliverToStream(trace);
+        routed |= !remote.isEmpty();
+        forward(trace, remote);
+        return routeToService(trace, client) || routed;
+    }
+
+    private static boolean hasStreamInterest(JetStreamServer process, TracedMessage traced) {
+        return process.hasInterest(traced.account(), traced.subject());
+    }
+
+    // ---- at one server
+
+    private static boolean deliverToClients(
+            MessageTrace trace, @Nullable ProtocolClient from, List<ClientSubscription> subscriptions) {
+        boolean routed = false;
+        for (ClientSubscription subscription : subscriptions) {
+            boolean suppressedEcho = InterestTable.isSuppressedEcho(subscription, from);
+            trace.recordClientEgress(subscription, suppressedEcho);
+            if (!suppressedEcho && !trace.isTraceOnly()) {
+                subscription.client().deliver(subscription, trace.message().message());
+            }
+            routed |= !suppressedEcho;
+        }
+        return routed;
+    }
+
+    /** Whether a stream that is led there takes it. */
+    private boolean deliverToStream(MessageTrace trace) {
+        TracedMessage traced = trace.message();
+        JetStreamServer process = cluster.servers().get(trace.server()).serverOrNull();
+        boolean hasStream = process != null && hasStreamInterest(process, traced);
+        if (hasStream) {
+            trace.awaitStream();
+            PublishRequest publish = traced.toPublish(trace);
+            cluster.serverTransport()
+                    .sendToServer(
+                            trace.server(),
+                            trace.server(),
+                            publish.size(),
+                            s -> s.onPublish(traced.account(), traced.subject(), publish));
+        }
+        return hasStream;
+    }
+
+    // ---- to other servers
+
+    /** To servers of the same cluster, then to other clusters. {@code targets}: who shall get it, and for which groups there. */
+    private void forward(MessageTrace trace, SortedMap<Integer, List<String>> targets) {
+        JetStreamServer process = cluster.servers().get(trace.server()).serverOrNull();
+        if (targets.isEmpty() || process == null) {
+            return;
+        }
+        targets.forEach((server, queues) -> {
+            if (clusterOf(server).equals(clusterOf(trace.server()))) {
+                send(trace, trace.server(), server, trace.recordServerEgress(server), queues, List.of());
+            }
+        });
+        for (int gateway : process.gateways()) {
+            SortedMap<Integer, List<String>> clusterTargets = new TreeMap<>(targets);
+            clusterTargets.keySet().removeIf(server -> !clusterOf(server).equals(clusterOf(gateway)));
+            if (!clusterTargets.isEmpty()) {
+                forwardThroughGateway(trace, gateway, clusterTargets);
+            }
+        }
+    }
+
+    /**
+     * To another cluster: the one server there that was dialled gets it and gives it to the others, by what is told. In the simulation these have links of their own, on which
+     * it cannot overtake the word of who waits for an answer.
+     */
+    private void forwardThroughGateway(MessageTrace trace, int gateway, SortedMap<Integer, List<String>> targets) {
+        TracedMessage next = trace.recordServerEgress(gateway);
+        List<String> queues = targets.remove(gateway);
+        send(trace, trace.server(), gateway, next, queues, List.copyOf(targets.keySet()));
+        int hops = 0;
+        for (Map.Entry<Integer, List<String>> other : targets.entrySet()) {
+            TracedMessage last = next.withHop(next.hop() + "." + ++hops);
+            send(trace, gateway, other.getKey(), last, other.getValue(), List.of());
+        }
+    }
+
+    private String clusterOf(int server) {
+        return cluster.servers().get(server).cluster();
+    }
+
+    /** {@code from}: who gives it to that server; {@code queues}: null when nobody listens there; {@code nextHops}: to whom it goes from there. */
+    private void send(
+            MessageTrace trace,
+            int from,
+            int to,
+            TracedMessage next,
+            @Nullable List<String> queues,
+            List<Integer> nextHops) {
+        cluster.serverTransport()
+                .sendToInterestTable(trace.server(), to, next.message().size(), table -> {
+                    MessageTrace remoteTrace = MessageTrace.fromServer(cluster, from, to, next);
+                    if (queues != null) {
+                        deliverToClients(
+                                remoteTrace, null, table.localRecipients(next.account(), next.subject(), queues));
+                        deliverToStream(remoteTrace);
+                    }
+                    nextHops.forEach(remoteTrace::recordServerEgress);
+                    remoteTrace.completeStep();
+                });
+    }
+
+    // ---- to services
+
+    /**
+     * Whether a service takes it. Those of the system account get no message that is only traced; consumers and streams that are asked something answer nevertheless, and
+     * are not named.
+     */
+    private boolean routeToService(MessageTrace trace, SimClient client) {
+        TracedMessage traced = trace.message();
+        if (SubjectRouter.isOrdinarySubject(traced.subject())) {
+            return false;
+        }
+        String service = SubjectRouter.importedSubject(client, traced.subject());
+        if (!service.isEmpty()) {
+            trace.recordServiceImport(service);
+        }
+        return (service.isEmpty() || !trace.isTraceOnly()) && routeToHandler(client, traced);
+    }
+}

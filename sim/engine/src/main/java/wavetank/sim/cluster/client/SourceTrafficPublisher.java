@@ -1,0 +1,52 @@
+package wavetank.sim.cluster.client;
+
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.json.RequestWriter;
+
+/**
+ * What one server's mirrors, sources and those who feed them say goes through their account on real servers: whoever listens to all subjects there hears it. Here it goes
+ * from server to server, and clients are told besides; streams are not.
+ */
+public final class SourceTrafficPublisher {
+    private static final String CREATE_PREFIX = "$JS.API.CONSUMER.CREATE.";
+    private static final String REPLY_PREFIX = "$JSC.R.";
+    private static final Headers API_LEVEL_HEADER = Headers.of("Nats-Required-Api-Level", "4");
+
+    private final SimCluster cluster;
+    private final int server;
+
+    public SourceTrafficPublisher(SimCluster cluster, int server) {
+        this.cluster = cluster;
+        this.server = server;
+    }
+
+    public void publishConsumerCreate(String account, ApiRequest.ConsumerCreate request) {
+        String subject = CREATE_PREFIX + request.stream();
+        if (hasInterest(account, subject)) {
+            String deliverSubject = request.config().deliverSubject();
+            String reply = REPLY_PREFIX + deliverSubject.substring(deliverSubject.lastIndexOf('.') + 1);
+            publish(account, subject, subject, reply, API_LEVEL_HEADER, RequestWriter.sourceConsumerCreate(request));
+        }
+    }
+
+    public void publishDelivery(String account, String deliverSubject, Delivery d) {
+        if (hasInterest(account, deliverSubject)) {
+            String subject = d.isStatus() ? deliverSubject : d.subject();
+            publish(account, deliverSubject, subject, d.reply(), d.headers(), d.payload());
+        }
+    }
+
+    private boolean hasInterest(String account, String target) {
+        return cluster.interestTable(server).hasInterest(account, target);
+    }
+
+    private void publish(
+            String account, String target, String subject, String reply, Headers headers, Payload payload) {
+        cluster.interestTable(server)
+                .publish(null, account, RoutedMessage.of(target, subject, reply, headers, payload.toBytes()));
+    }
+}

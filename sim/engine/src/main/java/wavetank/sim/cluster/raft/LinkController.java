@@ -1,0 +1,103 @@
+package wavetank.sim.cluster.raft;
+
+import wavetank.core.kernel.Event;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.loop.WaitStage;
+import wavetank.sim.net.Impairment;
+import wavetank.sim.net.Latency;
+import wavetank.sim.net.Link;
+import wavetank.sim.net.LinkMatrix;
+
+/** What becomes of the links between servers. Groups at rest with a member at both ends go on before one changes. */
+public final class LinkController {
+    private final MultiRaftRuntime runtime;
+    private final LinkMatrix links;
+    private final ImpairedLinkSender impairedSender;
+
+    /** How many links have something wrong. */
+    private int impairments;
+
+    LinkController(MultiRaftRuntime runtime, LinkMatrix links, ImpairedLinkSender impairedSender) {
+        this.runtime = runtime;
+        this.links = links;
+        this.impairedSender = impairedSender;
+    }
+
+    /** Whether something is wrong with any link, cuts and latencies apart. */
+    boolean isImpaired() {
+        return impairments > 0;
+    }
+
+    /** Opens or closes the connection between two servers, both ways. */
+    public void connect(int a, int b, boolean up) {
+        unquiesceGroupsOn(a, b);
+        if (!up || !links.isConnected(a, b)) {
+            discardQueued(links.link(a, b));
+            discardQueued(links.link(b, a));
+            for (int i = 0; i < runtime.allGroups().size(); i++) { // allocates nothing, compiled or not
+                runtime.allGroups().get(i).onReconnect(a, b);
+            }
+        }
+        links.connect(a, b, up);
+    }
+
+    /** Closes the connection as a process does that ends by itself: what it has written still arrives, what is on its way to it is lost. */
+    public void closeGracefully(int from, int to) {
+        discardQueued(links.link(to, from));
+        links.closeGracefully(from, to);
+    }
+
+    private void discardQueued(Link link) {
+        runtime.discard(link.takeStalled());
+        runtime.discard(link.takeRetransmitQueue());
+        if (!link.queue().isEmpty()) {
+            runtime.discard(link.queue().stream().map(Link.QueuedMessage::event).toList());
+        }
+    }
+
+    /** {@code dropsMessages}: what is sent is lost, and sent again when the link is healed; else it waits on the way. */
+    public void cut(int from, int to, boolean dropsMessages) {
+        unquiesceGroupsOn(from, to);
+        links.link(from, to).cut(runtime.now(), dropsMessages);
+    }
+
+    /** One fault less cuts the link; what waited on it goes on when it opens. */
+    public void heal(int from, int to) {
+        unquiesceGroupsOn(from, to);
+        Link link = links.link(from, to);
+        for (Event event : link.heal(runtime.now())) {
+            hold(link, event);
+        }
+    }
+
+    /** Something waits until that link opens. */
+    public void hold(Link link, Event event) {
+        long openAt = link.nextAttempt(runtime.now());
+        if (openAt == Micros.NEVER) {
+            link.stall(event);
+        } else {
+            runtime.loop().release(event, openAt, WaitStage.ON_LINK);
+        }
+    }
+
+    public void impair(int from, int to, Impairment impairment) {
+        unquiesceGroupsOn(from, to);
+        Link link = links.link(from, to);
+        boolean wasImpaired = !link.impairment().isNone();
+        boolean isImpaired = !impairment.isNone();
+        impairments += (isImpaired ? 1 : 0) - (wasImpaired ? 1 : 0);
+        if ((wasImpaired || isImpaired) && !link.impairment().equals(impairment)) {
+            link.impair(impairment);
+            impairedSender.onImpairmentChange(link);
+        }
+    }
+
+    public void setLatency(int from, int to, Latency latency) {
+        unquiesceGroupsOn(from, to);
+        links.link(from, to).setLatency(latency);
+    }
+
+    private void unquiesceGroupsOn(int a, int b) {
+        runtime.quiescence().unquiesceGroupsOn(1L << a | 1L << b);
+    }
+}

@@ -1,0 +1,486 @@
+package wavetank.sim.check;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.MINUTE;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import wavetank.core.kernel.RandomSource;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.raft.RaftTimings;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.storage.RaftStorage;
+import wavetank.core.raft.storage.UnsyncedWritePolicy;
+import wavetank.sim.check.raft.RaftChecker;
+import wavetank.sim.cluster.ClusterSpec;
+import wavetank.sim.cluster.RaftSimulation;
+import wavetank.sim.cluster.RaftSimulationGroup;
+import wavetank.sim.net.Latency;
+
+/**
+ * Plays a schedule on the product's engine under the product's checkers: faults for five virtual minutes at least, then all is healed and the
+ * group has to come to rest.
+ */
+final class FaultScheduleRunner {
+    private static final long MIN_FAULT_DURATION = 5 * MINUTE;
+    private static final int SNAPSHOT_EVERY = 40;
+
+    /** faults.md B1: ten failed rounds of election, and what the network takes. */
+    private static final long LEADER_TIMEOUT = 182 * SECOND;
+
+    /** faults.md B2, beyond B1. */
+    private static final long CATCHUP_TIMEOUT = 150 * SECOND;
+
+    /** So many elections in that time are a duel (faults.md L4); with fewer, something else keeps a member back. */
+    private static final int LIVELOCK_TERMS = 20;
+
+    /** After which nothing is under way that a killed server has said. */
+    private static final long MAX_MESSAGE_DELAY = 4 * SECOND;
+
+    /** What the tank calls its first group. */
+    private static final String GROUP = "G0";
+
+    static final String OWN_REMOVAL = "; waits for its own change that is in flight: peer ";
+
+    /** Its own, so that a seed means the same whatever the defaults become. */
+    private static final ClusterSpec.Disk DISK =
+            new ClusterSpec.Disk(Latency.fixed(30), Latency.lognormal(1_000, 8_000));
+
+    private static final Latency LAN = Latency.lognormal(250, 1_000);
+    private static final Latency DATAGRAMS = Latency.exponential(0, 150_000);
+    private static final Latency SLOW = Latency.uniform(300_000, 500_000);
+    private static final List<UnsyncedWritePolicy> UNSYNCED = List.of(UnsyncedWritePolicy.values());
+    private static final long MAX_UNEVEN_LATENCY = 2 * SECOND;
+
+    private final FaultSchedule schedule;
+    private final Set<Invariant> checked;
+    private final RaftChecker checker;
+    private final RaftSimulation simulation;
+    private final RaftSimulationGroup group;
+    private final RandomSource random;
+    private final List<Violation> violations = new ArrayList<>();
+    private final int servers;
+
+    /** Directed links that are cut, a bit each: from × servers + to. */
+    private final boolean[][] cut;
+
+    private final boolean[] appliesPaused;
+    private FaultSchedule.NetworkProfile network;
+    private double lossRate;
+    private boolean dataLost;
+    private long sent;
+
+    private FaultScheduleRunner(FaultSchedule schedule, Set<Invariant> checked) {
+        this.schedule = schedule;
+        this.network = schedule.network();
+        this.checked = checked;
+        this.servers = schedule.peers() + FaultSchedule.SPARE_SERVERS;
+        this.random = new RandomSource(schedule.seed());
+        this.cut = new boolean[servers][servers];
+        this.appliesPaused = new boolean[servers];
+        this.simulation = new RaftSimulation(new RaftSimulation.Spec(
+                schedule.seed(),
+                servers,
+                LAN,
+                DISK,
+                RaftTimings.PRODUCTION,
+                schedule.profile(),
+                schedule.profile().syncsEveryWrite() ? 0 : 2 * MINUTE,
+                SNAPSHOT_EVERY));
+        List<String> names =
+                IntStream.rangeClosed(1, servers).mapToObj(i -> "n" + i).toList();
+        this.checker = new RaftChecker(
+                new CheckerConfig(names, List.of(schedule.profile()), Set.of(), 1, () -> true, () -> false), this::add);
+        simulation.setObserver(checker);
+        simulation.setMessageFilter(
+                (now, message) -> lossRate > 0 && random.unit(RandomStream.CLIENT, 0, 0, sent++) < lossRate);
+        applyNetworkProfile();
+        if (network == FaultSchedule.NetworkProfile.DATAGRAMS) {
+            simulation.useDatagrams();
+        }
+        this.group = simulation.addGroup((1L << schedule.peers()) - 1);
+    }
+
+    /** What was violated in the first event that violated something. */
+    static List<Violation> run(FaultSchedule schedule) {
+        return run(schedule, EnumSet.allOf(Invariant.class));
+    }
+
+    /** The same, as if there were only those rules. */
+    static List<Violation> run(FaultSchedule schedule, Set<Invariant> checked) {
+        FaultScheduleRunner runner = new FaultScheduleRunner(schedule, checked);
+        runner.execute();
+        return runner.violations;
+    }
+
+    private void add(Violation violation) {
+        if (checked.contains(violation.invariant())) {
+            violations.add(violation);
+        }
+    }
+
+    private void applyNetworkProfile() {
+        for (int from = 0; from < servers; from++) {
+            for (int to = 0; to < servers; to++) {
+                simulation.setLatency(from, to, baseLatency(from, to));
+            }
+        }
+    }
+
+    private Latency baseLatency(int from, int to) {
+        return switch (network) {
+            case LAN -> LAN;
+            case SLOW -> SLOW;
+            case DATAGRAMS -> DATAGRAMS;
+            case UNEVEN -> Latency.fixed(1 + random.below(MAX_UNEVEN_LATENCY, RandomStream.LATENCY, from, to, 0));
+        };
+    }
+
+    private void execute() {
+        advance(5 * SECOND);
+        for (FaultSchedule.Step step : schedule.steps()) {
+            applyStep(step);
+            group.flush();
+            advance(step.millis() * MILLISECOND);
+            if (!violations.isEmpty()) {
+                return;
+            }
+        }
+        advance(MIN_FAULT_DURATION - simulation.now());
+        if (violations.isEmpty() && !dataLost) {
+            checkLiveness();
+        }
+    }
+
+    /** Lets time pass, until something is violated. */
+    private void advance(long micros) {
+        if (micros > 0) {
+            simulation.runUntil(micros, () -> !violations.isEmpty());
+        }
+    }
+
+    // ---- what happens
+
+    private void applyStep(FaultSchedule.Step step) {
+        int a = step.a() % servers;
+        int b = step.b() % servers;
+        switch (step.kind()) {
+            case KILL -> kill(a);
+            case KILL_LEADER -> {
+                if (hasLeader()) {
+                    kill(group.leader());
+                }
+            }
+            case RESTART -> {
+                kill(a);
+                start(a);
+            }
+            case START -> start(a);
+            case START_ALL -> startAll();
+            case PAUSE -> pause(a);
+            case RESUME -> resume(a);
+            case CUT -> cut(a, b);
+            case PARTITION -> partition(step.b());
+            case HEAL -> heal();
+            case SLOW -> slow(a, b, step.a());
+            case LOSE_MESSAGES -> lossRate = step.b() / 200.0;
+            default -> applyGroupStep(step, a);
+        }
+    }
+
+    private void applyGroupStep(FaultSchedule.Step step, int a) {
+        switch (step.kind()) {
+            case PROPOSE -> propose(a, step.b());
+            case LEADERS_PROPOSE -> leadersPropose();
+            case STEP_DOWN -> group.stepDown(a);
+            case SNAPSHOT -> {
+                if (isActive(a)) {
+                    group.snapshot(a);
+                }
+            }
+            case PAUSE_APPLY -> {
+                if (isActive(a)) {
+                    appliesPaused[a] = true;
+                    group.pauseApply(a);
+                }
+            }
+            case RESUME_APPLY -> resumeApply(a);
+            case ADD -> add(a);
+            case REMOVE -> {
+                if (hasLeader()) {
+                    group.removePeer(a);
+                }
+            }
+            default -> applyDiskStep(step, a);
+        }
+    }
+
+    private void applyDiskStep(FaultSchedule.Step step, int a) {
+        switch (step.kind()) {
+            case WIPE -> wipe(a);
+            case CORRUPT_SNAPSHOT -> corruptSnapshot(a);
+            case POWER_OFF -> dataLost |= simulation.powerOff(a, UNSYNCED.get(step.b() % UNSYNCED.size()));
+            default -> throw new AssertionError(step);
+        }
+    }
+
+    private boolean isActive(int server) {
+        return simulation.isUp(server) && group.runsOn(server);
+    }
+
+    private boolean hasLeader() {
+        int leader = group.leader();
+        return leader != RaftView.NO_PEER && isActive(leader);
+    }
+
+    private void kill(int server) {
+        if (simulation.isUp(server) || simulation.isPaused(server)) {
+            simulation.kill(server);
+            appliesPaused[server] = false;
+        }
+    }
+
+    private void start(int server) {
+        if (!simulation.isUp(server) && !simulation.isPaused(server)) {
+            simulation.restart(server);
+        }
+    }
+
+    private void startAll() {
+        for (int server = 0; server < servers; server++) {
+            start(server);
+        }
+    }
+
+    private void pause(int server) {
+        if (simulation.isUp(server)) {
+            simulation.pause(server);
+        }
+    }
+
+    private void resume(int server) {
+        if (simulation.isPaused(server)) {
+            simulation.resume(server);
+        }
+    }
+
+    private void cut(int from, int to) {
+        if (from != to && !cut[from][to]) {
+            cut[from][to] = true;
+            simulation.cut(from, to);
+        }
+    }
+
+    private void partition(int side) {
+        for (int from = 0; from < servers; from++) {
+            for (int to = 0; to < servers; to++) {
+                if (((side >>> from ^ side >>> to) & 1) != 0) {
+                    cut(from, to);
+                }
+            }
+        }
+    }
+
+    private void heal() {
+        lossRate = 0;
+        applyNetworkProfile();
+        for (int from = 0; from < servers; from++) {
+            for (int to = 0; to < servers; to++) {
+                if (cut[from][to]) {
+                    cut[from][to] = false;
+                    simulation.heal(from, to);
+                }
+            }
+        }
+    }
+
+    private void slow(int from, int to, long twentieths) {
+        if (from != to) {
+            simulation.setLatency(from, to, Latency.fixed(twentieths * 50 * MILLISECOND));
+        }
+    }
+
+    private void propose(int server, int count) {
+        if (isActive(server)) {
+            for (int i = 0; i <= count % 8; i++) {
+                group.propose(server, new Payload(simulation.now(), i));
+            }
+        }
+    }
+
+    private void leadersPropose() {
+        for (int server = 0; server < servers; server++) {
+            if (isActive(server) && group.node(server).isLeader()) {
+                group.propose(server, new Payload(simulation.now(), server));
+            }
+        }
+    }
+
+    private record Payload(long at, int number) implements wavetank.core.raft.log.Operation {
+        @Override
+        public int size() {
+            return 100;
+        }
+    }
+
+    private void resumeApply(int server) {
+        if (appliesPaused[server] && isActive(server)) {
+            appliesPaused[server] = false;
+            group.resumeApply(server);
+        }
+    }
+
+    private void add(int server) {
+        if (hasLeader() && simulation.isUp(server)) {
+            if (!group.runsOn(server)) {
+                group.join(server);
+            }
+            group.addPeer(server);
+        }
+    }
+
+    /** Of one member at a time: others must not be down or have lost theirs, and be a quorum without it. */
+    private void wipe(int server) {
+        if (othersFormHealthyQuorum(server)) {
+            dataLost = true;
+            kill(server);
+            advance(MAX_MESSAGE_DELAY);
+            simulation.wipe(server);
+            simulation.restart(server);
+        }
+    }
+
+    private void corruptSnapshot(int server) {
+        if (othersFormHealthyQuorum(server)) {
+            dataLost = true;
+            kill(server);
+            advance(MAX_MESSAGE_DELAY);
+            RaftStorage storage = group.storage(server);
+            if (storage != null) {
+                storage.corruptSnapshot();
+            }
+            simulation.restart(server);
+        }
+    }
+
+    private boolean othersFormHealthyQuorum(int server) {
+        if (!hasLeader() || group.leader() == server) {
+            return false;
+        }
+        RaftView leader = group.node(group.leader());
+        int healthy = 0;
+        for (int other = 0; other < servers; other++) {
+            boolean member = (leader.peers() >>> other & 1) != 0;
+            if (other == server || !member) {
+                continue;
+            }
+            if (!isActive(other) || group.node(other).commit() < leader.commit()) {
+                return false;
+            }
+            healthy++;
+        }
+        return healthy >= leader.quorumSize();
+    }
+
+    // ---- afterwards
+
+    /** faults.md L1 and L2: all is healed; a leader must be there, then all must have what it has. */
+    private void checkLiveness() {
+        heal();
+        for (int server = 0; server < servers; server++) {
+            resume(server);
+            start(server);
+            resumeApply(server);
+        }
+        group.flush();
+        if (!runUntil(LEADER_TIMEOUT, this::hasLeader)) {
+            reportNoLeader();
+            return;
+        }
+        group.propose(new Payload(simulation.now(), 0));
+        group.flush();
+        long term = highestTerm();
+        if (runUntil(CATCHUP_TIMEOUT, this::allAreCurrent)
+                || (highestTerm() > term + LIVELOCK_TERMS && convergesOnLan())) {
+            return;
+        }
+        if (hasLeader()) {
+            report(Invariant.L2, "all members current within " + CATCHUP_TIMEOUT / SECOND + " s", appliedIndexes());
+        } else {
+            reportNoLeader();
+        }
+    }
+
+    private long highestTerm() {
+        return IntStream.range(0, servers)
+                .filter(this::isActive)
+                .mapToLong(server -> group.node(server).term())
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Over links that take so long there and back that whoever refuses a vote stands before it hears who has won, two members with the longest
+     * logs may unseat each other for minutes, as on real servers (sim/conformance/membership). That has to end when links are fair.
+     */
+    private boolean convergesOnLan() {
+        if (network == FaultSchedule.NetworkProfile.LAN) {
+            return false;
+        }
+        network = FaultSchedule.NetworkProfile.LAN;
+        applyNetworkProfile();
+        return runUntil(CATCHUP_TIMEOUT, this::allAreCurrent);
+    }
+
+    /** The one that was paused while it led may have led on for a moment. */
+    private void reportNoLeader() {
+        report(Invariant.L1, "a leader within " + LEADER_TIMEOUT / SECOND + " s", "none" + describeBlockedMembers());
+    }
+
+    /** Whether {@code goal} is reached in time. What comes after a violation is its consequence and not looked at. */
+    private boolean runUntil(long micros, BooleanSupplier goal) {
+        return simulation.runUntil(micros, () -> goal.getAsBoolean() || !violations.isEmpty());
+    }
+
+    /** nats-server 2.14.5: a member whose own removal is in flight never stands, not even if only its log is long enough to win. */
+    private String describeBlockedMembers() {
+        StringBuilder text = new StringBuilder();
+        for (int server = 0; server < servers; server++) {
+            if (isActive(server) && group.node(server).hasPendingChange(server)) {
+                text.append(OWN_REMOVAL).append(server);
+            }
+        }
+        return text.toString();
+    }
+
+    private boolean allAreCurrent() {
+        if (!hasLeader()) {
+            return false;
+        }
+        RaftView leader = group.node(group.leader());
+        boolean current = leader.applied() == leader.lastIndex();
+        for (int server = 0; server < servers; server++) {
+            boolean member = (leader.peers() >>> server & 1) != 0;
+            current &= !member || (isActive(server) && group.node(server).applied() == leader.applied());
+        }
+        return current;
+    }
+
+    private String appliedIndexes() {
+        StringBuilder text = new StringBuilder();
+        for (int server = 0; server < servers; server++) {
+            text.append(isActive(server) ? group.node(server).applied() : -1).append(' ');
+        }
+        return text.toString();
+    }
+
+    private void report(Invariant invariant, String expected, String actual) {
+        Severity severity = checker.severity(GROUP, invariant);
+        add(new Violation(invariant, severity, simulation.now(), GROUP, List.of(), expected, actual));
+    }
+}

@@ -1,0 +1,142 @@
+package wavetank.sim.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Method;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import wavetank.sim.check.SeedSearch.FaultMix;
+
+/**
+ * A checker that has never caught anything proves nothing. Each of these mistakes is caught by the rule it breaks, within so many seeds; the
+ * protocol without the mistake passes the same seeds.
+ */
+@Tag("slow")
+class MutantsTest {
+    record Case(String name, Invariant invariant, FaultMix faultMix, long seeds, Mutant mutant) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    static Stream<Case> mutants() {
+        return Stream.of(
+                new Case(
+                        "vote not persisted before the answer",
+                        Invariant.S1,
+                        FaultMix.VOTES,
+                        200,
+                        new Mutant()
+                                .with(
+                                        "raft.node.ElectionHandler",
+                                        "        if (!node.persistVote(out) && !node.profile.grantsUnpersistedVotes) {",
+                                        "        if (false) {")),
+                new Case(
+                        "stale-term entry committed by counting",
+                        Invariant.S4,
+                        FaultMix.LEADERS,
+                        2_000,
+                        new Mutant()
+                                .with(
+                                        "raft.node.LeaderHandler",
+                                        "message.term != node.term || !node.profile",
+                                        "!node.profile")
+                                .with(
+                                        "raft.node.LeaderHandler",
+                                        "        leaderState.announceIndex = node.lastIndex + 1;\n        append(node, now, leaderState.peerState(node.members), out);",
+                                        "        leaderState.announceIndex = node.lastIndex;\n        sendHeartbeat(node, now, out);\n        if (node.processed >= node.lastIndex) {\n            announce(node, now, out);\n        }")),
+                new Case(
+                        "leader counts a removed peer",
+                        Invariant.S6,
+                        FaultMix.CHANGES,
+                        500,
+                        new Mutant()
+                                .with(
+                                        "raft.node.SpeculativeMembershipProtocol",
+                                        "return node.members.contains(peer);",
+                                        "return true;")),
+                new Case(
+                        "removal of a peer counts as committed when it is appended",
+                        Invariant.S9,
+                        FaultMix.CHANGES,
+                        200,
+                        new Mutant()
+                                .with(
+                                        "raft.node.SpeculativeMembershipProtocol",
+                                        "        node.members.remove(peer);\n        boolean shrunk",
+                                        "        node.members.remove(peer);\n        node.members.endChange();\n        node.persistPeers(out);\n        boolean shrunk")),
+                new Case(
+                        "follower keeps a conflicting suffix",
+                        Invariant.S2,
+                        FaultMix.FAULTS,
+                        200,
+                        new Mutant()
+                                .with(
+                                        "raft.node.LogConflictResolver",
+                                        "if (localTerm == message.prevTerm && localTerm != 0) {",
+                                        "if (localTerm != 0) {")),
+                new Case(
+                        "truncation below commit",
+                        Invariant.S5,
+                        FaultMix.DISORDER,
+                        500,
+                        new Mutant()
+                                .with(
+                                        "raft.node.LogConflictResolver",
+                                        "if (message.prevIndex < node.commit) {",
+                                        "if (message.prevIndex < 0) {")),
+                new Case(
+                        "snapshot applied at a lower index",
+                        Invariant.S5,
+                        FaultMix.FAULTS,
+                        500,
+                        new Mutant()
+                                .with(
+                                        "raft.node.CatchupHandler",
+                                        "if (from < node.log.first()) {",
+                                        "if (node.storage.snapshot != null) {")
+                                .with(
+                                        "raft.node.LogConflictResolver",
+                                        "        if (message.prevIndex <= node.lastIndex) {",
+                                        "        if (message.prevIndex <= node.lastIndex && !SnapshotHandler.isSnapshotAndPeers(message.batch())) {")),
+                new Case(
+                        "election timer not reset on a granted vote",
+                        Invariant.L1,
+                        FaultMix.DISTANCE,
+                        500,
+                        new Mutant()
+                                .with(
+                                        "raft.node.ElectionHandler",
+                                        "        node.resetElectionTimer(now);\n        return true;",
+                                        "        return true;")),
+                new Case(
+                        "catch-up never resumes after an abort",
+                        Invariant.L2,
+                        FaultMix.FAULTS,
+                        500,
+                        new Mutant()
+                                .with(
+                                        "raft.state.CatchupState",
+                                        "return now - progressAt > STALL_TIMEOUT;",
+                                        "return false;")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutants")
+    void invariantDetectsMutant(Case mutant) throws ReflectiveOperationException {
+        Method firstSeed = mutant.mutant()
+                .loader()
+                .loadClass(SeedSearch.class.getName())
+                .getMethod("firstSeed", String.class, String.class, long.class);
+        long seed = (long) firstSeed.invoke(
+                null, mutant.invariant().name(), mutant.faultMix().name(), mutant.seeds());
+        System.out.println(mutant + ": " + mutant.invariant() + " with seed " + seed);
+        assertThat(seed).isNotNegative();
+        assertThat(SeedSearch.firstSeed(
+                        mutant.invariant().name(), mutant.faultMix().name(), seed + 1))
+                .isNegative();
+    }
+}

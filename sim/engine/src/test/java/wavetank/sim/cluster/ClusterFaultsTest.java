@@ -1,0 +1,341 @@
+package wavetank.sim.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.cluster.host.ServerState;
+
+/** Each fault, step by step, on a stream ORDERS of three replicas in a cluster of five. */
+final class ClusterFaultsTest {
+    private static final String ORDERS = "{\"name\":\"ORDERS\",\"subjects\":[\"orders.>\"],\"num_replicas\":3,"
+            + "\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}";
+
+    private final SimCluster cluster = new SimCluster(ClusterSpec.of(
+            11,
+            IntStream.rangeClosed(1, 5)
+                    .mapToObj(i -> ClusterSpec.server("n" + i + "-c1", "C1"))
+                    .toList()));
+
+    /** The answers to what was published, in order of their coming. */
+    private final List<String> responses = new ArrayList<>();
+
+    private final ResponseListener listener = new ResponseListener() {
+        @Override
+        public void onResponse(Headers headers, Payload payload) {
+            responses.add(payload.text());
+        }
+
+        @Override
+        public void onNoResponders() {
+            responses.add("no responders");
+        }
+    };
+
+    ClusterFaultsTest() {
+        cluster.startAll();
+        runFor(12 * SECOND);
+        client(cluster.servers().get(0))
+                .request("$JS.API.STREAM.CREATE.ORDERS", Headers.NONE, Payload.of(ORDERS), listener);
+        runFor(12 * SECOND);
+        assertThat(responses).singleElement().asString().contains("\"did_create\":true");
+        responses.clear();
+    }
+
+    // ---- what the tests say
+
+    private void runFor(long micros) {
+        cluster.loop().runUntil(cluster.now() + micros);
+    }
+
+    private void await(String description, long limit, BooleanSupplier condition) {
+        assertThat(cluster.loop().runUntil(cluster.now() + limit, condition))
+                .as(description)
+                .isTrue();
+    }
+
+    private SimClient client(SimServer server) {
+        return cluster.connect(server, "APP", "app");
+    }
+
+    /** Publishes so many messages, all at once. */
+    private void publish(SimClient client, int count) {
+        for (int i = 0; i < count; i++) {
+            client.request("orders.new", Headers.NONE, Payload.of("message " + i), listener);
+        }
+    }
+
+    private static String ack(int seq) {
+        return "{\"stream\":\"ORDERS\",\"seq\":" + seq + "}";
+    }
+
+    private static ServerInspector insight(SimServer server) {
+        return Objects.requireNonNull(server.serverOrNull(), server.name()).inspector();
+    }
+
+    private static StreamNode orders(SimServer server) {
+        return Objects.requireNonNull(insight(server).stream("APP", "ORDERS"), server.name());
+    }
+
+    private boolean hasReplica(SimServer server) {
+        return server.isRunning() && insight(server).stream("APP", "ORDERS") != null;
+    }
+
+    private List<SimServer> replicas() {
+        return cluster.servers().stream().filter(this::hasReplica).toList();
+    }
+
+    private List<SimServer> leaders() {
+        return replicas().stream().filter(s -> orders(s).isLeader()).toList();
+    }
+
+    private SimServer leader() {
+        assertThat(leaders()).hasSize(1);
+        return leaders().get(0);
+    }
+
+    private SimServer follower() {
+        return replicas().stream()
+                .filter(s -> !orders(s).isLeader())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** A server that holds nothing of ORDERS. */
+    private SimServer serverWithoutReplica() {
+        return cluster.servers().stream()
+                .filter(s -> !hasReplica(s))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private SimServer metaLeader() {
+        return cluster.servers().stream()
+                .filter(s -> s.isRunning() && insight(s).isMetaLeader())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private boolean isOffline(SimServer server) {
+        return insight(metaLeader()).considersOffline(server.index());
+    }
+
+    /** A follower of ORDERS that does not lead the meta group. */
+    private SimServer followerThatIsNotMetaLeader() {
+        SimServer meta = metaLeader();
+        return replicas().stream()
+                .filter(s -> !orders(s).isLeader() && s != meta)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    // ---- kill, stop
+
+    @Test
+    void killedServerIsReportedOfflineOnlyAfterMinutes() {
+        SimServer victim = followerThatIsNotMetaLeader();
+        SimClient lost = client(victim);
+        cluster.kill(victim);
+        assertThat(victim.state()).isEqualTo(ServerState.KILLED);
+        assertThat(victim.isRunning()).isFalse();
+        assertThat(lost.isConnected()).isFalse();
+        long killed = cluster.now();
+        await("offline at last", 250 * SECOND, () -> isOffline(victim));
+        assertThat(cluster.now() - killed).isBetween(150 * SECOND, 240 * SECOND);
+    }
+
+    @Test
+    void killedFollowerDoesNotBlockPublishing() {
+        cluster.kill(follower());
+        publish(client(leader()), 3);
+        runFor(100 * MILLISECOND);
+        assertThat(responses).containsExactly(ack(1), ack(2), ack(3));
+    }
+
+    @Test
+    void stoppedServerIsOfflineAtOnce() {
+        SimServer victim = followerThatIsNotMetaLeader();
+        cluster.stop(victim);
+        assertThat(victim.acceptsClients()).isFalse();
+        runFor(50 * MILLISECOND);
+        assertThat(victim.state()).isEqualTo(ServerState.DOWN);
+        assertThat(isOffline(victim)).isTrue();
+    }
+
+    @Test
+    void stoppedLeaderTransfersLeadership() {
+        SimServer victim = leader();
+        cluster.stop(victim);
+        await("another leader", SECOND, () -> leaders().stream().anyMatch(s -> s != victim));
+    }
+
+    // ---- pause
+
+    @Test
+    void pausedLeaderAcknowledgesInOrderAfterResume() {
+        SimServer paused = leader();
+        SimClient client = client(serverWithoutReplica());
+        cluster.pause(paused);
+        publish(client, 5);
+        runFor(2 * SECOND);
+        assertThat(responses).isEmpty();
+        cluster.resume(paused);
+        runFor(100 * MILLISECOND);
+        assertThat(responses).containsExactly(ack(1), ack(2), ack(3), ack(4), ack(5));
+        assertThat(leader()).isEqualTo(paused);
+    }
+
+    @Test
+    void leaderBecomesFollowerAfterLongPause() {
+        SimServer paused = leader();
+        cluster.pause(paused);
+        runFor(15 * SECOND);
+        List<SimServer> others = leaders().stream().filter(s -> s != paused).toList();
+        assertThat(others).hasSize(1);
+        publish(client(others.get(0)), 2);
+        runFor(100 * MILLISECOND);
+        assertThat(responses).containsExactly(ack(1), ack(2));
+        cluster.resume(paused);
+        await(
+                "one leader, and all that was published",
+                20 * SECOND,
+                () -> leaders().size() == 1 && orders(paused).store().messages() == 2);
+    }
+
+    // ---- partition
+
+    private void cut(SimServer server, List<SimServer> others) {
+        for (SimServer other : others) {
+            cluster.linkFaults().cut(server, other);
+            cluster.linkFaults().cut(other, server);
+        }
+    }
+
+    private void heal(SimServer server, List<SimServer> others) {
+        for (SimServer other : others) {
+            cluster.linkFaults().heal(server, other);
+            cluster.linkFaults().heal(other, server);
+        }
+    }
+
+    private List<SimServer> allBut(SimServer server) {
+        return cluster.servers().stream().filter(s -> s != server).toList();
+    }
+
+    @Test
+    void messagesWaitOnCutLinksAndAreDeliveredInOrderWhenHealed() {
+        SimServer isolated = leader();
+        SimClient client = client(serverWithoutReplica());
+        cut(isolated, allBut(isolated));
+        publish(client, 4);
+        runFor(SECOND);
+        assertThat(responses).isEmpty();
+        heal(isolated, allBut(isolated));
+        await("all answers", 5 * SECOND, () -> responses.size() == 4);
+        assertThat(responses).containsExactly(ack(1), ack(2), ack(3), ack(4));
+        assertThat(leader()).isEqualTo(isolated);
+    }
+
+    @Test
+    void isolatedLeaderIsReplacedAndBecomesFollowerAfterHeal() {
+        SimServer isolated = leader();
+        cut(isolated, allBut(isolated));
+        publish(client(isolated), 1);
+        runFor(20 * SECOND);
+        assertThat(responses).isEmpty();
+        List<SimServer> others = leaders().stream().filter(s -> s != isolated).toList();
+        assertThat(others).hasSize(1);
+        publish(client(others.get(0)), 2);
+        runFor(100 * MILLISECOND);
+        assertThat(responses).containsExactly(ack(1), ack(2));
+        heal(isolated, allBut(isolated));
+        await(
+                "one leader, and what it has stored everywhere",
+                60 * SECOND,
+                () -> leaders().size() == 1
+                        && replicas().stream()
+                                .allMatch(s -> orders(s).store().messages()
+                                        == orders(leaders().get(0)).store().messages()));
+        assertThat(Objects.requireNonNull(orders(isolated).store().get(1))
+                        .payload()
+                        .text())
+                .isEqualTo("message 0");
+    }
+
+    @Test
+    void oneWayCutDoesNotBlockOtherDirection() {
+        SimServer isolated = follower();
+        SimServer leader = leader();
+        cluster.linkFaults().cut(isolated, leader);
+        publish(client(leader), 2);
+        runFor(100 * MILLISECOND);
+        assertThat(responses).containsExactly(ack(1), ack(2));
+        assertThat(orders(isolated).store().messages()).isGreaterThan(0);
+    }
+
+    // ---- coming back
+
+    private SimServer killFollowerBetweenPublishes(int before, int after) {
+        SimServer victim = followerThatIsNotMetaLeader();
+        SimClient client = client(leader());
+        publish(client, before);
+        runFor(2 * SECOND);
+        cluster.kill(victim);
+        publish(client, after);
+        runFor(SECOND);
+        assertThat(responses).hasSize(before + after).doesNotContain("no responders");
+        return victim;
+    }
+
+    @Test
+    void restartedServerRecoversFromDiskAndCatchesUp() {
+        SimServer victim = killFollowerBetweenPublishes(10, 5);
+        cluster.start(victim);
+        await("the stream is there again", 5 * SECOND, () -> hasReplica(victim));
+        assertThat(orders(victim).store().messages()).isBetween(1L, 10L);
+        await("all messages", 30 * SECOND, () -> orders(victim).store().messages() == 15);
+        assertThat(orders(victim).store().snapshot(0))
+                .isEqualTo(orders(leader()).store().snapshot(0));
+    }
+
+    @Test
+    void wipedServerStartsEmptyAndCatchesUp() {
+        SimServer victim = killFollowerBetweenPublishes(10, 5);
+        cluster.wipe(victim);
+        cluster.start(victim);
+        runFor(MILLISECOND);
+        assertThat(hasReplica(victim)).isFalse();
+        await("the stream is there again", 60 * SECOND, () -> hasReplica(victim));
+        assertThat(orders(victim).store().messages()).isZero();
+        await("all messages", 60 * SECOND, () -> orders(victim).store().messages() == 15);
+        assertThat(orders(victim).store().snapshot(0))
+                .isEqualTo(orders(leader()).store().snapshot(0));
+        assertThat(leaders()).hasSize(1);
+    }
+
+    @Test
+    void acknowledgedMessagesSurviveFullClusterRestart() {
+        publish(client(leader()), 20);
+        runFor(SECOND);
+        assertThat(responses).hasSize(20);
+        cluster.servers().forEach(cluster::kill);
+        runFor(5 * SECOND);
+        cluster.servers().forEach(cluster::start);
+        await("a leader of ORDERS", 30 * SECOND, () -> leaders().size() == 1);
+        for (SimServer server : replicas()) {
+            assertThat(orders(server).store().messages()).isEqualTo(20);
+        }
+    }
+}

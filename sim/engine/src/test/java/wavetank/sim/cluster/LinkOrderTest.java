@@ -1,0 +1,149 @@
+package wavetank.sim.cluster;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+import wavetank.core.raft.Message;
+import wavetank.sim.cluster.host.ServiceTimes;
+import wavetank.sim.cluster.raft.GroupMember;
+import wavetank.sim.cluster.raft.LinkController;
+import wavetank.sim.cluster.raft.SimGroup;
+import wavetank.sim.net.Impairment;
+import wavetank.sim.net.Latency;
+
+/** Wherever messages have to wait, their link is still TCP. Faults begin and end in the very microseconds in which messages arrive. */
+class LinkOrderTest {
+    private static final long TICK = 10 * MILLISECOND;
+    private static final int TOGGLES = 8;
+    private static final int SENT = 200;
+
+    enum FaultKind {
+        CUT,
+        CLOG,
+        LOSS,
+        BANDWIDTH_LIMIT,
+        PAUSE,
+        OVERLOAD
+    }
+
+    @Property(tries = 300)
+    void messagesArriveOnceAndInOrder(
+            @ForAll @Size(TOGGLES) List<FaultKind> toggled,
+            @ForAll @Size(TOGGLES) List<@IntRange(max = 20) Integer> ticks,
+            @ForAll @IntRange(min = 1, max = 10) int delay) {
+        new LinkFixture(delay).run(toggled, ticks);
+    }
+
+    @Property(tries = 200)
+    void orderHoldsWhenLinkIsCutAgainBeforeItReopens(
+            @ForAll @Size(TOGGLES) List<@IntRange(max = 20) Integer> ticks,
+            @ForAll @IntRange(min = 1, max = 10) int delay) {
+        new LinkFixture(delay).run(Collections.nCopies(TOGGLES, FaultKind.CUT), ticks);
+    }
+
+    /** From the meta leader to another server: an entry and a letter each tick. */
+    private static final class LinkFixture implements ClusterObserver {
+        private final SimCluster cluster = new SimCluster(ClusterSpec.of(
+                1,
+                Stream.of("n1", "n2", "n3")
+                        .map(name -> ClusterSpec.server(name, "C1"))
+                        .toList()));
+        private final LinkController linkController = cluster.runtime().linkController();
+        private final long write = cluster.spec().disk().write().max();
+        private final GroupMember leader;
+        private final int from;
+        private final int to;
+        private final long initialLastIndex;
+        private final Map<FaultKind, Runnable> undoActions = new EnumMap<>(FaultKind.class);
+        private final List<Integer> entries = new ArrayList<>();
+        private final List<Integer> serverMessages = new ArrayList<>();
+
+        LinkFixture(int delay) {
+            cluster.startAll();
+            cluster.loop().runUntil(20 * SECOND);
+            SimGroup meta = cluster.runtime().allGroups().get(0);
+            from = requireNonNull(meta.member(0)).leader();
+            to = (from + 1) % 3;
+            leader = requireNonNull(meta.member(from));
+            initialLastIndex = leader.lastIndex();
+            linkController.setLatency(from, to, Latency.fixed(delay * TICK - write));
+        }
+
+        void run(List<FaultKind> toggled, List<Integer> ticks) {
+            List<Integer> numbers = IntStream.range(0, SENT).boxed().toList();
+            cluster.setObserver(this);
+            numbers.forEach(this::send);
+            long at = cluster.now();
+            for (int i = 0; i < TOGGLES; i++) {
+                FaultKind fault = toggled.get(i);
+                cluster.loop().at(at, () -> toggle(fault));
+                at += ticks.get(i) * TICK;
+            }
+            cluster.loop().at(at, () -> undoActions.values().forEach(Runnable::run));
+            cluster.loop().runUntil(at + 10 * SECOND);
+            assertThat(entries).as("entries").isEqualTo(numbers);
+            assertThat(serverMessages).as("letters").isEqualTo(numbers);
+        }
+
+        private void send(int number) {
+            long at = cluster.now() + number * TICK;
+            cluster.loop().at(at, () -> leader.proposeKnownPeers(leader.peers()));
+            cluster.loop().at(at + write, () -> cluster.serverTransport()
+                    .sendToServer(from, to, server -> serverMessages.add(number)));
+        }
+
+        @Override
+        public void onRaftMessage(long now, String group, Message m) {
+            boolean relevant = m.from == from && m.to == to && m.prevIndex < initialLastIndex + SENT;
+            if (relevant
+                    && m.kind == Message.APPEND_ENTRY
+                    && requireNonNull(m.entries).entryCount() > 0) {
+                entries.add((int) (m.prevIndex - initialLastIndex));
+            }
+        }
+
+        private void toggle(FaultKind fault) {
+            Runnable undo = undoActions.remove(fault);
+            if (undo == null) {
+                undoActions.put(fault, begin(fault));
+            } else {
+                undo.run();
+            }
+        }
+
+        private Runnable begin(FaultKind fault) {
+            SimServer receiver = cluster.servers().get(to);
+            return switch (fault) {
+                case CUT, CLOG -> {
+                    linkController.cut(from, to, fault == FaultKind.CUT);
+                    yield () -> linkController.heal(from, to);
+                }
+                case LOSS -> impair(0.1, Impairment.UNLIMITED);
+                case BANDWIDTH_LIMIT -> impair(0, 20_000);
+                case PAUSE -> {
+                    cluster.pause(receiver);
+                    yield () -> cluster.resume(receiver);
+                }
+                case OVERLOAD -> cluster.overload().begin(receiver, (double) TICK / ServiceTimes.HANDLE_MESSAGE);
+            };
+        }
+
+        private Runnable impair(double loss, long bandwidth) {
+            linkController.impair(from, to, new Impairment(loss, 0, 0, bandwidth, Impairment.UNLIMITED));
+            return () -> linkController.impair(from, to, Impairment.NONE);
+        }
+    }
+}

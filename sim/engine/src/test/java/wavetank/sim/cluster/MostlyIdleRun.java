@@ -1,0 +1,432 @@
+package wavetank.sim.cluster;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import wavetank.core.kernel.RandomSource;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.raft.Message;
+import wavetank.core.raft.RaftProfile;
+import wavetank.core.raft.RaftTimings;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.node.RaftNode;
+import wavetank.core.raft.storage.RaftStorage;
+import wavetank.core.raft.storage.UnsyncedWritePolicy;
+import wavetank.core.raft.storage.WriteKind;
+import wavetank.sim.net.Latency;
+
+/**
+ * Several groups that are left alone for long, and touched now and then: what one seed makes of them. Played in several ways, with heartbeats skipped
+ * or each of them an event, one group after the other or all at once, it must come to the same.
+ */
+final class MostlyIdleRun {
+    /** Timers and delays of the world; in {@link #TINY}, all is so fast that events meet in one µs all the time. */
+    enum Scale {
+        NORMAL(Latency.lognormal(250, 1_000)),
+        SLOW(Latency.uniform(100 * MILLISECOND, 450 * MILLISECOND)),
+        FIXED(Latency.fixed(300 * MILLISECOND)),
+        TEST_SUITE(Latency.exponential(500, 2_000)),
+        TINY(Latency.uniform(1, 40));
+
+        private final Latency latency;
+
+        Scale(Latency latency) {
+            this.latency = latency;
+        }
+
+        private RaftTimings timings() {
+            return switch (this) {
+                case NORMAL, SLOW, FIXED -> RaftTimings.PRODUCTION;
+                case TEST_SUITE -> RaftTimings.TEST_SUITE;
+                case TINY -> new RaftTimings(400, 900, 100, 1_000, 1_000);
+            };
+        }
+
+        private ClusterSpec.Disk disk() {
+            return this == TINY
+                    ? new ClusterSpec.Disk(Latency.fixed(1), Latency.uniform(1, 150))
+                    : ClusterSpec.Disk.DEFAULT;
+        }
+    }
+
+    private static final int SERVERS = 6;
+    private static final int ACTION_KINDS = 17;
+
+    /** Time between two heartbeats, µs. */
+    private final long heartbeatInterval;
+
+    private final Scale scale;
+    private final RandomSource random;
+    private final RaftSimulation simulation;
+    private final List<RaftSimulationGroup> groups = new ArrayList<>();
+    private final List<int[]> cuts = new ArrayList<>();
+
+    /** What was done in each group, but for heartbeats and their answers. */
+    private final SortedMap<String, List<String>> events = new TreeMap<>();
+
+    /** All that could be seen, each time somebody looked. */
+    private final List<String> states = new ArrayList<>();
+
+    private final boolean capturesEveryStep;
+    private long drawCount;
+    private long skipped;
+
+    private MostlyIdleRun(Scale scale, long seed, boolean skipHeartbeats, boolean apart) {
+        this.scale = scale;
+        this.heartbeatInterval = scale.timings().heartbeat();
+        this.random = new RandomSource(seed);
+        this.capturesEveryStep = draw(2) == 0;
+        this.simulation = new RaftSimulation(new RaftSimulation.Spec(
+                seed,
+                SERVERS,
+                scale.latency,
+                scale.disk(),
+                scale.timings(),
+                RaftProfile.V2_14_5,
+                120 * heartbeatInterval,
+                20));
+        simulation.skipHeartbeats(skipHeartbeats);
+        simulation.playApart(apart);
+        simulation.setObserver(new EventRecorder());
+        if (draw(8) == 0) {
+            simulation.useDatagrams();
+        }
+        groups.add(simulation.addGroup(0b111));
+        groups.add(simulation.addGroup(0b011110));
+        groups.add(simulation.addGroup(0b111110));
+        groups.add(simulation.addGroup(0b1));
+        groups.add(simulation.addGroup(0b110001));
+        if (draw(4) == 0) {
+            RaftSimulationGroup busy = groups.get((int) draw(groups.size()));
+            busy.every(
+                    draw(heartbeatInterval), (1 + draw(9)) * heartbeatInterval + draw(2), () -> busy.propose(() -> 50));
+        }
+    }
+
+    /** Writes down what no heartbeat does. */
+    private final class EventRecorder implements ClusterObserver {
+        @Override
+        public boolean observesHeartbeats() {
+            return false;
+        }
+
+        @Override
+        public boolean mindsOrder() {
+            return false;
+        }
+
+        @Override
+        public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
+            record(group, now + " " + server + " " + leader + " " + term);
+        }
+
+        @Override
+        public void onRaftMessage(long now, String group, Message m) {
+            boolean isHeartbeat = m.kind == Message.APPEND_RESPONSE
+                    || (m.kind == Message.APPEND_ENTRY && m.entries != null && m.entries.entryCount() == 0);
+            if (!isHeartbeat) {
+                record(
+                        group,
+                        String.join(
+                                " ",
+                                now + " kind " + m.kind + " from " + m.from + " to " + m.to,
+                                "term " + m.term + " commit " + m.commit + " prev " + m.prevTerm + "/" + m.prevIndex,
+                                m.success + " " + m.empty + " " + m.inbox));
+            }
+        }
+
+        private void record(String group, String event) {
+            events.computeIfAbsent(group, name -> new ArrayList<>()).add(event);
+        }
+    }
+
+    /** How it ends and went on; {@code steps}: how many things happen. */
+    static MostlyIdleRun execute(Scale scale, long seed, int steps, boolean skipHeartbeats, boolean apart) {
+        MostlyIdleRun run = new MostlyIdleRun(scale, seed, skipHeartbeats, apart);
+        run.runFor(20 * run.heartbeatInterval);
+        for (int i = 0; i < steps; i++) {
+            run.step();
+            if (run.capturesEveryStep) {
+                run.captureState();
+            }
+        }
+        run.captureState();
+        return run;
+    }
+
+    Map<String, List<String>> events() {
+        return events;
+    }
+
+    List<String> states() {
+        return states;
+    }
+
+    /** The nodes that run, awake. */
+    List<RaftNode> nodes() {
+        simulation.skipHeartbeats(false);
+        List<RaftNode> nodes = new ArrayList<>();
+        for (int server = 0; server < SERVERS; server++) {
+            simulation.runtime().membersOf(server).forEach(member -> nodes.add(member.node()));
+        }
+        captureState();
+        return nodes;
+    }
+
+    /** How many events were skipped. */
+    long skipped() {
+        return skipped;
+    }
+
+    private long draw(long bound) {
+        return random.below(bound, RandomStream.NEMESIS, 7, drawCount++, 0);
+    }
+
+    // ---- what happens
+
+    /** All is well again, time passes, something happens. */
+    private void step() {
+        if (draw(3) == 0) {
+            repairAll();
+            simulation.runUntil(simulation.now() + 1 + draw(20 * heartbeatInterval));
+        }
+        injectActions();
+        runFor(1 + draw(new long[] {1, 3, 30, 400}[(int) draw(4)] * heartbeatInterval));
+    }
+
+    /** Something happens between two stretches of time, or something, maybe more, as an event among the others. */
+    private void injectActions() {
+        if (draw(2) == 0) {
+            randomAction().run();
+            groups.forEach(RaftSimulationGroup::flush);
+            return;
+        }
+        long at = simulation.now() + 1 + draw(3 * heartbeatInterval);
+        simulation.loop().at(at, randomAction());
+        for (long more = draw(3); more > 0; more--) {
+            Runnable next = randomAction();
+            simulation.loop().at(simulation.now() + draw(at - simulation.now()), () -> simulation
+                    .loop()
+                    .at(at, next));
+        }
+    }
+
+    private Runnable randomAction() {
+        int kind = (int) draw(ACTION_KINDS);
+        int a = (int) draw(SERVERS);
+        int b = (a + 1 + (int) draw(SERVERS - 1)) % SERVERS;
+        RaftSimulationGroup group = groups.get((int) draw(groups.size()));
+        long number = draw(1_000);
+        return () -> perform(kind, a, b, group, number);
+    }
+
+    private void repairAll() {
+        healAll();
+        restartAll();
+        reconnectAll();
+        for (int from = 0; from < SERVERS; from++) {
+            for (int to = 0; to < SERVERS; to++) {
+                simulation.setLatency(from, to, scale.latency);
+            }
+        }
+        for (RaftSimulationGroup group : groups) {
+            for (int server = 0; server < SERVERS; server++) {
+                if (group.runsOn(server)) {
+                    group.resumeApply(server);
+                }
+            }
+            group.flush();
+        }
+    }
+
+    private void runFor(long micros) {
+        long until = simulation.now() + micros;
+        switch ((int) draw(6)) {
+            case 0 ->
+                simulation.runUntil(micros / 8, () -> groups.get(0).hasStableLeader() && simulation.now() % 7 == 0);
+            case 1 -> {
+                for (int i = 0; i < 10; i++) {
+                    simulation.step(until);
+                }
+            }
+            default -> {
+                // straight on
+            }
+        }
+        simulation.runUntil(until);
+        skipped = Math.max(skipped, simulation.runtime().skippedEvents());
+    }
+
+    private void perform(int kind, int a, int b, RaftSimulationGroup group, long number) {
+        switch (kind) {
+            case 0, 1 -> group.propose(() -> (int) number);
+            case 2 -> group.stepDown();
+            case 3 -> killOrRestart(a);
+            case 4 -> restartAll();
+            case 5 -> {
+                simulation.cut(a, b);
+                cuts.add(new int[] {a, b});
+            }
+            case 6, 7 -> healAll();
+            case 8 -> pauseOrResume(a);
+            case 9 -> simulation.setLatency(a, b, slowLatency(number));
+            case 10 -> {
+                if (simulation.isUp(a) || simulation.isPaused(a)) {
+                    simulation.disconnect(a);
+                }
+            }
+            case 11 -> reconnectAll();
+            case 12 -> snapshotOrPauseApply(group, a, number);
+            case 13 -> changeMembers(group, a, number);
+            case 14 ->
+                simulation.powerOff(
+                        a, UnsyncedWritePolicy.values()[(int) number % UnsyncedWritePolicy.values().length]);
+            case 15 -> loseSyncs(group, a);
+            default -> captureState();
+        }
+    }
+
+    private void loseSyncs(RaftSimulationGroup group, int server) {
+        RaftStorage storage = group.storage(server);
+        if (storage != null) {
+            storage.loseSyncs(simulation.now(), WriteKind.LOG, 2);
+        }
+    }
+
+    /** Up to what makes the answer come after the next heartbeat, always or at times. */
+    private Latency slowLatency(long number) {
+        return number % 2 == 0
+                ? Latency.fixed(1 + number * heartbeatInterval / 1_200)
+                : Latency.uniform(1, 1 + number * heartbeatInterval / 800);
+    }
+
+    private void killOrRestart(int server) {
+        if (simulation.isUp(server) || simulation.isPaused(server)) {
+            simulation.kill(server);
+        } else {
+            simulation.restart(server);
+        }
+    }
+
+    private void restartAll() {
+        for (int server = 0; server < SERVERS; server++) {
+            if (simulation.isPaused(server)) {
+                simulation.resume(server);
+            } else if (!simulation.isUp(server)) {
+                simulation.restart(server);
+            }
+        }
+    }
+
+    private void reconnectAll() {
+        for (int server = 0; server < SERVERS; server++) {
+            if (simulation.isUp(server)) {
+                simulation.reconnect(server);
+            }
+        }
+    }
+
+    private void healAll() {
+        for (int[] cut : cuts) {
+            simulation.heal(cut[0], cut[1]);
+        }
+        cuts.clear();
+    }
+
+    private void pauseOrResume(int server) {
+        if (simulation.isPaused(server)) {
+            simulation.resume(server);
+        } else if (simulation.isUp(server)) {
+            simulation.pause(server);
+        }
+    }
+
+    private static void snapshotOrPauseApply(RaftSimulationGroup group, int server, long number) {
+        if (!group.runsOn(server)) {
+            return;
+        }
+        switch ((int) number % 4) {
+            case 0 -> group.snapshot(server);
+            case 1 -> group.pauseApply(server);
+            default -> group.resumeApply(server);
+        }
+    }
+
+    private void changeMembers(RaftSimulationGroup group, int server, long number) {
+        if (group.leader() == RaftView.NO_PEER || !simulation.isUp(server)) {
+            return;
+        }
+        if (number % 3 == 0) {
+            group.removePeer(server);
+        } else {
+            if (!group.runsOn(server)) {
+                group.join(server);
+            }
+            group.addPeer(server);
+        }
+    }
+
+    // ---- what can be seen
+
+    private void captureState() {
+        StringBuilder text = new StringBuilder();
+        text.append(simulation.now())
+                .append(" events ")
+                .append(simulation.eventCount())
+                .append(" messages ")
+                .append(simulation.messageCount());
+        text.append(" digest ").append(simulation.digest()).append('\n');
+        for (RaftSimulationGroup group : groups) {
+            text.append(group.leader())
+                    .append(' ')
+                    .append(group.elections())
+                    .append(' ')
+                    .append(group.applied());
+            text.append(' ').append(group.digest()).append('\n');
+            for (int server = 0; server < SERVERS; server++) {
+                if (group.runsOn(server)) {
+                    appendState(group.node(server), text);
+                }
+            }
+        }
+        states.add(text.toString());
+    }
+
+    private void appendState(RaftView node, StringBuilder text) {
+        long now = simulation.now();
+        text.append(node.self())
+                .append(' ')
+                .append(node.role())
+                .append(" term ")
+                .append(node.term());
+        text.append(" vote ").append(node.votedFor()).append(" leader ").append(node.leader());
+        text.append(" commit ")
+                .append(node.commit())
+                .append(" last ")
+                .append(node.lastTerm())
+                .append('/');
+        text.append(node.lastIndex()).append(" applied ").append(node.applied()).append(" snapshot ");
+        text.append(node.snapshotIndex()).append(" peers ").append(node.peers()).append(" of ");
+        text.append(node.clusterSize()).append(" deadline ").append(node.deadline());
+        text.append(node.isCurrent(now) ? " current" : "").append(node.isHealthy(now) ? " healthy" : "");
+        text.append(node.hasQuorum(now) ? " quorum" : "").append(node.isCatchingUp() ? " catching up" : "");
+        text.append(List.of(
+                node.startedAt(), node.appliedAt(), node.voters(), node.highestKnownCommit(), node.processed()));
+        text.append(List.of(node.firstIndex(), node.logBytes(), node.termAt(node.firstIndex()), node.desiredPeers()));
+        text.append(List.of(node.hadLeader(), node.isObserver(), node.isPaused(), node.hasPendingChange()));
+        text.append(node.isLeader() ? node.leaderSince() : -1);
+        for (int peer = 0; peer < SERVERS; peer++) {
+            text.append(' ')
+                    .append(node.lastContact(peer))
+                    .append('/')
+                    .append(node.replicated(peer))
+                    .append('/');
+            text.append(node.isPeerCurrent(peer, now));
+        }
+        text.append('\n');
+    }
+}

@@ -1,0 +1,170 @@
+package wavetank.sim.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.HOUR;
+import static wavetank.core.kernel.Micros.MINUTE;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
+import net.jqwik.api.statistics.Statistics;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import wavetank.core.raft.RaftView;
+
+/** Whether heartbeats of groups at rest are skipped or played: nothing that anybody can see depends on it. */
+class QuiescenceEquivalenceTest {
+    private static final int STEPS = 12;
+
+    /** Spare room, caches, what a past office leaves behind, and what has several forms: what it says is among the looks. */
+    private static final String[] IGNORED_FIELDS = {
+        ".*leaderState.(acks|proposals|peerState|spareCatchup|lastAppendAt|leaderSince|votes|emptyVotes)",
+        ".*electionAt",
+        ".*members.(progress|solePeer|solePeerContact)",
+        ".*log.(slots|commitOffsets|olderRuns|runStart|runTerm)"
+    };
+
+    @Property(tries = 60)
+    void skippingHeartbeatsIsUnobservable(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
+        compare(scale, seed);
+    }
+
+    @Property(tries = 1_000)
+    @Tag("campaign")
+    void skippingHeartbeatsIsUnobservableInManySchedules(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
+        compare(scale, seed);
+    }
+
+    /** So that a new field of a node, its log or its storage cannot be forgotten in {@code QuiescedNode}. */
+    @Property(tries = 40)
+    void quiescencePreservesAllNodeFields(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
+        MostlyIdleRun quiesced = MostlyIdleRun.execute(scale, seed, STEPS, true, false);
+        MostlyIdleRun reference = MostlyIdleRun.execute(scale, seed, STEPS, false, false);
+        assertThat(quiesced.nodes())
+                .usingRecursiveComparison()
+                .ignoringFieldsMatchingRegexes(IGNORED_FIELDS)
+                .isEqualTo(reference.nodes());
+        assertThat(quiesced.states()).isEqualTo(reference.states());
+    }
+
+    @Test
+    void retainedViewStaysCurrentAcrossQuiescence() {
+        RaftSimulation simulation = quiescedSimulation();
+        RaftSimulationGroup group = simulation.addGroup(0b111);
+        RaftView retained = group.node(0);
+        for (int entries = 1; entries <= 3; entries++) {
+            simulation.runUntil(simulation.now() + MINUTE);
+            assertThat(eventsHandledDuring(simulation, HOUR)).isZero();
+            assertThat(retained.applied()).isEqualTo(entries);
+            group.propose(() -> 1);
+            group.flush();
+        }
+    }
+
+    @Test
+    void idleHourHandlesNoEvents() {
+        RaftSimulation simulation = quiescedSimulation();
+        long events = simulation.eventCount();
+        assertThat(eventsHandledDuring(simulation, HOUR)).isZero();
+        assertThat(simulation.eventCount() - events).isEqualTo(3_600 * (5 + 9 + 1));
+        assertThat(simulation.messageCount()).isLessThan(simulation.eventCount());
+    }
+
+    @Test
+    void readingStateDoesNotEndQuiescence() {
+        RaftSimulation simulation = quiescedSimulation();
+        RaftSimulationGroup group = simulation.addGroup(0b111);
+        assertThat(simulation.awaitLeaders()).isTrue();
+        simulation.runUntil(simulation.now() + 20 * SECOND);
+        int leader = group.leader();
+        simulation.runUntil(simulation.now() + HOUR);
+        assertThat(simulation.now() - group.node(leader).lastContact((leader + 1) % 3))
+                .isBetween(0L, SECOND + SECOND / 10);
+        assertThat(eventsHandledDuring(simulation, HOUR)).isZero();
+    }
+
+    /** Whatever a fault took away, nothing is thought to be under way for ever. */
+    @ParameterizedTest
+    @EnumSource(TransientFault.class)
+    void groupsQuiesceAgainAfterAnyFault(TransientFault fault) {
+        RaftSimulation simulation = quiescedSimulation();
+        fault.injectAndRepair(simulation);
+        simulation.runUntil(simulation.now() + MINUTE);
+        assertThat(eventsHandledDuring(simulation, HOUR)).isZero();
+    }
+
+    /** Something that keeps messages somewhere, loses them, and is repaired. */
+    enum TransientFault {
+        KILLED {
+            @Override
+            void injectAndRepair(RaftSimulation simulation) {
+                simulation.kill(1);
+                simulation.runUntil(simulation.now() + 20 * SECOND);
+                simulation.restart(1);
+            }
+        },
+        KILLED_WHILE_PAUSED {
+            @Override
+            void injectAndRepair(RaftSimulation simulation) {
+                simulation.pause(1);
+                simulation.runUntil(simulation.now() + 20 * SECOND);
+                simulation.kill(1);
+                simulation.restart(1);
+            }
+        },
+        CUT {
+            @Override
+            void injectAndRepair(RaftSimulation simulation) {
+                simulation.cut(0, 1);
+                simulation.runUntil(simulation.now() + 20 * SECOND);
+                simulation.heal(0, 1);
+            }
+        },
+        DISCONNECTED_WHILE_CUT {
+            @Override
+            void injectAndRepair(RaftSimulation simulation) {
+                simulation.cut(0, 1);
+                simulation.cut(1, 2);
+                simulation.runUntil(simulation.now() + 20 * SECOND);
+                simulation.disconnect(1);
+                simulation.heal(0, 1);
+                simulation.heal(1, 2);
+                simulation.reconnect(1);
+            }
+        };
+
+        abstract void injectAndRepair(RaftSimulation simulation);
+    }
+
+    /** And long enough for the last wake-up of a follower that has been put off since. */
+    private static RaftSimulation quiescedSimulation() {
+        RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(3, 5));
+        simulation.addGroup(0b111);
+        simulation.addGroup(0b11111);
+        simulation.addGroup(0b10);
+        assertThat(simulation.awaitLeaders()).isTrue();
+        simulation.runUntil(simulation.now() + 20 * SECOND);
+        return simulation;
+    }
+
+    /** How many events were really handled. */
+    private static long eventsHandledDuring(RaftSimulation simulation, long micros) {
+        long skipped = simulation.runtime().skippedEvents();
+        long events = simulation.eventCount();
+        simulation.runUntil(simulation.now() + micros);
+        return simulation.eventCount() - events - (simulation.runtime().skippedEvents() - skipped);
+    }
+
+    private static void compare(MostlyIdleRun.Scale scale, long seed) {
+        MostlyIdleRun skipped = MostlyIdleRun.execute(scale, seed, STEPS, true, false);
+        MostlyIdleRun reference = MostlyIdleRun.execute(scale, seed, STEPS, false, false);
+        assertThat(skipped.states()).isEqualTo(reference.states());
+        assertThat(skipped.events()).isEqualTo(reference.events());
+        assertThat(reference.skipped()).isZero();
+        // In one schedule of ten thousand, no group comes to rest.
+        Statistics.collect(skipped.skipped() > 0);
+        Statistics.coverage(coverage -> coverage.check(true).percentage(percentage -> percentage > 95));
+    }
+}

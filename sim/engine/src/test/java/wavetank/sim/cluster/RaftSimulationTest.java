@@ -1,0 +1,221 @@
+package wavetank.sim.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import wavetank.core.raft.log.Operation;
+import wavetank.sim.net.Latency;
+
+/** Groups on the bare engine elect, replicate, survive faults, are repeatable, and allocate nothing while they do what they always do. */
+class RaftSimulationTest {
+    private static final int ROUNDS = 20_000;
+
+    private final RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(7, 5));
+
+    private static RaftSimulationGroup addGroupAndAwaitLeader(RaftSimulation simulation, long peers) {
+        RaftSimulationGroup group = simulation.addGroup(peers);
+        assertThat(simulation.awaitLeaders()).isTrue();
+        return group;
+    }
+
+    @Test
+    void electsALeaderAndReplicates() {
+        RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b10101);
+        assertThat(group.leader()).isIn(0, 2, 4);
+        assertThat(group.propose(() -> 100)).isTrue();
+        group.flush();
+        simulation.runUntil(simulation.now() + SECOND);
+        assertThat(List.of(group.applied(0), group.applied(2), group.applied(4)))
+                .containsOnly(2L);
+    }
+
+    @Test
+    void killedLeaderIsReplacedAndCatchesUpAfterRestart() {
+        RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b11111);
+        int old = group.leader();
+        simulation.kill(old);
+        assertThat(simulation.runUntil(30 * SECOND, group::hasStableLeader)).isTrue();
+        assertThat(group.leader()).isNotEqualTo(old);
+        simulation.restart(old);
+        simulation.runUntil(simulation.now() + 5 * SECOND);
+        assertThat(group.node(old).leader()).isEqualTo(group.leader());
+        assertThat(group.applied(old)).isEqualTo(group.applied(group.leader()));
+    }
+
+    @Test
+    void disconnectedLeaderIsReplacedAndBecomesFollowerAfterReconnect() {
+        RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b111);
+        int old = group.leader();
+        long elections = group.elections();
+        simulation.disconnect(old);
+        assertThat(simulation.runUntil(30 * SECOND, () -> group.elections() > elections))
+                .isTrue();
+        assertThat(group.node(old).isLeader()).isTrue();
+        simulation.reconnect(old);
+        simulation.runUntil(simulation.now() + 5 * SECOND);
+        assertThat(group.node(old).isLeader()).isFalse();
+        assertThat(group.hasStableLeader()).isTrue();
+    }
+
+    /** So it is with real nodes: sim/conformance/membership, {@code DuelOverSlowLinks}. */
+    @Test
+    void slowLinksCanCauseDuelingCandidatesForManyTerms() {
+        assertThat(maxTermsToElectAfterRestart(Latency.uniform(300_000, 500_000)))
+                .isGreaterThan(10);
+        assertThat(maxTermsToElectAfterRestart(Latency.uniform(20_000, 50_000))).isLessThan(5);
+    }
+
+    /** Of seven members that all start again one has an entry more. How many terms it takes until one leads, in the longest of many runs. */
+    private static long maxTermsToElectAfterRestart(Latency links) {
+        long max = 0;
+        for (int seed = 0; seed < 100; seed++) {
+            RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(seed, 7));
+            RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b1111111);
+            int leader = group.leader();
+            long term = group.node(leader).term();
+            simulation.disconnect(leader);
+            group.propose(leader, () -> 100);
+            group.flush();
+            simulation.runUntil(simulation.now() + SECOND);
+            for (int server = 0; server < 7; server++) {
+                simulation.kill(server);
+                simulation.restart(server);
+                for (int to = 0; to < 7; to++) {
+                    simulation.setLatency(server, to, links);
+                }
+            }
+            simulation.reconnect(leader);
+            assertThat(simulation.runUntil(600 * SECOND, group::hasStableLeader))
+                    .isTrue();
+            max = Math.max(max, group.node(group.leader()).term() - term);
+        }
+        return max;
+    }
+
+    @Test
+    void withoutAQuorumNothingIsCommitted() {
+        RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b111);
+        int leader = group.leader();
+        long before = group.applied();
+        simulation.kill((leader + 1) % 3);
+        simulation.kill((leader + 2) % 3);
+        group.propose(() -> 1);
+        group.flush();
+        simulation.runUntil(simulation.now() + 3 * SECOND);
+        assertThat(group.applied()).isEqualTo(before);
+    }
+
+    @Test
+    void sameSeedGivesSameRun() {
+        assertThat(runWithRandomFaults(11)).isEqualTo(runWithRandomFaults(11)).isNotEqualTo(runWithRandomFaults(12));
+    }
+
+    /** Kills, restarts, cuts and proposals without plan; what it comes to. */
+    private static String runWithRandomFaults(long seed) {
+        RaftSimulation simulation =
+                new RaftSimulation(RaftSimulation.Spec.of(seed, 7).withSnapshotEvery(20));
+        List<RaftSimulationGroup> groups =
+                List.of(simulation.addGroup(0b111), simulation.addGroup(0b1111100), simulation.addGroup(0b1111111));
+        Random random = new Random(seed);
+        List<int[]> cuts = new ArrayList<>();
+        for (int i = 0; i < 300; i++) {
+            injectRandomFault(simulation, random, cuts);
+            for (RaftSimulationGroup group : groups) {
+                group.propose(() -> 100);
+                group.flush();
+            }
+            simulation.runUntil(simulation.now() + random.nextInt(3_000_000));
+        }
+        return simulation.digest() + " " + simulation.eventCount() + " " + simulation.messageCount();
+    }
+
+    private static void injectRandomFault(RaftSimulation simulation, Random random, List<int[]> cuts) {
+        int server = random.nextInt(7);
+        int other = (server + 1 + random.nextInt(6)) % 7;
+        switch (random.nextInt(5)) {
+            case 0 -> {
+                if (simulation.isUp(server)) {
+                    simulation.kill(server);
+                }
+            }
+            case 1 -> {
+                if (!simulation.isUp(server)) {
+                    simulation.restart(server);
+                }
+            }
+            case 2 -> {
+                simulation.cut(server, other);
+                cuts.add(new int[] {server, other});
+            }
+            case 3 -> {
+                if (!cuts.isEmpty()) {
+                    int[] link = cuts.remove(random.nextInt(cuts.size()));
+                    simulation.heal(link[0], link[1]);
+                }
+            }
+            default -> {
+                // a quiet moment
+            }
+        }
+    }
+
+    // ---- allocation: a snapshot in 8,192 entries is all there may be
+
+    private static double allocatedBytesPerRound(Runnable round) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        for (int i = 0; i < ROUNDS; i++) {
+            round.run();
+        }
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < ROUNDS; i++) {
+            round.run();
+        }
+        return (threads.getCurrentThreadAllocatedBytes() - before) / (double) ROUNDS;
+    }
+
+    @Test
+    void entriesAllocateNothing() {
+        RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b111);
+        Operation entries = () -> 100;
+        double bytes = allocatedBytesPerRound(() -> {
+            group.proposeBatch(entries);
+            group.flush();
+            simulation.runUntil(simulation.now() + 20_000);
+        });
+        assertThat(group.applied(group.leader())).isGreaterThan(2 * ROUNDS);
+        assertThat(bytes).isLessThan(0.1);
+    }
+
+    @Test
+    void electionsAllocateNothing() {
+        RaftSimulationGroup group = addGroupAndAwaitLeader(simulation, 0b11111);
+        double bytes = allocatedBytesPerRound(() -> {
+            int old = group.leader();
+            long elections = group.elections();
+            simulation.disconnect(old);
+            while (group.elections() == elections) {
+                simulation.step(simulation.now() + SECOND);
+            }
+            simulation.reconnect(old);
+            simulation.runUntil(simulation.now() + 2 * SECOND);
+        });
+        assertThat(group.elections()).isGreaterThan(2 * ROUNDS);
+        assertThat(bytes).isLessThan(0.1);
+    }
+
+    @Test
+    void heartbeatsAllocateNothing() {
+        simulation.skipHeartbeats(false);
+        addGroupAndAwaitLeader(simulation, 0b11111);
+        long before = simulation.messageCount();
+        double bytes = allocatedBytesPerRound(() -> simulation.runUntil(simulation.now() + SECOND));
+        assertThat(simulation.messageCount() - before).isGreaterThan(2 * 8 * ROUNDS - 100);
+        assertThat(bytes).isLessThan(0.1);
+    }
+}

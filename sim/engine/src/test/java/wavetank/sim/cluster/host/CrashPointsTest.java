@@ -1,0 +1,211 @@
+package wavetank.sim.cluster.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.raft.storage.RaftStorage;
+import wavetank.core.raft.storage.UnsyncedWritePolicy;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.cluster.ClusterSpec;
+import wavetank.sim.cluster.MetaGroupFaults;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.host.CrashPoints.Point;
+import wavetank.sim.cluster.raft.GroupMember;
+
+/** What a server has on its disk when it dies between two writes: what came before, and nothing of what would have come after. */
+final class CrashPointsTest {
+    private final SimCluster cluster = new SimCluster(ClusterSpec.of(
+            5,
+            IntStream.rangeClosed(1, 3)
+                    .mapToObj(i -> ClusterSpec.server("n" + i, "C1"))
+                    .toList()));
+    private final List<String> responses = new ArrayList<>();
+
+    /** The RAFT group of the stream. */
+    private final String group;
+
+    private final SimServer leader;
+    private final SimServer follower;
+
+    CrashPointsTest() {
+        cluster.startAll();
+        runFor(12 * SECOND);
+        request("$JS.API.STREAM.CREATE.ORDERS", "{\"name\":\"ORDERS\",\"subjects\":[\"orders\"],\"num_replicas\":3}");
+        runFor(12 * SECOND);
+        request("orders", "first");
+        runFor(SECOND);
+        leader = cluster.servers().stream()
+                .filter(s -> orders(s).isLeader())
+                .findFirst()
+                .orElseThrow();
+        follower =
+                cluster.servers().stream().filter(s -> s != leader).findFirst().orElseThrow();
+        group = leader.storedGroupNames(false).stream()
+                .filter(name -> !name.equals(MetaGroupFaults.META))
+                .findFirst()
+                .orElseThrow();
+        responses.clear();
+    }
+
+    private void runFor(long micros) {
+        cluster.loop().runUntil(cluster.now() + micros);
+    }
+
+    private void request(String subject, String body) {
+        SimServer entryServer = cluster.servers().stream()
+                .filter(SimServer::isRunning)
+                .findFirst()
+                .orElseThrow();
+        cluster.connect(entryServer, "APP", "app")
+                .request(subject, Headers.NONE, Payload.of(body), new ResponseListener() {
+                    @Override
+                    public void onResponse(Headers headers, Payload payload) {
+                        responses.add(payload.text());
+                    }
+
+                    @Override
+                    public void onNoResponders() {
+                        responses.add("no responders");
+                    }
+                });
+    }
+
+    private static StreamNode orders(SimServer server) {
+        return Objects.requireNonNull(
+                Objects.requireNonNull(server.serverOrNull()).inspector().stream("APP", "ORDERS"));
+    }
+
+    private RaftStorage disk(SimServer server) {
+        return Objects.requireNonNull(server.storage(group));
+    }
+
+    private GroupMember member(SimServer server) {
+        return Objects.requireNonNull(cluster.runtime().getOrCreateGroup(group).member(server.index()));
+    }
+
+    /** The server dies the next time that it comes there. */
+    private void crashAt(SimServer server, Point point) {
+        cluster.crashPoints().arm(server, point, 1, () -> cluster.kill(server));
+    }
+
+    private void assertKilled(SimServer server) {
+        assertThat(server.state()).isEqualTo(ServerState.KILLED);
+    }
+
+    // ---- the log
+
+    @Test
+    void entryIsPersistedOnlyIfCrashFollowsAppend() {
+        long before = disk(leader).lastIndex();
+        SimServer other = cluster.servers().stream()
+                .filter(s -> s != leader && s != follower)
+                .findFirst()
+                .orElseThrow();
+        crashAt(follower, Point.BEFORE_WAL_APPEND);
+        crashAt(other, Point.AFTER_WAL_APPEND);
+        request("orders", "second");
+        runFor(SECOND);
+        assertKilled(follower);
+        assertKilled(other);
+        assertThat(disk(follower).lastIndex()).isEqualTo(before);
+        assertThat(disk(other).lastIndex()).isEqualTo(before + 1);
+        assertThat(responses).as("nobody has said that it is stored").isEmpty();
+    }
+
+    @Test
+    void crashesOnlyAtTheGivenOccurrence() {
+        long before = disk(follower).lastIndex();
+        cluster.crashPoints()
+                .arm(follower, Point.AFTER_WAL_APPEND, 3, () -> cluster.powerOff(follower, UnsyncedWritePolicy.KEEP));
+        for (int i = 0; i < 4; i++) {
+            request("orders", "another");
+            runFor(SECOND);
+        }
+        assertThat(follower.state()).isEqualTo(ServerState.POWER_OFF);
+        assertThat(disk(follower).lastIndex()).isEqualTo(before + 3);
+        assertThat(responses).hasSize(4);
+    }
+
+    // ---- votes
+
+    @Test
+    void voteIsLostOnlyIfCrashPrecedesWrite() {
+        long term = disk(follower).term();
+        SimServer other = cluster.servers().stream()
+                .filter(s -> s != leader && s != follower)
+                .findFirst()
+                .orElseThrow();
+        cluster.kill(leader);
+        crashAt(follower, Point.BEFORE_VOTE_WRITTEN);
+        crashAt(other, Point.AFTER_VOTE_WRITTEN);
+        runFor(20 * SECOND);
+        assertKilled(follower);
+        assertKilled(other);
+        assertThat(disk(follower).term()).isEqualTo(term);
+        List<Long> terms = other.storedGroupNames(false).stream()
+                .map(name -> Objects.requireNonNull(other.storage(name)).term())
+                .toList();
+        assertThat(terms).anyMatch(t -> t > term);
+    }
+
+    // ---- snapshots
+
+    private void snapshot(SimServer server) {
+        CrashPoints.runCrashable(
+                () -> member(server).snapshot(orders(server).store().snapshot(0), true));
+    }
+
+    @Test
+    void snapshotTakesEffectAtRenameAndLogIsCompactedAfterwards() {
+        long last = disk(follower).lastIndex();
+        crashAt(follower, Point.BEFORE_SNAPSHOT_RENAME);
+        snapshot(follower);
+        assertKilled(follower);
+        assertThat(disk(follower).snapshotIndex()).isZero();
+        crashAt(leader, Point.AFTER_SNAPSHOT_WRITTEN);
+        snapshot(leader);
+        assertKilled(leader);
+        assertThat(disk(leader).snapshotIndex()).isEqualTo(last);
+        assertThat(disk(leader).firstIndex()).isEqualTo(1);
+        cluster.start(leader);
+        cluster.start(follower);
+        runFor(20 * SECOND);
+        assertThat(disk(leader).firstIndex()).isEqualTo(last + 1);
+        assertThat(orders(leader).store().messages()).isEqualTo(1);
+        assertThat(orders(follower).store().messages()).isEqualTo(1);
+    }
+
+    // ---- what is committed
+
+    @Test
+    void leaderThatCrashesAfterApplySendsNoAck() {
+        crashAt(leader, Point.AFTER_COMMIT_APPLIED);
+        request("orders", "second");
+        runFor(SECOND);
+        assertKilled(leader);
+        assertThat(responses).isEmpty();
+        runFor(20 * SECOND);
+        assertThat(orders(follower).store().messages()).isEqualTo(2);
+    }
+
+    @Test
+    void committedMessageIsAppliedAfterRestart() {
+        crashAt(leader, Point.BEFORE_COMMIT_APPLIED);
+        request("orders", "second");
+        runFor(SECOND);
+        assertKilled(leader);
+        assertThat(responses).isEmpty();
+        cluster.start(leader);
+        runFor(20 * SECOND);
+        assertThat(orders(leader).store().messages()).isEqualTo(2);
+    }
+}

@@ -1,0 +1,140 @@
+package wavetank.sim.natscli;
+
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import wavetank.sim.gocompat.GoStrconv;
+import wavetank.sim.natscli.args.CliCommand;
+import wavetank.sim.natscli.args.CommandLineParser;
+import wavetank.sim.natscli.args.ParseResult;
+import wavetank.sim.natscli.check.CheckCommands;
+import wavetank.sim.natscli.client.CliAction;
+import wavetank.sim.natscli.client.CliEnvironment;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.CommandIo;
+import wavetank.sim.natscli.format.CliStyle;
+
+/**
+ * The {@code nats} tool: runs one command line. Commands, flags, flows and requests are those of natscli v0.4.0; the
+ * environment's style decides whose texts are printed.
+ */
+public final class NatsCli {
+    /** What {@code --version} prints. */
+    public static final String VERSION = "v0.4.0";
+
+    private static final int OK = 0;
+    private static final int ERROR = 1;
+    private static final int DEFAULT_WIDTH = 80;
+
+    private final CommandIo io;
+    private final CliEnvironment environment;
+
+    private NatsCli(CommandIo io, CliEnvironment environment) {
+        this.io = io;
+        this.environment = environment;
+    }
+
+    /**
+     * Runs a command.
+     *
+     * @param args what is typed after {@code nats}
+     * @return the exit status: 0, or 1 for any error
+     */
+    public static int run(List<String> args, CommandIo io, CliEnvironment environment) {
+        return new NatsCli(io, environment).run(args);
+    }
+
+    private int run(List<String> args) {
+        CliCommand<CliAction> root = NatsCommandTree.root();
+        CommandLineParser<CliAction> parser = new CommandLineParser<>(
+                root, environment::getenv, path -> environment.files().exists(path), helpWidth());
+        ParseResult<CliAction> result = parser.parse(args);
+        if (result instanceof ParseResult.Run<CliAction> run) {
+            return execute(run, parser);
+        }
+        if (result instanceof ParseResult.Help<CliAction> help) {
+            showHelp(help);
+            return OK;
+        }
+        if (result instanceof ParseResult.Invalid<CliAction> invalid) {
+            return reportUsageError(invalid);
+        }
+        io.out().accept(VERSION + "\n");
+        return OK;
+    }
+
+    private int execute(ParseResult.Run<CliAction> run, CommandLineParser<CliAction> parser) {
+        String context = run.args().string("context");
+        if (!context.isEmpty() && !context.equals(environment.context())) {
+            return reportUnknownContext();
+        }
+        boolean useSystemAccount = run.path().get(0).equals("server") && !CheckCommands.isAccountCheck(run.path());
+        try {
+            return run.action().run(new CliSession(io, environment, run.args(), useSystemAccount));
+        } catch (CommandException e) {
+            if (e.isUsageError()) {
+                return reportUsageError(new ParseResult.Invalid<>(e.message(), parser.usage(run.path())));
+            }
+            return reportError(e.message(), !e.isFatal());
+        }
+    }
+
+    /** Before any command runs; the first line is about the context that is not selected either. */
+    private int reportUnknownContext() {
+        if (environment.style() == CliStyle.MODERN) {
+            io.out().accept("The selected context \"\" was not found, unselecting it\n\n");
+        }
+        return reportError("context not found", false);
+    }
+
+    /** natscli 0.0.22 shows help on stderr. */
+    private void showHelp(ParseResult.Help<CliAction> help) {
+        String page = VersionedHelp.pageFor(help, environment.style());
+        (environment.style() == CliStyle.CLASSIC ? io.err() : io.out()).accept(page);
+    }
+
+    /** What may follow these words of a command line: commands below them, else {@code fallback}. */
+    public static SortedSet<String> completions(List<String> precedingWords, SortedSet<String> fallback) {
+        CliCommand<CliAction> command = NatsCommandTree.root();
+        for (String word : precedingWords) {
+            CliCommand<CliAction> next = command.findSubcommand(word);
+            if (next == null || next.subcommands().isEmpty()) {
+                return fallback;
+            }
+            command = next;
+        }
+        SortedSet<String> names = new TreeSet<>();
+        command.subcommands().stream().filter(c -> !c.isHidden()).forEach(c -> names.add(c.name()));
+        return names;
+    }
+
+    private int reportUsageError(ParseResult.Invalid<CliAction> invalid) {
+        if (invalid.usage().isEmpty() || isFirstGeneration()) {
+            return reportError(invalid.message(), true);
+        }
+        io.err().accept("error: " + invalid.message() + "\n\n");
+        io.out().accept(invalid.usage());
+        return ERROR;
+    }
+
+    /** @param addHint not a stop on the spot: natscli 0.0.22 adds a hint to such errors */
+    private int reportError(String text, boolean addHint) {
+        String hint = addHint && isFirstGeneration() ? ", try --help" : "";
+        io.err().accept("nats: error: " + text + hint + "\n");
+        return ERROR;
+    }
+
+    private boolean isFirstGeneration() {
+        return environment.style() == CliStyle.CLASSIC || environment.style() == CliStyle.DOCS;
+    }
+
+    /** fisk {@code guessWidth}: {@code COLUMNS}, else the terminal's width, else 80. */
+    private int helpWidth() {
+        try {
+            return (int) GoStrconv.atoi(environment.getenv("COLUMNS"));
+        } catch (GoStrconv.InvalidNumberException e) {
+            return io.terminalWidth() > 0 ? io.terminalWidth() : DEFAULT_WIDTH;
+        }
+    }
+}

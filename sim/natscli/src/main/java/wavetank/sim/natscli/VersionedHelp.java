@@ -1,0 +1,60 @@
+package wavetank.sim.natscli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+import wavetank.sim.natscli.args.ParseResult;
+import wavetank.sim.natscli.client.CliAction;
+import wavetank.sim.natscli.common.UnsimulatedCommands;
+import wavetank.sim.natscli.format.CliStyle;
+
+/** Help in the words of each generation: the modern page, and what is known of older ones. */
+final class VersionedHelp {
+    private static final List<String> REQUEST_JETSTREAM = List.of("server", "request", "jetstream");
+
+    private static final Pattern START_OF_PAGE = Pattern.compile("(?m)^(?=usage: nats )");
+    private static final Pattern PARAMETERS = Pattern.compile(" [\\[<].*");
+
+    private VersionedHelp() {}
+
+    /**
+     * The older generations' page where it is known (of {@code server request jetstream}), else the modern one. That of a command which is not
+     * played is the real tool's, too, and says so at its end.
+     */
+    static String pageFor(ParseResult.Help<CliAction> help, CliStyle style) {
+        if (style != CliStyle.MODERN && help.path().equals(REQUEST_JETSTREAM)) {
+            return readResource("request-jetstream-help-" + version(style) + ".txt");
+        }
+        String usage = "usage: nats " + String.join(" ", help.path());
+        for (String real : START_OF_PAGE.split(readResource("unplayed-help.txt"))) {
+            String first = real.lines().findFirst().orElse("");
+            if (PARAMETERS.matcher(first).replaceFirst("").equals(usage)) {
+                return real + help.page().substring(help.page().indexOf("Global Flags:")) + UnsimulatedCommands.NOTE;
+            }
+        }
+        return help.page();
+    }
+
+    /** The documentation's page shows natscli 0.0.24 to 0.0.28; like that of 0.0.22, on a wide terminal. */
+    private static String version(CliStyle style) {
+        return switch (style) {
+            case DOCS -> "docs";
+            case CLASSIC -> "0.0.22";
+            case CLASSIC_UTF8, MODERN -> "v0.0.35";
+        };
+    }
+
+    private static String readResource(String name) {
+        try (InputStream in = VersionedHelp.class.getResourceAsStream(name)) {
+            if (in == null) {
+                throw new AssertionError("the program lacks its file " + name);
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package wavetank.sim.natscli.args;
+
+import java.util.List;
+import java.util.Locale;
+import wavetank.sim.gocompat.GoQuoting;
+
+/**
+ * A flag of a command.
+ *
+ * @param withShortName its short form, 0 for none
+ * @param withPlaceholder what help shows for the value, empty for the default rule
+ * @param defaults default values
+ * @param withEnvVar environment variable that replaces the default, or empty
+ * @param choices allowed words of a {@link ValueType#CHOICE}
+ */
+public record CliFlag(
+        String name,
+        String help,
+        ValueType type,
+        char shortName,
+        String placeholder,
+        List<String> defaults,
+        String envVar,
+        List<String> choices,
+        boolean repeatable,
+        boolean hidden) {
+    /** No short form. */
+    public static final char NO_SHORT_NAME = 0;
+
+    public CliFlag {
+        defaults = List.copyOf(defaults);
+        choices = List.copyOf(choices);
+    }
+
+    public static CliFlag of(ValueType type, String name, String help) {
+        return new CliFlag(
+                name, help, type, NO_SHORT_NAME, "", List.of(), "", List.of(), type == ValueType.KEY_VALUE, false);
+    }
+
+    public static CliFlag bool(String name, String help) {
+        return of(ValueType.BOOL, name, help);
+    }
+
+    public static CliFlag negatable(String name, String help) {
+        return of(ValueType.NEGATABLE_BOOL, name, help);
+    }
+
+    public static CliFlag string(String name, String help) {
+        return of(ValueType.STRING, name, help);
+    }
+
+    public static CliFlag choice(String name, String help, String... choices) {
+        return new CliFlag(
+                name, help, ValueType.CHOICE, NO_SHORT_NAME, "", List.of(), "", List.of(choices), false, false);
+    }
+
+    public CliFlag withShortName(char value) {
+        return new CliFlag(name, help, type, value, placeholder, defaults, envVar, choices, repeatable, hidden);
+    }
+
+    public CliFlag withPlaceholder(String value) {
+        return new CliFlag(name, help, type, shortName, value, defaults, envVar, choices, repeatable, hidden);
+    }
+
+    public CliFlag withDefault(String... defaultValues) {
+        return new CliFlag(
+                name, help, type, shortName, placeholder, List.of(defaultValues), envVar, choices, repeatable, hidden);
+    }
+
+    public CliFlag withEnvVar(String value) {
+        return new CliFlag(name, help, type, shortName, placeholder, defaults, value, choices, repeatable, hidden);
+    }
+
+    /** May be given several times. */
+    public CliFlag asRepeatable() {
+        return new CliFlag(name, help, type, shortName, placeholder, defaults, envVar, choices, true, hidden);
+    }
+
+    /** Works, but no help shows it. */
+    public CliFlag asHidden() {
+        return new CliFlag(name, help, type, shortName, placeholder, defaults, envVar, choices, repeatable, true);
+    }
+
+    /** The value's name in help: the holder, else the first default, else the flag's name in capitals. */
+    String displayValue() {
+        if (!placeholder.isEmpty()) {
+            return placeholder;
+        }
+        if (defaults.isEmpty()) {
+            return name.toUpperCase(Locale.ROOT);
+        }
+        String ellipsis = defaults.size() > 1 ? "..." : "";
+        boolean quoted = type == ValueType.STRING && !repeatable;
+        return (quoted ? GoQuoting.quote(defaults.get(0)) : defaults.get(0)) + ellipsis;
+    }
+
+    String displayHelp() {
+        return envVar.isEmpty() ? help : help + " ($" + envVar + ")";
+    }
+}

@@ -1,0 +1,71 @@
+package wavetank.sim.natscli.args;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.sim.gocompat.GoQuoting;
+
+/** Durations as the tool takes them: Go's units and d, w, M (30 days), y (365 days). Nanoseconds. */
+public final class FiskDurations {
+    /** The complaint, for example {@code invalid duration}. */
+    public static final class InvalidDurationException extends Exception {
+        InvalidDurationException(String message) {
+            super(message);
+        }
+    }
+
+    private static final Pattern PART = Pattern.compile("([-+]?)([\\d.]+)([a-zA-Z]+)");
+    private static final double MICRO = 1_000;
+    private static final double MILLI = 1_000_000;
+    private static final double SECOND = 1_000_000_000;
+    private static final double HOUR = 3_600 * SECOND;
+
+    private FiskDurations() {}
+
+    /** fisk {@code ParseDuration}; what stands between the parts is ignored, as there. */
+    public static long parse(String text) throws InvalidDurationException {
+        if (text.equals("0")) {
+            return 0;
+        }
+        Matcher part = PART.matcher(text.strip());
+        double nanos = 0;
+        boolean matched = false;
+        boolean negative = false;
+        while (part.find()) {
+            if (!matched) {
+                negative = part.group(1).equals("-");
+            }
+            matched = true;
+            nanos += parseNumber(part.group(2)) * unitNanos(part.group(3));
+        }
+        if (!matched) {
+            throw new InvalidDurationException("invalid duration");
+        }
+        long rounded = (long) nanos;
+        return negative ? -rounded : rounded;
+    }
+
+    private static double parseNumber(String digits) throws InvalidDurationException {
+        try {
+            return Double.parseDouble(digits);
+        } catch (NumberFormatException e) {
+            throw new InvalidDurationException(
+                    "invalid duration: strconv.ParseFloat: parsing " + GoQuoting.quote(digits) + ": invalid syntax");
+        }
+    }
+
+    private static double unitNanos(String unit) throws InvalidDurationException {
+        return switch (unit) {
+            case "ns" -> 1;
+            case "us" -> MICRO;
+            case "ms" -> MILLI;
+            case "s" -> SECOND;
+            case "m" -> 60 * SECOND;
+            case "h" -> HOUR;
+            case "d", "D" -> 24 * HOUR;
+            case "w", "W" -> 7 * 24 * HOUR;
+            case "M" -> 30 * 24 * HOUR;
+            case "y", "Y" -> 365 * 24 * HOUR;
+            default -> throw new InvalidDurationException("invalid duration: invalid unit " + unit);
+        };
+    }
+}

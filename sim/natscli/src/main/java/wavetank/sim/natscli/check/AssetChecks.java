@@ -1,0 +1,449 @@
+package wavetank.sim.natscli.check;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.ClusterInfo;
+import wavetank.core.api.common.PeerInfo;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.core.api.stream.StreamSourceInfo;
+import wavetank.core.kernel.DurationStrings;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+
+/** {@code server check} of streams, a consumer or a message. Thresholds may stand in the asset's metadata. */
+final class AssetChecks {
+    private static final String NO_INFO = "could not load info";
+    private static final String NO_MESSAGE = "(10037)";
+
+    private AssetChecks() {}
+
+    // ---- stream
+
+    static int checkStream(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String name = args.string("stream");
+        return CheckRunner.run(session, "stream", name, result -> {
+            StreamInfo info = load(session, api -> api.streamInfo(name));
+            SortedMap<String, String> metadata = info.config().metadata();
+            if (checkCluster(result, args, info)) {
+                checkPeers(result, args, info);
+            }
+            checkMessageCount(
+                    result,
+                    CheckRunner.threshold(args, metadata, "msgs-warn"),
+                    CheckRunner.threshold(args, metadata, "msgs-critical"),
+                    info);
+            checkSubjectCount(
+                    result,
+                    CheckRunner.threshold(args, metadata, "subjects-warn"),
+                    CheckRunner.threshold(args, metadata, "subjects-critical"),
+                    info.state().numSubjects());
+            checkSources(result, args, info);
+            if (info.sources().isEmpty()) {
+                checkMirror(result, args, info);
+            }
+        });
+    }
+
+    private interface Loader<T> {
+        T load(JsmClient api) throws CommandException;
+    }
+
+    private static <T> T load(CliSession session, Loader<T> loader) throws CommandException {
+        JsmClient api = session.jetStream(NO_INFO);
+        try {
+            return loader.load(api);
+        } catch (CommandException e) {
+            throw e.withContext(NO_INFO);
+        }
+    }
+
+    /** Whether there are peers to look at. */
+    private static boolean checkCluster(CheckResult result, ParsedArgs args, StreamInfo info) {
+        ClusterInfo cluster = info.cluster();
+        long expected = CheckRunner.threshold(args, info.config().metadata(), "peer-expect");
+        if (cluster == null || info.config().numReplicas() <= 1) {
+            if (expected > 0) {
+                result.critical("Stream is not clustered");
+            }
+            return false;
+        }
+        if (cluster.leader().isEmpty()) {
+            result.critical("No leader");
+            return false;
+        }
+        int peers = cluster.replicas().size() + 1;
+        if (peers != expected) {
+            result.critical("Expected " + expected + " replicas got " + peers);
+            return false;
+        }
+        result.ok(peers + " peers");
+        return true;
+    }
+
+    private static void checkPeers(CheckResult result, ParsedArgs args, StreamInfo info) {
+        SortedMap<String, String> metadata = info.config().metadata();
+        ClusterInfo cluster = info.cluster();
+        List<PeerInfo> replicas = cluster == null ? List.of() : cluster.replicas();
+        long lag = CheckRunner.threshold(args, metadata, "peer-lag-critical");
+        double maxInactiveSeconds = CheckRunner.seconds(args, metadata, "peer-seen-critical");
+        long offline = replicas.stream().filter(PeerInfo::offline).count();
+        if (offline > 0) {
+            result.critical(offline + " replicas offline");
+        }
+        if (lag > 0) {
+            long lagging = replicas.stream().filter(peer -> peer.lag() > lag).count();
+            reportCount(result, lagging, " replicas lagged", "replicas are current");
+        }
+        if (maxInactiveSeconds > 0) {
+            long inactive = replicas.stream()
+                    .filter(peer -> CheckRunner.seconds(peer.activeNanos()) > maxInactiveSeconds)
+                    .count();
+            reportCount(result, inactive, " replicas inactive", "replicas are active");
+        }
+    }
+
+    private static void reportCount(CheckResult result, long unhealthy, String criticalSuffix, String okMessage) {
+        if (unhealthy > 0) {
+            result.critical(unhealthy + criticalSuffix);
+        } else {
+            result.ok(okMessage);
+        }
+    }
+
+    /** Too few are wrong. */
+    private static void checkMessageCount(CheckResult result, long warning, long critical, StreamInfo info) {
+        long messages = info.state().messages();
+        if (warning <= 0 && critical <= 0) {
+            return;
+        }
+        result.metric("messages", messages, warning, critical, "", "Messages stored in the stream");
+        String text = messages + " messages";
+        if (critical > 0 && messages <= critical) {
+            result.critical(text);
+        } else if (warning > 0 && messages <= warning) {
+            result.warn(text);
+        } else {
+            result.ok(text);
+        }
+    }
+
+    /** Too many are wrong, or too few where the critical number is not above the warning. */
+    private static void checkSubjectCount(CheckResult result, long warning, long critical, int subjects) {
+        if (warning <= 0 && critical <= 0) {
+            return;
+        }
+        result.metric("subjects", subjects, warning, critical, "", "Number of subjects stored in the stream");
+        boolean upperBound = warning < critical;
+        if (upperBound ? subjects >= critical : subjects <= critical) {
+            result.critical(subjects + " subjects");
+        } else if (upperBound ? subjects >= warning : subjects <= warning) {
+            result.warn(subjects + " subjects");
+        } else {
+            result.ok(subjects + " subjects");
+        }
+    }
+
+    private static void checkSources(CheckResult result, ParsedArgs args, StreamInfo info) {
+        SortedMap<String, String> metadata = info.config().metadata();
+        List<StreamSourceInfo> sources = info.sources();
+        long min = CheckRunner.threshold(args, metadata, "min-sources");
+        long max = CheckRunner.threshold(args, metadata, "max-sources");
+        String count = sources.size() + " sources";
+        result.metric("sources", sources.size(), min, max, "", "Number of sources being consumed by this stream");
+        if ((min > 0 && sources.size() < min) || (max > 0 && sources.size() > max)) {
+            result.critical(count);
+        } else {
+            result.ok(count);
+        }
+        long lag = CheckRunner.threshold(args, metadata, "lag-critical");
+        double maxInactiveSeconds = CheckRunner.seconds(args, metadata, "seen-critical");
+        if (lag > 0 || maxInactiveSeconds > 0) {
+            long lagging = sources.stream()
+                    .filter(source -> lag > 0 && source.lag() >= lag)
+                    .count();
+            long inactive = sources.stream()
+                    .filter(source ->
+                            maxInactiveSeconds > 0 && CheckRunner.seconds(source.activeNanos()) >= maxInactiveSeconds)
+                    .count();
+            result.metric(
+                    "sources_lagged",
+                    lagging,
+                    "",
+                    "Number of sources that are behind more than the configured threshold");
+            result.metric("sources_inactive", inactive, "", "Number of sources that are inactive");
+            reportCount(result, lagging, " sources are lagged", count + " current");
+            reportCount(result, inactive, " sources are inactive", count + " active");
+        }
+    }
+
+    private static void checkMirror(CheckResult result, ParsedArgs args, StreamInfo info) {
+        long lag = CheckRunner.threshold(args, info.config().metadata(), "lag-critical");
+        double maxInactiveSeconds = CheckRunner.seconds(args, info.config().metadata(), "seen-critical");
+        if (lag <= 0 && maxInactiveSeconds <= 0) {
+            return;
+        }
+        StreamSourceInfo mirror = info.mirror();
+        if (info.config().mirror() == null || mirror == null) {
+            result.critical(info.config().mirror() == null ? "not mirrored" : "invalid state");
+            return;
+        }
+        double active = CheckRunner.seconds(mirror.activeNanos());
+        result.metric("lag", mirror.lag(), 0, lag, "", "Number of operations this peer is behind its origin");
+        result.metric(
+                "active",
+                active,
+                0,
+                maxInactiveSeconds,
+                "s",
+                "Indicates if this peer is active and catching up if lagged");
+        boolean lagging = lag > 0 && mirror.lag() >= lag;
+        boolean inactive = maxInactiveSeconds > 0 && active >= maxInactiveSeconds;
+        if (lagging) {
+            result.critical("Mirror Lag " + mirror.lag());
+        }
+        if (inactive) {
+            result.critical("Mirror Seen " + DurationStrings.format(mirror.activeNanos()));
+        }
+        if (!lagging && !inactive) {
+            result.ok("Mirror " + mirror.name());
+        }
+    }
+
+    // ---- all streams of an account
+
+    /** How many of them have a leader and all their replicas, in good order. */
+    static void checkReplicas(CheckResult result, ParsedArgs args, List<StreamInfo> streams) {
+        long lag = args.number("replica-lag-critical");
+        double maxInactiveSeconds = CheckRunner.seconds(args, "replica-seen-critical");
+        List<ReplicaHealth> states = streams.stream()
+                .flatMap(stream -> classifyStream(stream, lag, maxInactiveSeconds).stream())
+                .toList();
+        result.metric(
+                "replicas_ok",
+                Collections.frequency(states, ReplicaHealth.HEALTHY),
+                "",
+                "Streams with healthy cluster state");
+        result.metric(
+                "replicas_no_leader",
+                Collections.frequency(states, ReplicaHealth.LEADERLESS),
+                "",
+                "Streams with no leader elected");
+        result.metric(
+                "replicas_missing_replicas",
+                Collections.frequency(states, ReplicaHealth.INCOMPLETE),
+                "",
+                "Streams where there are fewer known replicas than configured");
+        result.metric(
+                "replicas_lagged",
+                Collections.frequency(states, ReplicaHealth.LAGGED),
+                0,
+                lag,
+                "",
+                "Streams with > " + lag + " lagged replicas");
+        result.metric(
+                "replicas_not_seen",
+                Collections.frequency(states, ReplicaHealth.INACTIVE),
+                0,
+                maxInactiveSeconds,
+                "s",
+                "Streams with replicas seen > " + CheckRunner.formatSeconds(maxInactiveSeconds) + " ago");
+        result.metric(
+                "replicas_fail",
+                Collections.frequency(states, ReplicaHealth.FAILED),
+                "",
+                "Streams unhealthy cluster state");
+        int unhealthy = states.size() - Collections.frequency(states, ReplicaHealth.HEALTHY);
+        if (unhealthy > 0) {
+            result.critical(unhealthy + " unhealthy streams");
+        }
+    }
+
+    private enum ReplicaHealth {
+        HEALTHY,
+        LEADERLESS,
+        INCOMPLETE,
+        LAGGED,
+        INACTIVE,
+        FAILED
+    }
+
+    /** One for the stream, or one for each replica that is not well. */
+    private static List<ReplicaHealth> classifyStream(StreamInfo stream, long lag, double maxInactiveSeconds) {
+        ClusterInfo cluster = stream.cluster();
+        if (stream.config().numReplicas() == 1) {
+            return List.of(ReplicaHealth.HEALTHY);
+        }
+        if (cluster == null) {
+            return List.of(ReplicaHealth.FAILED);
+        }
+        if (cluster.leader().isEmpty()) {
+            return List.of(ReplicaHealth.LEADERLESS);
+        }
+        if (cluster.replicas().size() != stream.config().numReplicas() - 1) {
+            return List.of(ReplicaHealth.INCOMPLETE);
+        }
+        List<ReplicaHealth> unhealthy = cluster.replicas().stream()
+                .map(peer -> classifyPeer(peer, lag, maxInactiveSeconds))
+                .filter(state -> state != ReplicaHealth.HEALTHY)
+                .toList();
+        return unhealthy.isEmpty() ? List.of(ReplicaHealth.HEALTHY) : unhealthy;
+    }
+
+    private static ReplicaHealth classifyPeer(PeerInfo peer, long lag, double maxInactiveSeconds) {
+        if (peer.offline()) {
+            return ReplicaHealth.FAILED;
+        }
+        if (maxInactiveSeconds > 0 && CheckRunner.seconds(peer.activeNanos()) > maxInactiveSeconds) {
+            return ReplicaHealth.INACTIVE;
+        }
+        return lag > 0 && peer.lag() > lag ? ReplicaHealth.LAGGED : ReplicaHealth.HEALTHY;
+    }
+
+    // ---- consumer
+
+    static int checkConsumer(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String stream = args.string("stream");
+        String name = args.string("consumer");
+        return CheckRunner.run(session, "consumer", stream + "_" + name, result -> {
+            ConsumerInfo info = load(session, api -> api.consumerInfo(stream, name));
+            Instant now = session.now();
+            SortedMap<String, String> metadata = info.config().metadata();
+            long pending = CheckRunner.threshold(args, metadata, "outstanding-ack-critical");
+            long waiting = CheckRunner.threshold(args, metadata, "waiting-critical");
+            long unprocessed = CheckRunner.threshold(args, metadata, "unprocessed-critical");
+            long redelivered = CheckRunner.threshold(args, metadata, "redelivery-critical");
+            double delivery = CheckRunner.seconds(args, metadata, "last-delivery-critical");
+            double ack = CheckRunner.seconds(args, metadata, "last-ack-critical");
+            result.metric(
+                    "ack_pending",
+                    info.numAckPending(),
+                    0,
+                    pending,
+                    "",
+                    "The number of messages waiting to be Acknowledged");
+            result.metric("pull_waiting", info.numWaiting(), 0, waiting, "", "The number of waiting Pull requests");
+            result.metric(
+                    "pending",
+                    info.numPending(),
+                    0,
+                    unprocessed,
+                    "",
+                    "The number of messages that have not yet been consumed");
+            result.metric(
+                    "redelivered",
+                    info.numRedelivered(),
+                    0,
+                    redelivered,
+                    "",
+                    "The number of messages currently being redelivered");
+            addAgeMetric(result, "last_delivery", info.delivered().lastActive(), now, delivery, "delivered");
+            addAgeMetric(result, "last_ack", info.ackFloor().lastActive(), now, ack, "acknowledged");
+            checkUpperBound(result, pending, "Ack Pending: ", info.numAckPending());
+            checkUpperBound(result, waiting, "Waiting Pulls: ", info.numWaiting());
+            checkUpperBound(result, unprocessed, "Unprocessed Messages: ", info.numPending());
+            checkUpperBound(result, redelivered, "Redelivered: ", info.numRedelivered());
+            checkRecency(
+                    result,
+                    delivery,
+                    "Last delivery ",
+                    "No deliveries",
+                    info.delivered().lastActive(),
+                    now);
+            checkRecency(result, ack, "Last ack ", "No acks", info.ackFloor().lastActive(), now);
+            if (args.isTrue("pinned")) {
+                result.critical("Not pinned client priority mode");
+            }
+        });
+    }
+
+    private static void addAgeMetric(
+            CheckResult result, String metric, Instant last, Instant now, double critical, String verb) {
+        if (!ApiTime.isZero(last)) {
+            double seconds = CheckRunner.seconds(Duration.between(last, now).toNanos());
+            result.metric(metric, seconds, 0, critical, "s", "Seconds since the last message was " + verb);
+        }
+    }
+
+    private static void checkUpperBound(CheckResult result, long critical, String label, long value) {
+        if (critical > 0 && value >= critical) {
+            result.critical(label + value);
+        } else if (critical > 0) {
+            result.ok(label + value);
+        }
+    }
+
+    private static void checkRecency(
+            CheckResult result, double critical, String label, String neverMessage, Instant last, Instant now) {
+        if (critical <= 0) {
+            return;
+        }
+        if (ApiTime.isZero(last)) {
+            result.critical(neverMessage);
+            return;
+        }
+        long age = Duration.between(last, now).toNanos();
+        if (CheckRunner.seconds(age) >= critical) {
+            result.critical(label + DurationStrings.format(age) + " ago");
+        } else {
+            result.ok(label + last);
+        }
+    }
+
+    // ---- message
+
+    static int checkMessage(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String stream = args.string("stream");
+        String subject = args.string("subject");
+        return CheckRunner.run(session, "message", "Stream Message", result -> {
+            ApiResponse.StoredMessage message;
+            JsmClient api = session.jetStream(NO_INFO);
+            try {
+                message = api.getMessage(stream, 0, subject);
+            } catch (CommandException e) {
+                throw e.message().endsWith(NO_MESSAGE)
+                        ? CommandException.of("no message found")
+                        : e.withContext("msg load failed");
+            }
+            String body = message.data().text();
+            Instant time = args.isTrue("body-timestamp") ? parseTimestamp(body) : message.time();
+            double age = Math.round(Duration.between(time, session.now()).toNanos() / 1e6) / 1e3;
+            double warning = CheckRunner.seconds(args, "age-warn");
+            double critical = CheckRunner.seconds(args, "age-critical");
+            result.metric("age", age, warning, critical, "s", "The age of the message");
+            result.metric("size", message.data().size(), "B", "The size of the message");
+            if (critical > 0 && age > critical) {
+                result.critical(CheckRunner.formatSeconds(age) + " old");
+            } else if (warning > 0 && age > warning) {
+                result.warn(CheckRunner.formatSeconds(age) + " old");
+            }
+            if (!Pattern.compile(args.string("content")).matcher(body).find()) {
+                result.critical("does not match regex: " + args.string("content"));
+            }
+            if (result.isOk()) {
+                result.ok("Valid message on " + stream + " > " + subject);
+            }
+        });
+    }
+
+    private static Instant parseTimestamp(String body) throws CommandException {
+        try {
+            return Instant.ofEpochSecond(Long.parseLong(body.strip()));
+        } catch (NumberFormatException e) {
+            throw CommandException.of("invalid timestamp body: strconv.ParseInt: parsing "
+                    + AssetNames.quote(body.strip()) + ": invalid syntax");
+        }
+    }
+}

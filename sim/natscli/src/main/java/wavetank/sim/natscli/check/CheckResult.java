@@ -1,0 +1,185 @@
+package wavetank.sim.natscli.check;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import wavetank.sim.json.natscli.ReportJson;
+import wavetank.sim.json.natscli.ReportJson.Metric;
+import wavetank.sim.natscli.format.Humanize;
+import wavetank.sim.natscli.format.ReportContext;
+import wavetank.sim.natscli.format.TextTable;
+
+/** What a {@code server check} found, told as monitoring systems want it. Natscli v0.4.0 in every style. */
+public final class CheckResult {
+    private static final int MIN_PLAIN_EXPONENT = -4;
+    private static final int MIN_SCIENTIFIC_EXPONENT = 6;
+
+    private final String suite;
+    private final String name;
+    private final List<String> oks = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final List<String> criticals = new ArrayList<>();
+    private final List<Metric> metrics = new ArrayList<>();
+
+    /**
+     * Nothing found yet.
+     *
+     * @param suite the kind of check: {@code meta}
+     * @param name what was checked, as people read it
+     */
+    public CheckResult(String suite, String name) {
+        this.suite = suite;
+        this.name = name;
+    }
+
+    public void ok(String text) {
+        oks.add(text);
+    }
+
+    public void warn(String text) {
+        warnings.add(text);
+    }
+
+    public void critical(String text) {
+        criticals.add(text);
+    }
+
+    public boolean isOk() {
+        return warnings.isEmpty() && criticals.isEmpty();
+    }
+
+    /** A whole number without thresholds. */
+    public void metric(String metric, long value, String unit, String help) {
+        metric(metric, value, 0L, 0L, unit, help);
+    }
+
+    /** Whole numbers; 0 = no threshold. */
+    public void metric(String metric, long value, long warning, long critical, String unit, String help) {
+        metric(metric, (double) value, (double) warning, (double) critical, unit, help);
+    }
+
+    public void metric(String metric, double value, double warning, double critical, String unit, String help) {
+        metrics.add(new Metric(metric, value, warning, critical, unit, help));
+    }
+
+    /** As plugins of Nagios end: 0 fine, 1 warning, 2 critical. */
+    public int exitCode() {
+        return criticals.isEmpty() ? warnings.isEmpty() ? 0 : 1 : 2;
+    }
+
+    private String status() {
+        return List.of("OK", "WARNING", "CRITICAL").get(exitCode());
+    }
+
+    /**
+     * The text with its last line end.
+     *
+     * @param format {@code formatNagios}, {@code json}, {@code formatPrometheus} or {@code formatText}
+     * @param namespace what names of Prometheus metrics begin with
+     */
+    public String render(String format, String namespace, ReportContext context) {
+        return switch (format) {
+                    case "json" ->
+                        ReportJson.formatCheck(
+                                new ReportJson.Check(status(), suite, name, warnings, criticals, oks, metrics));
+                    case "prometheus" -> formatPrometheus(namespace + "_" + suite + "_");
+                    case "text" -> formatText(context.withModernStyle());
+                    default -> formatNagios();
+                }
+                + "\n";
+    }
+
+    // ---- a line for Nagios
+
+    private String formatNagios() {
+        List<String> parts = new ArrayList<>(List.of(status(), name));
+        criticals.forEach(item -> parts.add("Crit:" + item));
+        warnings.forEach(item -> parts.add("Warn:" + item));
+        oks.forEach(item -> parts.add("OK:" + item));
+        if (!metrics.isEmpty()) {
+            parts.add("|");
+            metrics.forEach(item -> parts.add(formatNagios(item)));
+        }
+        return String.join(" ", parts);
+    }
+
+    /** {@code peers=6;6;6}: value, warning, critical. */
+    private static String formatNagios(Metric metric) {
+        int decimals = metric.unit().equals("s") ? 4 : 0;
+        StringBuilder text = new StringBuilder(metric.name())
+                .append('=')
+                .append(Humanize.fixed(metric.value(), decimals))
+                .append(metric.unit());
+        if (metric.warning() != 0 || metric.critical() != 0) {
+            text.append(';').append(metric.warning() == 0 ? "" : Humanize.fixed(metric.warning(), decimals));
+        }
+        if (metric.critical() != 0) {
+            text.append(';').append(Humanize.fixed(metric.critical(), decimals));
+        }
+        return text.toString();
+    }
+
+    // ---- tables for people
+
+    private String formatText(ReportContext context) {
+        StringBuilder out = new StringBuilder(name + ": " + status() + "\n\n");
+        if (oks.size() + warnings.size() + criticals.size() > 0) {
+            TextTable table = TextTable.titled("").header("Status", "Message");
+            oks.forEach(item -> table.row("OK", item));
+            warnings.forEach(item -> table.row("Warning", item));
+            criticals.forEach(item -> table.row("Critical", item));
+            out.append("Status Detail\n\n").append(table.render(context));
+        }
+        if (!metrics.isEmpty()) {
+            TextTable table = TextTable.titled("")
+                    .header("Metric", "Value", "Unit", "Critical Threshold", "Warning Threshold", "Description");
+            metrics.forEach(item -> table.row(
+                    item.name(),
+                    Humanize.commas(item.value()),
+                    item.unit(),
+                    Humanize.commas(item.critical()),
+                    Humanize.commas(item.warning()),
+                    item.help()));
+            out.append("\nCheck Metrics\n\n").append(table.render(context));
+        }
+        return out.toString();
+    }
+
+    // ---- Prometheus
+
+    /** Gauges by name, with the status among them. */
+    private String formatPrometheus(String prefix) {
+        TreeMap<String, String> gauges = new TreeMap<>();
+        String item = "{item=\"" + name.replace('"', '.') + "\"";
+        for (Metric metric : metrics) {
+            String help = metric.help().isEmpty() ? "Data about the NATS CLI check " + suite : metric.help();
+            gauges.put(
+                    prefix + metric.name(),
+                    gauge(prefix + metric.name(), help, item + "} " + formatGoFloat(metric.value())));
+        }
+        String code = prefix + "status_code";
+        gauges.put(
+                code,
+                gauge(
+                        code,
+                        "Nagios compatible status code for " + suite,
+                        item + ",status=\"" + status() + "\"} " + exitCode()));
+        return String.join("", gauges.values());
+    }
+
+    private static String gauge(String name, String help, String value) {
+        return "# HELP " + name + " " + help + "\n# TYPE " + name + " gauge\n" + name + value + "\n";
+    }
+
+    /** Go's shortest form: {@code 2700}, {@code 2.4e+07} from a million on. */
+    private static String formatGoFloat(double value) {
+        BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
+        int exponent = exact.precision() - exact.scale() - 1;
+        if (value == 0 || (exponent >= MIN_PLAIN_EXPONENT && exponent < MIN_SCIENTIFIC_EXPONENT)) {
+            return exact.toPlainString();
+        }
+        return exact.movePointLeft(exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
+    }
+}

@@ -1,0 +1,80 @@
+package wavetank.sim.natscli.check;
+
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.kv.KvBucket;
+
+/** {@code server check kv}: whether a bucket is there, how full it is, whether a key has a value. */
+final class KvCheck {
+    private KvCheck() {}
+
+    static int run(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String name = args.string("bucket");
+        return CheckRunner.run(session, "kv", name, result -> {
+            KvBucket bucket = openBucket(session, name);
+            result.ok("bucket " + name);
+            StreamInfo stream = bucket.library().streamInfo(KvBucket.streamName(name));
+            long stored = stream.state().messages();
+            long warn = args.number("values-warn");
+            long critical = args.number("values-critical");
+            checkValueCount(result, stored, warn, critical);
+            result.metric(
+                    "values",
+                    stored,
+                    Math.max(0, warn),
+                    Math.max(0, critical),
+                    "",
+                    "How many values are stored in the bucket");
+            result.metric("bytes", stream.state().bytes(), "B", "Bytes stored in the bucket");
+            result.metric("replicas", stream.config().numReplicas(), "", "");
+            if (!args.string("key").isEmpty()) {
+                checkKey(result, bucket, args.string("key"));
+            }
+        });
+    }
+
+    private static KvBucket openBucket(CliSession session, String name) throws CommandException {
+        try {
+            session.connection();
+        } catch (CommandException e) {
+            throw e.withContext("connection failed");
+        }
+        try {
+            return KvBucket.open(session, name);
+        } catch (CommandException e) {
+            throw CommandException.of(
+                    e.message().equals(KvBucket.NOT_FOUND)
+                            ? "bucket " + name + " not found"
+                            : "could not load bucket: " + e.message());
+        }
+    }
+
+    /** Limits of which the critical one is lower mean too few values. */
+    private static void checkValueCount(CheckResult result, long stored, long warn, long critical) {
+        String text = stored + " values";
+        boolean tooFew = critical < warn;
+        if (warn < 0 && critical < 0) {
+            return;
+        }
+        if (critical >= 0 && (tooFew ? stored <= critical : stored >= critical)) {
+            result.critical(text);
+        } else if (warn >= 0 && (tooFew ? stored <= warn : stored >= warn)) {
+            result.warn(text);
+        } else {
+            result.ok(text);
+        }
+    }
+
+    private static void checkKey(CheckResult result, KvBucket bucket, String key) {
+        try {
+            bucket.get(key, 0);
+            result.ok("key " + key + " found");
+        } catch (CommandException e) {
+            boolean isMissing = e.message().equals(KvBucket.KEY_NOT_FOUND);
+            result.critical("key " + key + (isMissing ? " not found" : " not loaded: " + e.message()));
+        }
+    }
+}

@@ -1,0 +1,333 @@
+package wavetank.sim.natscli.check;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Pattern;
+import wavetank.core.api.AccountInfo;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.common.PeerInfo;
+import wavetank.core.api.monitor.MetaClusterInfo;
+import wavetank.core.api.monitor.ServerVariables;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.client.SystemClient;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.natscli.format.Humanize;
+import wavetank.sim.natscli.pubsub.PublishAction;
+import wavetank.sim.natscli.server.MonitorReportActions;
+
+/** {@code server check} of what is no single asset: connection, service, meta group, account, server. */
+final class ServerChecks {
+    private static final long SECOND_MICROS = 1_000_000;
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final String ECHO_SUBJECT = "_INBOX.check";
+
+    private ServerChecks() {}
+
+    // ---- connection and service
+
+    static int checkConnection(CliSession session) throws CommandException {
+        return CheckRunner.run(session, "connections", "Connection", result -> {
+            CliConnection connection = connect(session);
+            ParsedArgs args = session.args();
+            String url = "connected to " + connection.info().url();
+            double rtt = CheckRunner.seconds(connection.ping() * NANOS_PER_MICRO);
+            addTimeMetric(result, args, "connect", "connect_time", rtt, "Time taken to connect to NATS");
+            result.ok(url + " in " + CheckRunner.formatSeconds(rtt));
+            addTimeMetric(result, args, "rtt", "rtt", rtt, "The round-trip-time of the connection");
+            result.ok("rtt time " + CheckRunner.formatSeconds(rtt));
+            double echo = CheckRunner.seconds(measureEchoMicros(session, connection) * NANOS_PER_MICRO);
+            addTimeMetric(result, args, "req", "request_time", echo, "Time taken for a full Request-Reply operation");
+            result.ok("round trip took " + Humanize.fixed(echo, 6) + "s");
+        });
+    }
+
+    private static CliConnection connect(CliSession session) throws CommandException {
+        try {
+            return session.connection();
+        } catch (CommandException e) {
+            throw e.withContext("connection failed");
+        }
+    }
+
+    private static void addTimeMetric(
+            CheckResult result, ParsedArgs args, String flag, String metric, double seconds, String help) {
+        result.metric(
+                metric,
+                seconds,
+                CheckRunner.seconds(args, flag + "-warn"),
+                CheckRunner.seconds(args, flag + "-critical"),
+                "s",
+                help);
+    }
+
+    /** Until a message to oneself is back, µs. */
+    private static long measureEchoMicros(CliSession session, CliConnection connection) throws CommandException {
+        Instant start = connection.now();
+        boolean[] received = {false};
+        Runnable unsubscribe = connection.subscribe(ECHO_SUBJECT, "", message -> received[0] = true);
+        connection.publish(ECHO_SUBJECT, Headers.NONE, Payload.of("check"));
+        while (!received[0] && SystemClient.microsSince(start, connection) < session.timeoutMicros()) {
+            connection.sleep(SECOND_MICROS / 1_000);
+        }
+        unsubscribe.run();
+        if (!received[0]) {
+            throw CommandException.of("did not receive from " + ECHO_SUBJECT + ": nats: timeout");
+        }
+        return SystemClient.microsSince(start, connection);
+    }
+
+    static int checkRequest(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        return CheckRunner.run(session, "request", args.string("subject"), result -> {
+            CliConnection connection = connect(session);
+            Headers headers = PublishAction.parseHeaders(session, args.strings("headers"), 0);
+            Instant start = connection.now();
+            CliConnection.RequestResult outcome = connection.request(
+                    args.string("subject"), headers, Payload.of(args.string("payload")), session.timeoutMicros());
+            double elapsedSeconds =
+                    Math.round(Duration.between(start, connection.now()).toNanos() / 1e6) / 1e3;
+            double warning = CheckRunner.seconds(args, "response-warn");
+            double critical = CheckRunner.seconds(args, "response-critical");
+            result.metric("time", elapsedSeconds, warning, critical, "s", "How long the request took");
+            if (!(outcome instanceof CliConnection.RequestResult.Success success)) {
+                CommandException reason = outcome instanceof CliConnection.RequestResult.NoResponders
+                        ? CommandException.noResponders()
+                        : CommandException.deadlineExceeded();
+                throw reason.withContext("could not send request");
+            }
+            if (!Pattern.compile(args.string("match-payload"))
+                    .matcher(success.message().payload().text())
+                    .find()) {
+                result.critical("response does not match regexp");
+            }
+            if (critical > 0 && elapsedSeconds > critical) {
+                result.critical("response took " + CheckRunner.formatSeconds(elapsedSeconds));
+            } else if (warning > 0 && elapsedSeconds > warning) {
+                result.warn("response took " + CheckRunner.formatSeconds(elapsedSeconds));
+            }
+            if (result.isOk()) {
+                result.ok("Valid response");
+            }
+        });
+    }
+
+    // ---- meta group
+
+    static int checkMeta(CliSession session) throws CommandException {
+        return CheckRunner.run(session, "meta", "JetStream Meta Cluster", result -> {
+            connect(session);
+            MetaClusterInfo meta;
+            try {
+                meta = new SystemClient(session).leaderInfo(SECOND_MICROS).meta();
+            } catch (CommandException e) {
+                throw e.withContext("JSZ API request failed");
+            }
+            if (meta == null) {
+                throw CommandException.of("no cluster information");
+            }
+            if (meta.leader().isEmpty()) {
+                throw CommandException.of("No leader");
+            }
+            List<PeerInfo> replicas = meta.replicas();
+            checkMetaPeers(result, session.args(), meta.leader(), replicas == null ? List.of() : replicas);
+        });
+    }
+
+    private static void checkMetaPeers(CheckResult result, ParsedArgs args, String leader, List<PeerInfo> replicas) {
+        int peers = replicas.size() + 1;
+        long expected = args.number("expect");
+        long lag = args.number("lag-critical");
+        double maxInactiveSeconds = CheckRunner.seconds(args, "seen-critical");
+        result.metric("peers", peers, expected, expected, "", "Configured RAFT peers");
+        if (expected > 0 && peers != expected) {
+            result.critical(peers + " peers of expected " + expected);
+        }
+        long notCurrent = replicas.stream().filter(peer -> !peer.current()).count();
+        long inactive = replicas.stream()
+                .filter(peer -> maxInactiveSeconds > 0 && CheckRunner.seconds(peer.activeNanos()) > maxInactiveSeconds)
+                .count();
+        long offline = replicas.stream().filter(PeerInfo::offline).count();
+        long lagging =
+                replicas.stream().filter(peer -> lag > 0 && peer.lag() > lag).count();
+        result.metric("peer_offline", offline, "", "Offline RAFT peers");
+        result.metric("peer_not_current", notCurrent, "", "RAFT peers that are not current");
+        result.metric("peer_inactive", inactive, "", "Inactive RAFT peers");
+        result.metric("peer_lagged", lagging, "", "RAFT peers that are lagged more than configured threshold");
+        criticalIf(result, notCurrent, " not current");
+        criticalIf(result, inactive, " inactive more than " + CheckRunner.formatSeconds(maxInactiveSeconds));
+        criticalIf(result, offline, " offline");
+        criticalIf(result, lagging, " lagged more than " + lag + " ops");
+        if (result.isOk()) {
+            result.ok(peers + " peers led by " + leader);
+        }
+    }
+
+    private static void criticalIf(CheckResult result, long count, String suffix) {
+        if (count > 0) {
+            result.critical(count + suffix);
+        }
+    }
+
+    // ---- account
+
+    static int checkJetStream(CliSession session) throws CommandException {
+        return CheckRunner.run(session, "jetstream", "JetStream", result -> {
+            ParsedArgs args = session.args();
+            connect(session);
+            JsmClient api = new JsmClient(session);
+            try {
+                AccountInfo account = api.accountInfo();
+                long memory = account.limits().maxMemory();
+                long storage = account.limits().maxStorage();
+                checkUsage(result, args, "memory", "mem", "B", memory, account.memory());
+                checkUsage(result, args, "storage", "store", "B", storage, account.storage());
+                checkUsage(
+                        result, args, "streams", "streams", "", account.limits().maxStreams(), account.streams());
+                checkUsage(
+                        result,
+                        args,
+                        "consumers",
+                        "consumers",
+                        "",
+                        account.limits().maxConsumers(),
+                        account.consumers());
+                if (args.isTrue("replicas")) {
+                    AssetChecks.checkReplicas(result, args, api.listStreams("").streams());
+                }
+            } catch (CommandException e) {
+                throw e.withContext("JetStream not available");
+            }
+        });
+    }
+
+    /** What is used of a limit; thresholds in percent, −1 = none. */
+    private static void checkUsage(
+            CheckResult result, ParsedArgs args, String item, String flag, String unit, long limit, long used) {
+        long warning = args.number(flag + "-warn");
+        long critical = args.number(flag + "-critical");
+        int percent = limit > 0 ? (int) ((double) used / limit * 100) : 0;
+        result.metric(item, used, unit, "JetStream " + item + " resource usage");
+        result.metric(
+                item + "_pct",
+                percent,
+                Math.max(0, warning),
+                Math.max(0, critical),
+                "%",
+                "JetStream " + item + " resource usage in percent");
+        if (warning != -1 && critical != -1 && warning >= critical) {
+            result.critical(item + ": invalid thresholds");
+        } else if (percent > 100) {
+            result.critical(item + ": exceed server limits");
+        } else if (warning >= 0 && critical >= 0 && percent > critical) {
+            result.critical(percent + "% " + item);
+        } else if (warning >= 0 && critical >= 0 && percent > warning) {
+            result.warn(percent + "% " + item);
+        }
+    }
+
+    // ---- server
+
+    static int checkServer(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String name = args.string("name");
+        return CheckRunner.run(session, "server", name, result -> {
+            connect(session);
+            ServerVariables server;
+            try {
+                server = MonitorReportActions.requestVarz(session, name);
+            } catch (CommandException e) {
+                throw e.withContext("varz failed");
+            }
+            checkRequired(result, args, "js-required", server.jetStreamConfig() != null, "JetStream", "enabled");
+            checkRequired(result, args, "tls-required", false, "TLS", "required");
+            checkRequired(result, args, "auth-required", server.authRequired(), "Authentication", "required");
+            if (args.durationNanos("tls-cert-warn") > 0 || args.durationNanos("tls-cert-crit") > 0) {
+                throw CommandException.of("TLS certificate expiry thresholds configured but no TLS certificates found");
+            }
+            checkUptime(result, args, Duration.between(server.start(), server.now()));
+            checkLoad(result, args, server);
+        });
+    }
+
+    private static void checkRequired(
+            CheckResult result, ParsedArgs args, String flag, boolean present, String feature, String state) {
+        if (args.isTrue(flag) && present) {
+            result.ok(feature + " " + state);
+        } else if (args.isTrue(flag)) {
+            result.critical(feature + " not " + state);
+        }
+    }
+
+    private static void checkUptime(CheckResult result, ParsedArgs args, Duration uptime) throws CommandException {
+        long warning = args.durationNanos("uptime-warn");
+        long critical = args.durationNanos("uptime-critical");
+        if (critical > warning) {
+            throw CommandException.of("Up invalid thresholds");
+        }
+        String text = "Up " + Humanize.duration(CliStyle.MODERN, uptime.toNanos());
+        if (warning > 0 || critical > 0) {
+            if (uptime.toNanos() <= critical) {
+                result.critical(text);
+            } else if (uptime.toNanos() <= warning) {
+                result.warn(text);
+            } else {
+                result.ok(text);
+            }
+        }
+        result.metric(
+                "uptime",
+                CheckRunner.seconds(uptime.toNanos()),
+                CheckRunner.seconds(warning),
+                CheckRunner.seconds(critical),
+                "s",
+                "NATS Server uptime in seconds");
+    }
+
+    private static void checkLoad(CheckResult result, ParsedArgs args, ServerVariables server) {
+        LoadMetric cpu = new LoadMetric("CPU", "cpu", server.process().cpu(), false);
+        LoadMetric memory = new LoadMetric("Memory", "mem", server.process().mem(), false);
+        LoadMetric connections =
+                new LoadMetric("Connections", "conn", server.counters().connections(), true);
+        LoadMetric subscriptions =
+                new LoadMetric("Subscriptions", "subs", server.counters().subscriptions(), true);
+        cpu.addMetric(result, args, "cpu", "%", "NATS Server CPU usage in percentage");
+        memory.addMetric(result, args, "mem", "", "NATS Server memory usage in bytes");
+        connections.addMetric(result, args, "connections", "", "Active connections");
+        subscriptions.addMetric(result, args, "subscriptions", "", "Active subscriptions");
+        List.of(cpu, memory, connections, subscriptions).forEach(metric -> metric.checkThresholds(result, args));
+    }
+
+    /** {@code invertible}: whether too little can be wrong, by a critical threshold below the warning. */
+    private record LoadMetric(String name, String flag, double value, boolean invertible) {
+        void addMetric(CheckResult result, ParsedArgs args, String metric, String unit, String help) {
+            double warning = (double) args.number(flag + "-warn");
+            double critical = (double) args.number(flag + "-critical");
+            result.metric(metric, value, warning, critical, unit, help);
+        }
+
+        void checkThresholds(CheckResult result, ParsedArgs args) {
+            long warning = args.number(flag + "-warn");
+            long critical = args.number(flag + "-critical");
+            boolean inverted = critical < warning;
+            String text = name + " " + Humanize.fixed(value, 2);
+            if (warning == 0 && critical == 0) {
+                return;
+            }
+            if (inverted && !invertible) {
+                result.critical(name + " invalid thresholds");
+            } else if (inverted ? value <= critical : value >= critical) {
+                result.critical(text);
+            } else if (inverted ? value <= warning : value >= warning) {
+                result.warn(text);
+            } else {
+                result.ok(text);
+            }
+        }
+    }
+}

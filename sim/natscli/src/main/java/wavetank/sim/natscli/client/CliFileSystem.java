@@ -1,0 +1,84 @@
+package wavetank.sim.natscli.client;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The files that a command line names, for example with {@code --config}. */
+public interface CliFileSystem {
+    boolean exists(String path);
+
+    String read(String path) throws IOException;
+
+    void write(String path, String text) throws IOException;
+
+    byte[] readBytes(String path) throws IOException;
+
+    void writeBytes(String path, byte[] bytes) throws IOException;
+
+    /** The whole path from the root on. */
+    String absolutePath(String path);
+
+    boolean isDirectory(String path);
+
+    /** Names of what is in a directory, by alphabet. */
+    List<String> list(String path) throws IOException;
+
+    /** Makes a directory, and those above it; one that is there already is welcome. */
+    void createDirectories(String path) throws IOException;
+
+    /** The file system of this machine, relative to the working directory. */
+    static CliFileSystem local() {
+        return new CliFileSystem() {
+            @Override
+            public boolean exists(String path) {
+                return java.nio.file.Files.exists(Path.of(path));
+            }
+
+            @Override
+            public String read(String path) throws IOException {
+                return java.nio.file.Files.readString(Path.of(path));
+            }
+
+            @Override
+            public void write(String path, String text) throws IOException {
+                java.nio.file.Files.writeString(Path.of(path), text);
+            }
+
+            @Override
+            public byte[] readBytes(String path) throws IOException {
+                return java.nio.file.Files.readAllBytes(Path.of(path));
+            }
+
+            @Override
+            public void writeBytes(String path, byte[] bytes) throws IOException {
+                java.nio.file.Files.write(Path.of(path), bytes);
+            }
+
+            @Override
+            public String absolutePath(String path) {
+                return Path.of(path).toAbsolutePath().normalize().toString();
+            }
+
+            @Override
+            public boolean isDirectory(String path) {
+                return java.nio.file.Files.isDirectory(Path.of(path));
+            }
+
+            @Override
+            public List<String> list(String path) throws IOException {
+                try (Stream<Path> content = java.nio.file.Files.list(Path.of(path))) {
+                    return content.map(entry -> String.valueOf(entry.getFileName()))
+                            .sorted()
+                            .toList();
+                }
+            }
+
+            @Override
+            public void createDirectories(String path) throws IOException {
+                java.nio.file.Files.createDirectories(Path.of(path));
+            }
+        };
+    }
+}

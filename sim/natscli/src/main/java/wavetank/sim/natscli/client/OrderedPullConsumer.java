@@ -1,0 +1,102 @@
+package wavetank.sim.natscli.client;
+
+import java.util.function.Consumer;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.DeliverPolicy;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.json.RequestWriter;
+
+/** All messages of a stream in order, through consumers of its own: when one is lost, the next goes on after the last message. */
+public final class OrderedPullConsumer {
+    private static final long INACTIVE_THRESHOLD_NANOS = 5 * Micros.MINUTE * Micros.NANOS_PER_MICRO;
+    private static final long RETRY_DELAY_MICROS = 5 * Micros.SECOND;
+    private static final int NAME_LENGTH = 22;
+
+    private final CliSession session;
+    private final JsmClient api;
+    private final String stream;
+    private final Consumer<CliConnection.Message> listener;
+    private final String name;
+    private int serial = 1;
+    private long lastStreamSeq;
+    private boolean caughtUp;
+    private PullSubscription subscription;
+    private Runnable unsubscribeCreateResponse = () -> {};
+    private Runnable cancelRetry = () -> {};
+
+    public OrderedPullConsumer(
+            CliSession session, JsmClient api, String stream, Consumer<CliConnection.Message> listener) {
+        this.session = session;
+        this.api = api;
+        this.stream = stream;
+        this.listener = listener;
+        this.name = session.uniqueId(NAME_LENGTH);
+        this.subscription = newSubscription();
+    }
+
+    public void start() throws CommandException {
+        caughtUp = new NatsGoClient(session, api)
+                        .createConsumer(stream, name(), config(), "")
+                        .numPending()
+                == 0;
+        subscription.start();
+    }
+
+    /** Whether everything has come that was there when it began. */
+    public boolean isCaughtUp() {
+        return caughtUp;
+    }
+
+    private String name() {
+        return name + "_" + serial;
+    }
+
+    private PullSubscription newSubscription() {
+        return new PullSubscription(session, api, stream, name(), this::onMessage).onHeartbeatsMissed(this::restart);
+    }
+
+    private ConsumerConfig config() {
+        ConsumerConfig.Builder config = ConsumerConfig.builder();
+        config.name = name();
+        config.inactiveThresholdNanos = INACTIVE_THRESHOLD_NANOS;
+        config.numReplicas = 1;
+        config.memStorage = true;
+        if (lastStreamSeq > 0) {
+            config.deliverPolicy = DeliverPolicy.BY_START_SEQUENCE;
+            config.optStartSeq = lastStreamSeq + 1;
+        }
+        return config.build();
+    }
+
+    private void onMessage(CliConnection.Message message) {
+        DeliveryMetadata delivery = DeliveryMetadata.parse(message.reply());
+        listener.accept(message);
+        if (delivery != null) {
+            lastStreamSeq = delivery.streamSeq();
+            caughtUp |= delivery.pending() == 0;
+        }
+    }
+
+    /** Goes on with another consumer. Nothing can wait here; where it is not made, or not in time, there will be one more. */
+    public void restart() {
+        PullSubscription previous = subscription;
+        Runnable unsubscribePrevious = unsubscribeCreateResponse;
+        cancelRetry.run();
+        serial++;
+        PullSubscription next = newSubscription();
+        subscription = next;
+        String inbox = session.newInbox();
+        cancelRetry = session.requireConnection().schedule(RETRY_DELAY_MICROS, this::restart);
+        unsubscribeCreateResponse = session.requireConnection().subscribe(inbox, "", response -> {
+            next.start();
+            cancelRetry.run();
+            unsubscribeCreateResponse.run();
+        });
+        previous.stop();
+        unsubscribePrevious.run();
+        String subject = api.apiSubject("CONSUMER.CREATE." + stream + "." + name());
+        session.requireConnection()
+                .publish(subject, inbox, Headers.NONE, RequestWriter.natsGoConsumerCreate(stream, config(), ""));
+    }
+}

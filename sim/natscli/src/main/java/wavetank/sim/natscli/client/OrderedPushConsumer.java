@@ -1,0 +1,196 @@
+package wavetank.sim.natscli.client;
+
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.consumer.DeliverPolicy;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.json.RequestWriter;
+
+/**
+ * Messages of a stream in order (nats.go's ordered push consumers, of which buckets and object stores are made): a consumer pushes them, and is replaced
+ * where it skips one or falls silent.
+ */
+public final class OrderedPushConsumer {
+    private static final int NAME_LENGTH = 8;
+    private static final long HEARTBEAT_MICROS = 5 * Micros.SECOND;
+    private static final long IDLE_TIMEOUT_MICROS = 2 * HEARTBEAT_MICROS;
+    private static final long ACK_WAIT_MICROS = 22 * 60 * Micros.MINUTE;
+
+    /**
+     * What is wanted.
+     *
+     * @param subject of the messages
+     * @param sequence where to begin, if it is {@link DeliverPolicy#BY_START_SEQUENCE}
+     */
+    public record WatchOptions(
+            String stream, String subject, DeliverPolicy deliverPolicy, long sequence, boolean headersOnly) {
+        public WatchOptions(String stream, String subject, DeliverPolicy deliverPolicy) {
+            this(stream, subject, deliverPolicy, 0, false);
+        }
+
+        public WatchOptions startingAt(long first) {
+            return new WatchOptions(stream, subject, DeliverPolicy.BY_START_SEQUENCE, first, headersOnly);
+        }
+
+        public WatchOptions withoutBodies() {
+            return new WatchOptions(stream, subject, deliverPolicy, sequence, true);
+        }
+    }
+
+    /** Hears each message. */
+    @FunctionalInterface
+    public interface Listener {
+        void onMessage(CliConnection.Message message, DeliveryMetadata delivery);
+    }
+
+    private final CliSession session;
+    private final NatsGoClient library;
+    private final WatchOptions options;
+    private final Listener listener;
+    private String consumer;
+    private String inbox;
+    private long lastStreamSeq;
+    private long lastConsumerSeq;
+    private boolean sawActivity;
+    private boolean caughtUp;
+    private Runnable unsubscribe = () -> {};
+    private Runnable cancelWatchdog = () -> {};
+
+    private OrderedPushConsumer(CliSession session, NatsGoClient library, WatchOptions options, Listener listener) {
+        this.session = session;
+        this.library = library;
+        this.options = options;
+        this.listener = listener;
+        this.consumer = session.uniqueId(NAME_LENGTH);
+        this.inbox = session.newInbox();
+    }
+
+    public static OrderedPushConsumer start(
+            CliSession session, NatsGoClient library, WatchOptions options, Listener listener) throws CommandException {
+        OrderedPushConsumer ordered = new OrderedPushConsumer(session, library, options, listener);
+        ordered.start();
+        return ordered;
+    }
+
+    private void start() throws CommandException {
+        unsubscribe = session.requireConnection().subscribe(inbox, "", this::onMessage);
+        ConsumerInfo created = library.createPushConsumer(options.stream(), consumer, config(options));
+        caughtUp |= created.numPending() == 0;
+        scheduleWatchdog();
+    }
+
+    /** Goes on until somebody interrupts the command. What there was is heard before this returns. */
+    public void runUntilInterrupted() {
+        catchUp();
+        session.runUntilInterrupted(this::restart);
+    }
+
+    /** Ends with what there was. */
+    public void drainAndDelete() throws CommandException {
+        drain();
+        library.deleteConsumer(options.stream(), consumer);
+    }
+
+    /** The same without waiting for the server's word. */
+    public void drainAndDeleteAsync() throws CommandException {
+        drain();
+        library.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + consumer, Payload.EMPTY);
+    }
+
+    /** The real tool waits for the rest as long as it takes; here a command ends when nothing comes any more. */
+    private void drain() throws CommandException {
+        catchUp();
+        unsubscribe.run();
+        cancelWatchdog.run();
+        if (!caughtUp) {
+            throw CommandException.deadlineExceeded();
+        }
+    }
+
+    private void catchUp() {
+        long before;
+        do {
+            before = lastStreamSeq;
+            session.requireConnection()
+                    .await(() -> caughtUp, Math.max(session.timeoutMicros(), 2 * IDLE_TIMEOUT_MICROS));
+        } while (!caughtUp && lastStreamSeq > before);
+    }
+
+    private ConsumerConfig config(WatchOptions watchOptions) {
+        ConsumerConfig.Builder config = ConsumerConfig.builder();
+        config.deliverPolicy = watchOptions.deliverPolicy();
+        config.optStartSeq = watchOptions.sequence();
+        config.ackPolicy = AckPolicy.NONE;
+        config.ackWaitNanos = ACK_WAIT_MICROS * Micros.NANOS_PER_MICRO;
+        config.maxDeliver = 1;
+        config.filterSubject = watchOptions.subject();
+        config.flowControl = true;
+        config.idleHeartbeatNanos = HEARTBEAT_MICROS * Micros.NANOS_PER_MICRO;
+        config.headersOnly = watchOptions.headersOnly();
+        config.deliverSubject = inbox;
+        config.numReplicas = 1;
+        config.memStorage = true;
+        return config.build();
+    }
+
+    private void onMessage(CliConnection.Message message) {
+        sawActivity = true;
+        DeliveryMetadata delivery = DeliveryMetadata.parse(message.reply());
+        if (delivery == null) {
+            onControlMessage(message);
+        } else if (delivery.consumerSeq() != lastConsumerSeq + 1) {
+            restart();
+        } else {
+            lastConsumerSeq++;
+            lastStreamSeq = delivery.streamSeq();
+            listener.onMessage(message, delivery);
+            caughtUp |= delivery.pending() == 0;
+        }
+    }
+
+    /** Flow control wants an answer; a heartbeat says how many messages should have come, and that there are no others. */
+    private void onControlMessage(CliConnection.Message message) {
+        if (!message.reply().isEmpty()) {
+            session.requireConnection().publish(message.reply(), Headers.NONE, Payload.EMPTY);
+        }
+        String lastSent = message.headers().get("Nats-Last-Consumer");
+        if (lastSent.equals(Long.toString(lastConsumerSeq))) {
+            caughtUp = true;
+        } else if (!lastSent.isEmpty()) {
+            restart();
+        }
+    }
+
+    private void scheduleWatchdog() {
+        sawActivity = false;
+        cancelWatchdog = session.requireConnection().schedule(IDLE_TIMEOUT_MICROS, () -> {
+            if (sawActivity) {
+                scheduleWatchdog();
+            } else {
+                restart();
+            }
+        });
+    }
+
+    /** Goes on with another consumer. Nothing can wait here: where it is not made, silence will tell. */
+    private void restart() {
+        cancelWatchdog.run();
+        Runnable unsubscribePrevious = unsubscribe;
+        String replaced = consumer;
+        consumer = session.uniqueId(NAME_LENGTH);
+        inbox = session.newInbox();
+        lastConsumerSeq = 0;
+        unsubscribe = session.requireConnection().subscribe(inbox, "", this::onMessage);
+        // A connection ends with its last listener.
+        unsubscribePrevious.run();
+        String create = "CONSUMER.CREATE." + options.stream() + "." + consumer + "." + options.subject();
+        WatchOptions remaining = lastStreamSeq == 0 ? options : options.startingAt(lastStreamSeq + 1);
+        library.sendWithoutWaiting(
+                create, RequestWriter.natsGoLegacyConsumerCreate(options.stream(), config(remaining)));
+        library.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + replaced, Payload.EMPTY);
+        scheduleWatchdog();
+    }
+}

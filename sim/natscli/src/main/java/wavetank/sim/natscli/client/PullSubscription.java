@@ -1,0 +1,105 @@
+package wavetank.sim.natscli.client;
+
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.common.Headers;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.json.RequestWriter;
+
+/**
+ * The messages of a pull consumer, as long as they are wanted (nats.go {@code Consume}): asks for more when half of what it asked for has come, when the
+ * server gives up, and when nothing has been heard for two heartbeats.
+ */
+public final class PullSubscription {
+    /** After which no pull will ever be answered. */
+    private static final Pattern TERMINAL_STATUS = Pattern.compile("Consumer Deleted|Consumer is push based|Exceeded");
+
+    private static final int BATCH_SIZE = 500;
+    private static final long HEARTBEAT_MICROS = 15 * Micros.SECOND;
+    private static final long EXPIRES_MICROS = 2 * HEARTBEAT_MICROS;
+
+    private final CliSession session;
+    private final String subject;
+    private final String inbox;
+    private final Consumer<CliConnection.Message> listener;
+    private Runnable unsubscribe = () -> {};
+    private Runnable cancelWatchdog = () -> {};
+    private boolean sawActivity;
+    private int outstanding;
+    private Runnable onHeartbeatsMissed = this::restartPull;
+
+    public PullSubscription(
+            CliSession session,
+            JsmClient api,
+            String stream,
+            String consumer,
+            Consumer<CliConnection.Message> listener) {
+        this.session = session;
+        this.subject = api.apiSubject("CONSUMER.MSG.NEXT." + stream + "." + consumer);
+        this.inbox = session.newInbox();
+        this.listener = listener;
+    }
+
+    /** What is done when the consumer is silent although it should say at least that it lives; else it is asked again. */
+    PullSubscription onHeartbeatsMissed(Runnable action) {
+        onHeartbeatsMissed = action;
+        return this;
+    }
+
+    public void start() {
+        unsubscribe = session.requireConnection().subscribe(inbox, "", this::onMessage);
+        restartPull();
+        scheduleWatchdog();
+    }
+
+    public void stop() {
+        cancelWatchdog.run();
+        unsubscribe.run();
+    }
+
+    /** Nothing of what was asked for will come. */
+    public void restartPull() {
+        outstanding = 0;
+        sendPullRequest();
+    }
+
+    private void sendPullRequest() {
+        long nanos = Micros.NANOS_PER_MICRO;
+        ApiRequest request = new ApiRequest.Next(
+                BATCH_SIZE - outstanding, EXPIRES_MICROS * nanos, false, 0, HEARTBEAT_MICROS * nanos);
+        outstanding = BATCH_SIZE;
+        session.requireConnection().publish(subject, inbox, Headers.NONE, RequestWriter.write(request));
+    }
+
+    private void scheduleWatchdog() {
+        sawActivity = false;
+        cancelWatchdog = session.requireConnection().schedule(2 * HEARTBEAT_MICROS, () -> {
+            boolean timedOut = !sawActivity;
+            scheduleWatchdog();
+            if (timedOut) {
+                onHeartbeatsMissed.run();
+            }
+        });
+    }
+
+    private void onMessage(CliConnection.Message message) {
+        sawActivity = true;
+        String status = message.headers().get("Status");
+        if (TERMINAL_STATUS.matcher(message.headers().get("Description")).lookingAt()) {
+            stop();
+            return;
+        }
+        if (status.isEmpty()) {
+            outstanding--;
+            listener.accept(message);
+        } else if (!status.equals("100")) {
+            String unfulfilled = message.headers().get("Nats-Pending-Messages");
+            outstanding =
+                    unfulfilled.matches("\\d{1,9}") ? Math.max(0, outstanding - Integer.parseInt(unfulfilled)) : 0;
+        }
+        if (outstanding <= BATCH_SIZE / 2) {
+            sendPullRequest();
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package wavetank.sim.natscli.client;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.monitor.EventFilter;
+import wavetank.core.api.monitor.JetStreamInfo;
+import wavetank.core.api.monitor.JszOptions;
+import wavetank.sim.gocompat.JsonException;
+import wavetank.sim.json.RequestWriter;
+import wavetank.sim.json.ResponseReader;
+
+/** What the tool asks servers over the system account (natscli {@code doReq}). */
+public final class SystemClient {
+    public static final String PING = "$SYS.REQ.SERVER.PING";
+    static final String JSZ = PING + ".JSZ";
+    public static final JszOptions LEADER_ONLY =
+            new JszOptions("", false, false, false, false, false, true, 0, 0, false, false);
+
+    /** After the first answer, the tool waits no longer than this for another. */
+    public static final long QUIET_MICROS = 300_000;
+
+    private static final Payload EMPTY_OBJECT = Payload.of("{}");
+    private static final String NO_SYSTEM_ACCOUNT =
+            "server request failed, ensure the account used has system privileges and appropriate permissions";
+
+    private final CliSession session;
+
+    public SystemClient(CliSession session) {
+        this.session = session;
+    }
+
+    /** Answers of all servers, or of {@code expected} of them (0: as many as come). */
+    public List<CliConnection.Message> ping(int expected) throws CommandException {
+        return gather(PING, EMPTY_OBJECT, expected);
+    }
+
+    /** JSZ of all servers that match. */
+    public List<CliConnection.Message> jsz(JszOptions options, EventFilter filter, int expected)
+            throws CommandException {
+        return gather(JSZ, RequestWriter.write(new ApiRequest.Jsz(options, filter)), expected);
+    }
+
+    /** Answers to a request on any subject. */
+    public List<CliConnection.Message> requestAll(String subject, Payload body, int expected) throws CommandException {
+        return gather(subject, body, expected);
+    }
+
+    /** How many servers the first one to answer knows, 0 when none does (natscli {@code currentActiveServers}). */
+    public int activeServers() throws CommandException {
+        List<CliConnection.Message> replies;
+        try {
+            replies = ping(1);
+        } catch (CommandException ignored) {
+            return 0;
+        }
+        return replies.isEmpty() ? 0 : parseStatsz(replies.get(0)).stats().activeServers();
+    }
+
+    /** A STATSZ answer, read. */
+    public static ApiResponse.Statsz parseStatsz(CliConnection.Message reply) throws CommandException {
+        try {
+            if (ResponseReader.read(reply.payload()) instanceof ApiResponse.Statsz statsz) {
+                return statsz;
+            }
+        } catch (JsonException e) {
+            throw CommandException.of("Could not decode response: " + e.getMessage());
+        }
+        throw CommandException.of("Could not decode response: no statistics in it");
+    }
+
+    public static long microsSince(Instant start, CliConnection connection) {
+        return Duration.between(start, connection.now()).toNanos() / 1_000;
+    }
+
+    /** JSZ of the meta leader, by a plain request; the client library's text when there is no answer. */
+    public JetStreamInfo leaderInfo() throws CommandException {
+        return leaderInfo(session.timeoutMicros());
+    }
+
+    public JetStreamInfo leaderInfo(long timeoutMicros) throws CommandException {
+        Payload body = RequestWriter.write(new ApiRequest.Jsz(LEADER_ONLY, EventFilter.ALL));
+        session.trace(">>> " + JSZ + ": " + body.text() + "\n");
+        CliConnection.RequestResult result = session.connection().request(JSZ, Headers.NONE, body, timeoutMicros);
+        if (result instanceof CliConnection.RequestResult.Success success) {
+            session.trace(">>> " + success.message().payload().text() + "\n");
+            return parseJsz(success.message()).data();
+        }
+        throw result instanceof CliConnection.RequestResult.NoResponders
+                ? CommandException.noResponders()
+                : CommandException.of("nats: timeout");
+    }
+
+    /** A JSZ answer, read. */
+    static ApiResponse.Jsz parseJsz(CliConnection.Message reply) throws CommandException {
+        try {
+            if (ResponseReader.read(reply.payload()) instanceof ApiResponse.Jsz jsz) {
+                return jsz;
+            }
+        } catch (JsonException e) {
+            throw CommandException.of(String.valueOf(e.getMessage()));
+        }
+        throw CommandException.of("no data received");
+    }
+
+    public static List<ApiResponse.Jsz> parseJsz(List<CliConnection.Message> replies) throws CommandException {
+        List<ApiResponse.Jsz> parsed = new ArrayList<>();
+        for (CliConnection.Message reply : replies) {
+            parsed.add(parseJsz(reply));
+        }
+        return parsed;
+    }
+
+    /** natscli {@code doReqAsync}. */
+    private List<CliConnection.Message> gather(String subject, Payload body, int expected) throws CommandException {
+        session.trace(">>> " + subject + ": " + body.text() + "\n");
+        CliConnection connection = session.connection();
+        Instant start = connection.now();
+        long quietMicros = expected == 0 ? QUIET_MICROS : 0;
+        List<CliConnection.Message> replies = connection.requestMany(
+                subject,
+                Headers.NONE,
+                body,
+                new CliConnection.GatherLimits(expected, session.timeoutMicros(), quietMicros));
+        if (replies.isEmpty() && microsSince(start, connection) < session.timeoutMicros()) {
+            throw CommandException.of(NO_SYSTEM_ACCOUNT);
+        }
+        for (CliConnection.Message reply : replies) {
+            session.trace(
+                    "<<< (" + reply.payload().size() + "B) " + reply.payload().text());
+            if (!reply.headers().isEmpty()) {
+                session.trace("<<< Header: " + formatAsGoMap(reply.headers()));
+            }
+        }
+        session.trace("=== Received " + replies.size() + " responses");
+        return replies;
+    }
+
+    private static String formatAsGoMap(Headers headers) {
+        return headers.fields().stream()
+                .map(f -> f.name() + ":[" + f.value() + "]")
+                .collect(Collectors.joining(" ", "map[", "]"));
+    }
+}

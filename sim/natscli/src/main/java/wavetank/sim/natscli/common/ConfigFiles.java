@@ -1,0 +1,139 @@
+package wavetank.sim.natscli.common;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.sim.json.RequestReader;
+import wavetank.sim.json.RequestWriter;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.format.JsonIndent;
+import wavetank.sim.natscli.stream.StreamConfigWizard;
+
+/** Option {@code --config}: a file that holds a configuration, or what {@code info --json} printed. */
+public final class ConfigFiles {
+    private static final JsonFactory JSON = JsonFactory.builder().build();
+
+    private ConfigFiles() {}
+
+    /** A configuration as the tool writes it to a file. */
+    public static String toJson(StreamConfig config) {
+        return JsonIndent.of(
+                RequestWriter.write(new ApiRequest.StreamCreate(config, false)).text(), "  ");
+    }
+
+    /** The same of a consumer. */
+    public static String toJson(ConsumerConfig config) {
+        String request = RequestWriter.write(new ApiRequest.ConsumerCreate("", config, "", false))
+                .text();
+        return JsonIndent.of(String.valueOf(extractField(request, "config")), "  ");
+    }
+
+    /** The stream of {@code --config}, with what arguments and flags say otherwise (natscli {@code prepareConfig}). */
+    public static StreamConfig streamConfig(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        StreamConfig.Builder config;
+        try {
+            config = readStreamConfig(session).toBuilder();
+        } catch (CommandException e) {
+            throw e.withContext("invalid input");
+        }
+        config.metadata = MetadataFlags.withoutReservedKeys(config.metadata);
+        if (!args.strings("subjects").isEmpty()) {
+            config.subjects = args.strings("subjects");
+        }
+        Placement placement = config.placement == null ? Placement.NONE : config.placement;
+        String cluster = args.string("cluster").isEmpty() ? placement.cluster() : args.string("cluster");
+        var tags = StreamConfigWizard.placementTags(args).isEmpty()
+                ? placement.tags()
+                : StreamConfigWizard.placementTags(args);
+        config.placement = cluster.isEmpty() && tags.isEmpty() ? null : new Placement(cluster, tags, "");
+        if (!args.string("description").isEmpty()) {
+            config.description = args.string("description");
+        }
+        if (args.number("replicas") > 0) {
+            config.numReplicas = (int) args.number("replicas");
+        }
+        return config.build();
+    }
+
+    /** The file as it is, but for the name given on the command line. */
+    public static StreamConfig readStreamConfig(CliSession session) throws CommandException {
+        StreamConfig config = streamConfig(read(session));
+        String name = session.args().argument("stream");
+        if (name.isEmpty()) {
+            return config;
+        }
+        StreamConfig.Builder renamed = config.toBuilder();
+        renamed.name = name;
+        return renamed.build();
+    }
+
+    static StreamConfig streamConfig(String text) throws CommandException {
+        String config = extractField(text, "config");
+        ApiRequest request = RequestReader.read("$JS.API.STREAM.CREATE.x", Payload.of(config == null ? text : config));
+        if (!(request instanceof ApiRequest.StreamCreate create)) {
+            throw parseError(request);
+        }
+        return create.config();
+    }
+
+    public static ConsumerConfig readConsumerConfig(CliSession session) throws CommandException {
+        return parseConsumerConfig(read(session));
+    }
+
+    static ConsumerConfig parseConsumerConfig(String text) throws CommandException {
+        String config = extractField(text, "config");
+        String body = "{\"stream_name\":\"x\",\"config\":" + (config == null ? text : config) + "}";
+        ApiRequest request = RequestReader.read("$JS.API.CONSUMER.CREATE.x", Payload.of(body));
+        if (!(request instanceof ApiRequest.ConsumerCreate create)) {
+            throw parseError(request);
+        }
+        return create.config();
+    }
+
+    private static CommandException parseError(ApiRequest request) {
+        return CommandException.of(
+                request instanceof ApiRequest.Malformed malformed ? malformed.error() : "no configuration in the file");
+    }
+
+    private static String read(CliSession session) throws CommandException {
+        String file = session.args().string("config");
+        try {
+            return session.files().read(file);
+        } catch (IOException e) {
+            throw CommandException.of("open " + file + ": " + e.getMessage());
+        }
+    }
+
+    /** The text of a member of the outermost object, null when there is none or the text is no object. */
+    private static @Nullable String extractField(String json, String name) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) {
+                return null;
+            }
+            while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+                String field = parser.currentName();
+                parser.nextToken();
+                int start = (int) parser.currentTokenLocation().getCharOffset();
+                parser.skipChildren();
+                if (name.equals(field)) {
+                    return json.substring(start, (int) parser.currentLocation().getCharOffset());
+                }
+            }
+            return null;
+        } catch (JacksonException e) {
+            return null;
+        }
+    }
+}

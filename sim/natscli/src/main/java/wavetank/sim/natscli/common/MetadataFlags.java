@@ -1,0 +1,29 @@
+package wavetank.sim.natscli.common;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** {@code --metadata k=v}. */
+public final class MetadataFlags {
+    /** Keys that servers set. */
+    private static final String RESERVED_PREFIX = "_nats.";
+
+    private MetadataFlags() {}
+
+    public static SortedMap<String, String> parse(List<String> pairs) {
+        SortedMap<String, String> metadata = new TreeMap<>();
+        for (String pair : pairs) {
+            String[] parts = pair.split("[:=]", 2);
+            metadata.put(parts[0], parts[1]);
+        }
+        return withoutReservedKeys(metadata);
+    }
+
+    /** Without what servers set. */
+    public static SortedMap<String, String> withoutReservedKeys(SortedMap<String, String> metadata) {
+        SortedMap<String, String> userEntries = new TreeMap<>(metadata);
+        userEntries.keySet().removeIf(key -> key.startsWith(RESERVED_PREFIX));
+        return userEntries;
+    }
+}

@@ -1,0 +1,23 @@
+package wavetank.sim.natscli.common;
+
+import wavetank.sim.natscli.args.CliCommand;
+import wavetank.sim.natscli.args.PositionalArgument;
+import wavetank.sim.natscli.client.CliAction;
+import wavetank.sim.natscli.client.CommandException;
+
+/** Commands of the real tool that the simulator lists but does not play. */
+public final class UnsimulatedCommands {
+    /** The last line of their help, whose text is in {@code unplayed-help.txt}. */
+    public static final String NOTE = "The simulator does not play this command.\n";
+
+    private UnsimulatedCommands() {}
+
+    public static CliCommand<CliAction> command(String name, String help) {
+        return CliCommand.<CliAction>named(name, help)
+                .arguments(PositionalArgument.string("args", "").asVariadic())
+                .ignoreUnknownFlags()
+                .action(session -> {
+                    throw CommandException.of("the simulator does not play the command " + name);
+                });
+    }
+}

@@ -1,0 +1,137 @@
+package wavetank.sim.natscli.consumer;
+
+import java.util.List;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.common.AssetSelector;
+import wavetank.sim.natscli.common.ConfigEditDiff;
+import wavetank.sim.natscli.common.ConfigEditDiff.Field;
+import wavetank.sim.natscli.common.ConfigEditor;
+import wavetank.sim.natscli.common.ConfigFiles;
+import wavetank.sim.natscli.common.Confirmations;
+import wavetank.sim.natscli.common.MetadataFlags;
+import wavetank.sim.natscli.format.Humanize;
+
+/** {@code consumer edit}: the changed configuration, its differences, the question, the request. */
+final class ConsumerEditAction {
+    /** What can be changed, by the names of NATS's Go structure. */
+    private static final List<Field<ConsumerConfig>> FIELDS = List.of(
+            new Field<>("AckWait", c -> Humanize.goDuration(c.ackWaitNanos())),
+            new Field<>("DeliverSubject", c -> AssetNames.quote(c.deliverSubject())),
+            new Field<>("Description", c -> AssetNames.quote(c.description())),
+            new Field<>("FilterSubject", c -> AssetNames.quote(c.filterSubject())),
+            new Field<>("FilterSubjects", ConsumerConfig::filterSubjects),
+            new Field<>("MaxAckPending", ConsumerConfig::maxAckPending),
+            new Field<>("MaxDeliver", ConsumerConfig::maxDeliver),
+            new Field<>(
+                    "BackOff",
+                    c -> c.backoffNanos().stream().map(Humanize::goDuration).toList()),
+            new Field<>("MaxRequestBatch", ConsumerConfig::maxRequestBatch),
+            new Field<>("MaxRequestExpires", c -> Humanize.goDuration(c.maxRequestExpiresNanos())),
+            new Field<>("MaxRequestMaxBytes", ConsumerConfig::maxRequestMaxBytes),
+            new Field<>("SampleFrequency", c -> AssetNames.quote(c.sampleFrequency())),
+            new Field<>("HeadersOnly", ConsumerConfig::headersOnly),
+            new Field<>("InactiveThreshold", c -> Humanize.goDuration(c.inactiveThresholdNanos())),
+            new Field<>("Replicas", ConsumerConfig::numReplicas),
+            new Field<>("Metadata", ConsumerConfig::metadata));
+
+    private ConsumerEditAction() {}
+
+    static int run(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        JsmClient api = session.jetStream();
+        ConsumerInfo info = selectConsumer(session, api);
+        if (info.config().durableName().isEmpty()) {
+            throw CommandException.of("only durable consumers can be edited");
+        }
+        ConsumerConfig.Builder builder = info.config().toBuilder();
+        builder.metadata = MetadataFlags.withoutReservedKeys(info.config().metadata());
+        ConsumerConfig old = builder.build();
+        ConsumerConfig changed;
+        try {
+            changed = applyFlags(session, old);
+        } catch (CommandException e) {
+            throw e.isFatal() ? e : e.withContext("could not create new configuration for Consumer " + info.name());
+        }
+        if (!changed.backoffNanos().isEmpty() && changed.ackWaitNanos() != old.ackWaitNanos()) {
+            throw CommandException.of("consumers with backoff policies do not support editing Ack Wait");
+        }
+        List<String> differences = ConfigEditDiff.between(FIELDS, old, changed);
+        if (differences.isEmpty()) {
+            session.print(args.isTrue("dry-run") ? "" : "No difference in configuration\n");
+            return 0;
+        }
+        session.print("Differences (-old +new):\n" + String.join("\n", differences) + "\n");
+        if (args.isTrue("dry-run")) {
+            return 1;
+        }
+        String name = info.streamName() + " > " + info.name();
+        if (!args.isTrue("force") && !Confirmations.confirm(session, "Really edit Consumer " + name)) {
+            return 0;
+        }
+        ConsumerInfoActions.printInfo(session, api.createConsumer(info.streamName(), changed), false);
+        return 0;
+    }
+
+    /** The consumer that a command is about, as it is now. */
+    static ConsumerInfo selectConsumer(CliSession session, JsmClient api) throws CommandException {
+        ParsedArgs args = session.args();
+        AssetSelector.SelectedConsumer selected = new AssetSelector(session, api, args.isTrue("force"))
+                .selectConsumer(args.argument("stream"), args.argument("consumer"));
+        return selected.info().isPresent()
+                ? selected.info().get()
+                : api.consumerInfo(selected.stream(), selected.name());
+    }
+
+    private static ConsumerConfig applyFlags(CliSession session, ConsumerConfig old) throws CommandException {
+        ParsedArgs args = session.args();
+        if (args.isTrue("interactive")) {
+            return ConfigEditor.edit(session, old);
+        }
+        if (!args.string("config").isEmpty()) {
+            return ConfigFiles.readConsumerConfig(session);
+        }
+        ConsumerConfig.Builder config = old.toBuilder();
+        applyLimitFlags(config, args);
+        config.numReplicas = intOrDefault(args, "replicas", config.numReplicas);
+        List<String> filters = args.strings("filter");
+        if (!filters.isEmpty()) {
+            config.filterSubject = filters.size() == 1 ? filters.get(0) : "";
+            config.filterSubjects = filters.size() == 1 ? List.of() : filters;
+        }
+        if (args.isExplicit("metadata")) {
+            config.metadata = MetadataFlags.parse(args.strings("metadata"));
+        }
+        return config.build();
+    }
+
+    /** What an edit and a copy change alike: only what was given. */
+    static void applyLimitFlags(ConsumerConfig.Builder config, ParsedArgs args) throws CommandException {
+        config.description = args.isExplicit("description") ? args.string("description") : config.description;
+        config.deliverSubject = args.isExplicit("target") ? args.string("target") : config.deliverSubject;
+        config.headersOnly = args.isExplicit("headers-only") ? args.isTrue("headers-only") : config.headersOnly;
+        config.sampleFrequency =
+                args.isExplicit("sample") ? ConsumerConfigWizard.sampleFrequency(args) : config.sampleFrequency;
+        config.maxDeliver = intOrDefault(args, "max-deliver", config.maxDeliver);
+        config.maxAckPending = intOrDefault(args, "max-pending", config.maxAckPending);
+        config.maxRequestBatch = intOrDefault(args, "max-pull-batch", config.maxRequestBatch);
+        config.maxRequestMaxBytes = intOrDefault(args, "max-pull-bytes", config.maxRequestMaxBytes);
+        config.ackWaitNanos = durationOrDefault(args, "wait", config.ackWaitNanos);
+        config.maxRequestExpiresNanos = durationOrDefault(args, "max-pull-expire", config.maxRequestExpiresNanos);
+        config.inactiveThresholdNanos = durationOrDefault(args, "inactive-threshold", config.inactiveThresholdNanos);
+        config.backoffNanos = args.isExplicit("backoff") ? BackoffFlags.parse(args) : config.backoffNanos;
+    }
+
+    private static int intOrDefault(ParsedArgs args, String flag, int old) {
+        return args.isExplicit(flag) ? (int) args.number(flag) : old;
+    }
+
+    private static long durationOrDefault(ParsedArgs args, String flag, long old) {
+        return args.isExplicit(flag) ? args.durationNanos(flag) : old;
+    }
+}

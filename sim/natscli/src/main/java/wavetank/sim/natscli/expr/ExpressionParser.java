@@ -1,0 +1,392 @@
+package wavetank.sim.natscli.expr;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import wavetank.sim.natscli.expr.BinaryOperators.EvaluationException;
+import wavetank.sim.natscli.expr.FilterExpression.Node;
+
+/** Reads an expression by the precedence of its operators. */
+final class ExpressionParser {
+    private static final int TERNARY = 0;
+    private static final int NOT = 50;
+    private static final int SIGN = 90;
+    private static final int POWER = 100;
+
+    private static final Map<String, Integer> PRECEDENCE = Map.ofEntries(
+            Map.entry("|", 1),
+            Map.entry("||", 10),
+            Map.entry("or", 10),
+            Map.entry("&&", 15),
+            Map.entry("and", 15),
+            Map.entry("==", 20),
+            Map.entry("!=", 20),
+            Map.entry("<", 20),
+            Map.entry("<=", 20),
+            Map.entry(">", 20),
+            Map.entry(">=", 20),
+            Map.entry("in", 20),
+            Map.entry("matches", 20),
+            Map.entry("contains", 20),
+            Map.entry("startsWith", 20),
+            Map.entry("endsWith", 20),
+            Map.entry("..", 25),
+            Map.entry("+", 30),
+            Map.entry("-", 30),
+            Map.entry("*", 60),
+            Map.entry("/", 60),
+            Map.entry("%", 60),
+            Map.entry("**", POWER),
+            Map.entry("^", POWER),
+            Map.entry("??", 500));
+
+    private final String source;
+    private final Set<String> knownNames;
+    private final List<ExpressionToken> tokens;
+    private int position;
+    private int closureDepth;
+    private @Nullable ExpressionToken firstUnknownName;
+
+    ExpressionParser(String source, Set<String> knownNames) {
+        this.source = source;
+        this.knownNames = knownNames;
+        this.tokens = ExpressionLexer.tokenize(source);
+    }
+
+    Node parse() {
+        Node root = parseAllowingUnknownNames();
+        if (firstUnknownName != null) {
+            throw error(firstUnknownName, "unknown name " + firstUnknownName.text());
+        }
+        return root;
+    }
+
+    /** Lets it speak of names that nobody knows. */
+    Node parseAllowingUnknownNames() {
+        Node root = parseExpression(TERNARY);
+        if (peek().kind() != ExpressionToken.Kind.END) {
+            throw unexpected(peek());
+        }
+        return root;
+    }
+
+    private Node parseExpression(int minPrecedence) {
+        Node left = parseOperand();
+        while (true) {
+            ExpressionToken operator = peek();
+            boolean negated = operator.is("not")
+                    && PRECEDENCE.getOrDefault(tokens.get(position + 1).text(), 0) == 20;
+            ExpressionToken binary = negated ? tokens.get(position + 1) : operator;
+            int precedence =
+                    binary.kind() == ExpressionToken.Kind.OPERATOR ? PRECEDENCE.getOrDefault(binary.text(), -1) : -1;
+            if (precedence < Math.max(minPrecedence, 1)) {
+                break;
+            }
+            position += negated ? 2 : 1;
+            Node combined = binary.is("|")
+                    ? parsePipe(left)
+                    : binaryNode(binary, left, parseExpression(precedence == POWER ? POWER : precedence + 1));
+            left = negated ? scope -> !FilterExpression.toBoolean(source, combined.evaluate(scope)) : combined;
+        }
+        return minPrecedence == TERNARY && accept("?") ? parseTernary(left) : left;
+    }
+
+    private Node parseTernary(Node condition) {
+        Node whenTrue = parseExpression(TERNARY);
+        expect(":");
+        Node whenFalse = parseExpression(TERNARY);
+        return scope -> FilterExpression.toBoolean(source, condition.evaluate(scope))
+                ? whenTrue.evaluate(scope)
+                : whenFalse.evaluate(scope);
+    }
+
+    private Node binaryNode(ExpressionToken operator, Node left, Node right) {
+        return switch (operator.text()) {
+            case "and", "&&" ->
+                scope -> FilterExpression.toBoolean(source, left.evaluate(scope))
+                        && FilterExpression.toBoolean(source, right.evaluate(scope));
+            case "or", "||" ->
+                scope -> FilterExpression.toBoolean(source, left.evaluate(scope))
+                        || FilterExpression.toBoolean(source, right.evaluate(scope));
+            case "??" ->
+                scope -> {
+                    Object value = left.evaluate(scope);
+                    return value == Nil.NIL ? right.evaluate(scope) : value;
+                };
+            default ->
+                scope -> {
+                    Object a = left.evaluate(scope);
+                    Object b = right.evaluate(scope);
+                    return evaluateAt(operator, () -> BinaryOperators.apply(operator.text(), a, b));
+                };
+        };
+    }
+
+    /** {@code list | len()}: the value is the function's first argument. */
+    private Node parsePipe(Node first) {
+        ExpressionToken name = next();
+        expect("(");
+        return parsePostfix(parseCall(name, first));
+    }
+
+    private Node parseOperand() {
+        ExpressionToken token = next();
+        if (token.is("not") || token.is("!")) {
+            Node value = parseExpression(NOT);
+            return scope -> !requireBoolean(token, value.evaluate(scope));
+        }
+        if (token.is("-") || token.is("+")) {
+            Node value = parseExpression(SIGN);
+            return scope -> applySign(token, value.evaluate(scope));
+        }
+        return parsePostfix(parsePrimary(token));
+    }
+
+    private boolean requireBoolean(ExpressionToken token, Object value) {
+        if (value instanceof Boolean bool) {
+            return bool;
+        }
+        String type = value == Nil.NIL ? "nil" : BinaryOperators.typeOf(value);
+        throw error(token, "interface conversion: interface {} is " + type + ", not bool");
+    }
+
+    private Object applySign(ExpressionToken sign, Object value) {
+        if (!(value instanceof Number)) {
+            throw error(sign, "invalid operation: " + sign.text() + " " + BinaryOperators.typeOf(value));
+        }
+        return evaluateAt(sign, () -> BinaryOperators.apply(sign.text(), 0L, value));
+    }
+
+    private Node parsePrimary(ExpressionToken token) {
+        if (token.is("(")) {
+            Node inner = parseExpression(TERNARY);
+            expect(")");
+            return inner;
+        } else if (token.is("[")) {
+            List<Node> items = parseList("]");
+            return scope -> items.stream().map(item -> item.evaluate(scope)).toList();
+        } else if (token.is("#") && closureDepth > 0) {
+            return FilterExpression.Scope::item;
+        } else if (token.is(".") && closureDepth > 0) {
+            position--;
+            return FilterExpression.Scope::item;
+        }
+        return switch (token.kind()) {
+            case NUMBER -> constant(parseNumber(token));
+            case STRING -> constant(token.text());
+            case NAME -> parseIdentifier(token);
+            default -> throw unexpected(token);
+        };
+    }
+
+    private static Node constant(Object value) {
+        return scope -> value;
+    }
+
+    private Object parseNumber(ExpressionToken token) {
+        String text = token.text().replace("_", "");
+        try {
+            return text.startsWith("0x")
+                    ? (Object) Long.parseLong(text.substring(2), 16)
+                    : text.matches("\\d+") ? (Object) Long.parseLong(text) : (Object) Double.parseDouble(text);
+        } catch (NumberFormatException e) {
+            throw error(token, "invalid integer literal: value out of range");
+        }
+    }
+
+    private Node parseIdentifier(ExpressionToken name) {
+        if (accept("(")) {
+            return parseCall(name, null);
+        }
+        return switch (name.text()) {
+            case "true" -> constant(true);
+            case "false" -> constant(false);
+            case "nil" -> constant(Nil.NIL);
+            default -> {
+                recordIfUnknown(name, knownNames.contains(name.text()));
+                yield scope -> scope.variables().getOrDefault(name.text(), Nil.NIL);
+            }
+        };
+    }
+
+    /** What else is wrong is said first. */
+    private void recordIfUnknown(ExpressionToken name, boolean known) {
+        firstUnknownName = firstUnknownName == null && !known ? name : firstUnknownName;
+    }
+
+    // ---- members
+
+    private Node parsePostfix(Node target) {
+        Node value = target;
+        while (true) {
+            ExpressionToken token = peek();
+            if (token.is(".") || token.is("?.")) {
+                position++;
+                value = fieldAccess(value, parseFieldName(), token.is("?."));
+            } else if (token.is("[")) {
+                position++;
+                value = indexAccess(value, token, parseExpression(TERNARY));
+                expect("]");
+            } else {
+                return value;
+            }
+        }
+    }
+
+    private ExpressionToken parseFieldName() {
+        ExpressionToken name = next();
+        if (name.kind() == ExpressionToken.Kind.END) {
+            throw error(name, "unexpected end of expression");
+        }
+        if (name.kind() != ExpressionToken.Kind.NAME) {
+            throw error(name, "expected name");
+        }
+        return name;
+    }
+
+    private Node fieldAccess(Node target, ExpressionToken name, boolean optional) {
+        return scope -> {
+            Object value = target.evaluate(scope);
+            return optional && value == Nil.NIL ? value : fetch(value, name.text(), name);
+        };
+    }
+
+    private Node indexAccess(Node target, ExpressionToken bracket, Node index) {
+        return scope -> fetch(target.evaluate(scope), index.evaluate(scope), bracket);
+    }
+
+    private Object fetch(Object target, Object key, ExpressionToken token) {
+        if (target instanceof Map<?, ?> map) {
+            Object found = map.get(key);
+            return found == null ? Nil.NIL : found;
+        }
+        if (target instanceof StructValue struct
+                && key instanceof String name
+                && struct.fields().containsKey(name)) {
+            return struct.fields().getOrDefault(name, Nil.NIL);
+        }
+        if (target instanceof List<?> list && key instanceof Long index) {
+            long from = index < 0 ? index + list.size() : index;
+            if (from < 0 || from >= list.size()) {
+                throw error(token, "index out of range: " + index + " (array length is " + list.size() + ")");
+            }
+            return list.get((int) from);
+        }
+        throw error(token, "cannot fetch " + key + " from " + BinaryOperators.typeOf(target));
+    }
+
+    // ---- calls
+
+    private Node parseCall(ExpressionToken name, @Nullable Node first) {
+        if (BuiltinFunctions.HIGHER_ORDER.contains(name.text())) {
+            return parseHigherOrderCall(name, first);
+        }
+        List<Node> args = new ArrayList<>();
+        if (first != null) {
+            args.add(first);
+        }
+        args.addAll(parseList(")"));
+        recordIfUnknown(name, BuiltinFunctions.isDefined(name.text()));
+        return scope -> {
+            List<Object> operands =
+                    args.stream().map(arg -> arg.evaluate(scope)).toList();
+            return evaluateAt(name, () -> BuiltinFunctions.call(name.text(), operands, scope.now()));
+        };
+    }
+
+    private Node parseHigherOrderCall(ExpressionToken name, @Nullable Node first) {
+        ExpressionToken start = peek();
+        Node items = first;
+        if (items == null) {
+            items = parseExpression(TERNARY);
+            expect(",");
+        }
+        Node list = items;
+        boolean braces = accept("{");
+        closureDepth++;
+        Node closure = parseExpression(TERNARY);
+        closureDepth--;
+        if (braces) {
+            expect("}");
+        }
+        expect(")");
+        return scope -> {
+            Object collection = list.evaluate(scope);
+            if (!(collection instanceof List<?> operands)) {
+                throw error(
+                        start,
+                        "builtin " + name.text() + " takes only array (got " + BinaryOperators.typeOf(collection)
+                                + ")");
+            }
+            if (name.text().equals("map")) {
+                return operands.stream()
+                        .map(item -> closure.evaluate(scope.withItem(item)))
+                        .toList();
+            }
+            return BuiltinFunctions.applyPredicate(
+                    name.text(),
+                    operands.stream().map(Object.class::cast),
+                    item -> requireBoolean(name, closure.evaluate(scope.withItem(item))));
+        };
+    }
+
+    private List<Node> parseList(String end) {
+        List<Node> items = new ArrayList<>();
+        while (!accept(end)) {
+            items.add(parseExpression(TERNARY));
+            if (!peek().is(end)) {
+                expect(",");
+            }
+        }
+        return items;
+    }
+
+    // ---- words
+
+    private ExpressionToken peek() {
+        return tokens.get(position);
+    }
+
+    private ExpressionToken next() {
+        ExpressionToken token = peek();
+        position += token.kind() == ExpressionToken.Kind.END ? 0 : 1;
+        return token;
+    }
+
+    private boolean accept(String operator) {
+        boolean matched = peek().is(operator);
+        position += matched ? 1 : 0;
+        return matched;
+    }
+
+    private void expect(String operator) {
+        if (!accept(operator)) {
+            throw unexpected(peek());
+        }
+    }
+
+    // ---- errors
+
+    @FunctionalInterface
+    private interface Operation {
+        Object run() throws EvaluationException;
+    }
+
+    private Object evaluateAt(ExpressionToken token, Operation operation) {
+        try {
+            return operation.run();
+        } catch (EvaluationException e) {
+            throw error(token, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private ExpressionException unexpected(ExpressionToken token) {
+        return error(token, "unexpected token " + token);
+    }
+
+    private ExpressionException error(ExpressionToken token, String problem) {
+        return ExpressionException.at(source, token.offset(), problem);
+    }
+}

@@ -1,0 +1,115 @@
+package wavetank.sim.natscli.format;
+
+import java.util.Arrays;
+import java.util.function.DoubleFunction;
+
+/** A line drawn with characters, as the real tool draws its charts: an axis with labels at its left. */
+public final class LinePlot {
+    /**
+     * How it is drawn.
+     *
+     * @param offset characters up to the axis, the axis counted, where labels are short
+     * @param label of a value
+     */
+    public record Layout(int width, int height, int offset, DoubleFunction<String> label) {}
+
+    private final Layout layout;
+    private final double[] samples;
+    private final double min;
+    private final double max;
+    private final int rows;
+    private final int lowest;
+
+    private LinePlot(double[] samples, double min, Layout layout) {
+        this.layout = layout;
+        this.samples = samples;
+        this.min = min;
+        this.max = Arrays.stream(samples).max().orElse(0);
+        this.lowest = round(min * ratio());
+        int span = round(max * ratio()) - lowest;
+        this.rows = span == 0 ? layout.height() : span;
+    }
+
+    /** The lines of the chart, the last is its caption. {@code samples}: at least one, none below 0. */
+    public static String render(double[] samples, String caption, Layout layout) {
+        double[] all = interpolate(samples, layout.width());
+        return new LinePlot(all, Arrays.stream(all).min().orElse(0), layout).draw(caption);
+    }
+
+    /** The same with an axis that begins at 0, whatever the values are. */
+    public static String renderFromZero(double[] samples, String caption, Layout layout) {
+        return new LinePlot(interpolate(samples, layout.width()), 0, layout).draw(caption);
+    }
+
+    /** As many values as there are columns, on straight lines between the given ones. */
+    private static double[] interpolate(double[] samples, int width) {
+        double[] all = new double[width];
+        double step = (double) (samples.length - 1) / (width - 1);
+        for (int i = 0; i < width; i++) {
+            double at = i == width - 1 ? samples.length - 1 : i * step;
+            double before = samples[(int) Math.floor(at)];
+            double after = samples[(int) Math.ceil(at)];
+            all[i] = before + (after - before) * (at - Math.floor(at));
+        }
+        return all;
+    }
+
+    private double ratio() {
+        return max == min ? 1 : layout.height() / (max - min);
+    }
+
+    private static int round(double value) {
+        return (int) Math.floor(value + 0.5);
+    }
+
+    /** The row of a value, from the top. */
+    private int row(double value) {
+        return rows - (round(value * ratio()) - lowest);
+    }
+
+    private String draw(String caption) {
+        int offset = layout.offset();
+        String[][] cells = new String[rows + 1][layout.width() + offset];
+        for (String[] line : cells) {
+            Arrays.fill(line, " ");
+        }
+        int labelWidth = drawLabels(cells);
+        cells[row(samples[0])][offset - 1] = "┼";
+        for (int x = 0; x < layout.width() - 1; x++) {
+            drawSegment(cells, offset + x, row(samples[x]), row(samples[x + 1]));
+        }
+        int width = layout.width() + offset - labelWidth;
+        StringBuilder out = new StringBuilder();
+        for (String[] line : cells) {
+            String text = String.join("", Arrays.copyOf(line, width)).stripTrailing();
+            out.append(text.isEmpty() ? " " : text).append('\n');
+        }
+        int before = offset + labelWidth - 1 + Math.max(0, (width - offset - caption.length()) / 2);
+        return out.append(" ".repeat(before)).append(caption).append('\n').toString();
+    }
+
+    /** Gives the length of a label. Where all values are equal, all labels are, and there are fewer the higher the values. */
+    private int drawLabels(String[][] cells) {
+        int offset = layout.offset();
+        int length = layout.label().apply(max).length() + 1;
+        int labeledRows = max == min ? Math.max(0, layout.height() - lowest + 1) : rows + 1;
+        for (int row = 0; row < labeledRows; row++) {
+            String text = layout.label().apply(max - row * (max - min) / rows);
+            cells[row][Math.max(0, offset - length)] = " ".repeat(length - text.length()) + text;
+            cells[row][offset - 1] = "┤";
+        }
+        return length;
+    }
+
+    private static void drawSegment(String[][] cells, int column, int from, int to) {
+        if (from == to) {
+            cells[from][column] = "─";
+            return;
+        }
+        cells[to][column] = from < to ? "╰" : "╭";
+        cells[from][column] = from < to ? "╮" : "╯";
+        for (int row = Math.min(from, to) + 1; row < Math.max(from, to); row++) {
+            cells[row][column] = "│";
+        }
+    }
+}

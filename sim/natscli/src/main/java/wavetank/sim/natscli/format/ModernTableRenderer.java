@@ -1,0 +1,234 @@
+package wavetank.sim.natscli.format;
+
+import it.unimi.dsi.fastutil.booleans.BooleanArrayList;
+import it.unimi.dsi.fastutil.ints.IntArrayList;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import wavetank.sim.natscli.format.TextTable.Cell;
+import wavetank.sim.natscli.format.TextTable.Row;
+
+/**
+ * Draws tables as natscli v0.4.0 does (go-pretty v6 with its rounded style): columns of numbers to the right, a footer of its own,
+ * lines cut to the terminal. Other formats than boxes are {@link PlainTableRenderer}'s.
+ */
+final class ModernTableRenderer {
+    private static final String TRUNCATION_MARK = " ≈";
+
+    private final TextTable table;
+    private final ReportContext context;
+    private final BoxStyle box;
+    private final int[] widths;
+    private final boolean[] rightAligned;
+    private final StringBuilder out = new StringBuilder();
+
+    private ModernTableRenderer(TextTable table, ReportContext context) {
+        this.table = table;
+        this.context = context;
+        this.box = context.isTerminal() && context.scheme() == ColorScheme.DOUBLE ? BoxStyle.DOUBLE : BoxStyle.ROUNDED;
+        this.widths = new int[table.columns()];
+        this.rightAligned = numberColumns(table);
+    }
+
+    /** The table with one line end after its last line. */
+    static String render(TextTable table, ReportContext context) {
+        return context.format() == TableFormat.BOXES
+                ? new ModernTableRenderer(table, context).draw()
+                : PlainTableRenderer.render(table, context.format());
+    }
+
+    /** Columns whose every data cell was given as a number; a column without data counts as one. */
+    static boolean[] numberColumns(TextTable table) {
+        boolean[] numbers = new boolean[table.columns()];
+        Arrays.fill(numbers, true);
+        for (Row row : table.rows()) {
+            for (int column = 0; column < row.cells().size(); column++) {
+                numbers[column] &= row.cells().get(column).number();
+            }
+        }
+        return numbers;
+    }
+
+    private String draw() {
+        measure();
+        if (table.title().isEmpty()) {
+            appendRule(box.top());
+        } else {
+            appendTitle();
+            appendRule(box.belowTitle());
+        }
+        if (!table.header().isEmpty()) {
+            appendCells(toCells(table.header()));
+            appendRule(box.middle());
+        }
+        appendRows();
+        if (!table.footer().isEmpty()) {
+            appendRule(box.middle());
+            appendCells(table.footer());
+        }
+        appendRule(box.bottom());
+        return out.toString();
+    }
+
+    /** A separator after the last row is dropped. */
+    private void appendRows() {
+        boolean separate = false;
+        for (Row row : table.rows()) {
+            if (row.isSeparator()) {
+                separate = true;
+                continue;
+            }
+            if (separate) {
+                appendRule(box.middle());
+                separate = false;
+            }
+            appendCells(row.cells());
+        }
+    }
+
+    private void measure() {
+        widen(toCells(table.header()));
+        for (Row row : table.rows()) {
+            widen(row.cells());
+        }
+        widen(table.footer());
+    }
+
+    private void widen(List<Cell> cells) {
+        for (int column = 0; column < cells.size(); column++) {
+            for (String line : lines(cells.get(column))) {
+                widths[column] = Math.max(widths[column], DisplayWidth.of(line));
+            }
+        }
+    }
+
+    private int width() {
+        int width = 1;
+        for (int column : widths) {
+            width += column + 3;
+        }
+        return width;
+    }
+
+    private void appendTitle() {
+        int width = context.isTerminal() ? Math.min(width(), context.terminalWidth()) : width();
+        int available = Math.max(1, width - 4);
+        String line = box.horizontal().repeat(available + 2);
+        appendUntruncated(
+                colorize(box.top().left()) + colorize(line) + colorize(box.top().right()));
+        for (String piece : wrapTitle(table.title(), available)) {
+            int free = available - DisplayWidth.of(piece);
+            int after = free / 2;
+            appendUntruncated(colorize(box.vertical()) + " " + " ".repeat(free - after) + piece + " ".repeat(after)
+                    + " " + colorize(box.vertical()));
+        }
+    }
+
+    /** A title that is too long is cut, in the middle of words if need be. */
+    private static List<String> wrapTitle(String title, int available) {
+        List<String> pieces = new ArrayList<>();
+        String rest = title.strip();
+        while (DisplayWidth.of(rest) > available) {
+            String piece = DisplayWidth.truncate(rest, available);
+            pieces.add(piece.strip());
+            rest = rest.substring(Math.max(1, piece.length())).strip();
+        }
+        pieces.add(rest);
+        return pieces;
+    }
+
+    private void appendCells(List<Cell> cells) {
+        List<List<String>> lines = new ArrayList<>();
+        int height = 1;
+        for (Cell cell : cells) {
+            List<String> cellLines = lines(cell);
+            lines.add(cellLines);
+            height = Math.max(height, cellLines.size());
+        }
+        for (int line = 0; line < height; line++) {
+            appendLine(lines, line);
+        }
+    }
+
+    /** {@code cells}: the lines of each. */
+    private void appendLine(List<List<String>> cells, int number) {
+        LineBuilder text = new LineBuilder();
+        for (int column = 0; column < widths.length; column++) {
+            boolean isEmpty =
+                    column >= cells.size() || number >= cells.get(column).size();
+            String content = isEmpty ? "" : cells.get(column).get(number);
+            String padding = " ".repeat(widths[column] - DisplayWidth.of(content));
+            text.border(box.vertical());
+            text.text(" " + (rightAligned[column] ? padding + content : content + padding) + " ", widths[column] + 2);
+        }
+        text.border(box.vertical());
+        text.flush();
+    }
+
+    private void appendRule(BoxStyle.Joints joints) {
+        LineBuilder text = new LineBuilder();
+        for (int column = 0; column < widths.length; column++) {
+            text.border(column == 0 ? joints.left() : joints.crossing());
+            text.border(box.horizontal().repeat(widths[column] + 2));
+        }
+        text.border(joints.right());
+        text.flush();
+    }
+
+    private static List<Cell> toCells(List<String> texts) {
+        List<Cell> cells = new ArrayList<>();
+        for (String text : texts) {
+            cells.add(new Cell(text, false));
+        }
+        return cells;
+    }
+
+    private static List<String> lines(Cell cell) {
+        String text = cell.text().replace("\t", "    ");
+        return text.indexOf('\n') < 0 ? List.of(text) : List.of(text.split("\n", -1));
+    }
+
+    private String colorize(String border) {
+        return context.isTerminal() ? context.scheme().colorize(border) : border;
+    }
+
+    private void appendUntruncated(String line) {
+        out.append(line).append('\n');
+    }
+
+    /** One line in the making. Where the terminal ends, nothing is left of its pieces but their colour. */
+    private final class LineBuilder {
+        private final List<String> pieces = new ArrayList<>();
+        private final IntArrayList pieceWidths = new IntArrayList();
+        private final BooleanArrayList borders = new BooleanArrayList();
+        private int width;
+
+        void border(String piece) {
+            add(piece, DisplayWidth.of(piece), true);
+        }
+
+        void text(String piece, int columns) {
+            add(piece, columns, false);
+        }
+
+        private void add(String piece, int columns, boolean border) {
+            pieces.add(piece);
+            pieceWidths.add(columns);
+            borders.add(border);
+            width += columns;
+        }
+
+        void flush() {
+            boolean truncated = context.isTerminal() && width > context.terminalWidth();
+            int available = truncated ? context.terminalWidth() - DisplayWidth.of(TRUNCATION_MARK) : width;
+            for (int index = 0; index < pieces.size(); index++) {
+                String piece = pieces.get(index);
+                int columns = pieceWidths.getInt(index);
+                String shown = columns <= available ? piece : DisplayWidth.truncate(piece, available);
+                out.append(borders.getBoolean(index) ? colorize(shown) : shown);
+                available = Math.max(0, available - columns);
+            }
+            out.append(truncated ? TRUNCATION_MARK : "").append('\n');
+        }
+    }
+}

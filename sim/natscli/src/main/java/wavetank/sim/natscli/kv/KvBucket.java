@@ -1,0 +1,233 @@
+package wavetank.sim.natscli.kv;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.DeliverPolicy;
+import wavetank.core.api.stream.ExternalStream;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.core.api.stream.StreamSource;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.client.NatsGoClient;
+import wavetank.sim.natscli.client.OrderedPushConsumer;
+import wavetank.sim.natscli.kv.KvEntry.Operation;
+
+/** A Key-Value bucket as the client library uses it (nats.go {@code KeyValue}): a stream with a subject for each key. */
+public final class KvBucket {
+    public static final String NOT_FOUND = "nats: bucket not found";
+    public static final String KEY_NOT_FOUND = "nats: key not found";
+
+    private static final String STREAM_PREFIX = "KV_";
+    private static final Pattern VALID_NAME = Pattern.compile("[\\w-]+");
+    private static final Pattern VALID_KEY = Pattern.compile("(?!\\.)[-/=.\\w]+(?<!\\.)");
+    private static final Pattern VALID_KEY_PATTERN = Pattern.compile("(?!\\.)(?=.)[-/=.*\\w]*>?(?<!\\.)");
+
+    private static final int WRONG_LAST_SEQUENCE = 10071;
+
+    private static final String EXPECTED_SEQUENCE_HEADER = "Nats-Expected-Last-Subject-Sequence";
+    private static final String TTL_HEADER = "Nats-TTL";
+    private static final String OPERATION_HEADER = "KV-Operation";
+    private static final String ROLLUP_HEADER = "Nats-Rollup";
+
+    private static final Map<String, Operation> OPERATIONS =
+            Map.of("DEL", Operation.DELETE, "PURGE", Operation.PURGE, "", Operation.PUT);
+
+    /** Why the server ended a value: by its age or a purge, or because somebody removed it. */
+    private static final Map<String, Operation> MARKER_OPERATIONS =
+            Map.of("MaxAge", Operation.PURGE, "Purge", Operation.PURGE, "Remove", Operation.DELETE);
+
+    private final CliSession session;
+    private final NatsGoClient library;
+    private final String name;
+    private final StreamInfo stream;
+    private final String readPrefix;
+    private final String writePrefix;
+
+    private KvBucket(CliSession session, NatsGoClient library, String name, StreamInfo stream) {
+        this.session = session;
+        this.library = library;
+        this.name = name;
+        this.stream = stream;
+        StreamSource origin = Objects.requireNonNullElse(stream.config().mirror(), StreamSource.of(streamName(name)));
+        String originPrefix = "$KV." + withoutPrefix(origin.name()) + ".";
+        ExternalStream external = origin.external();
+        // The library looks for keys of a mirror under the mirror's own name, unless the origin is in another domain.
+        this.readPrefix = external == null ? "$KV." + name + "." : originPrefix;
+        this.writePrefix = external == null ? originPrefix : external.api() + "." + originPrefix;
+    }
+
+    public static KvBucket open(CliSession session, String name) throws CommandException {
+        session.connection();
+        checkName(name);
+        NatsGoClient library = new NatsGoClient(session, new JsmClient(session));
+        StreamInfo stream = library.findStreamInfo(streamName(name)).orElseThrow(() -> CommandException.of(NOT_FOUND));
+        if (stream.config().maxMsgsPerSubject() < 1) {
+            throw CommandException.of("nats: bucket not valid key-value store");
+        }
+        return new KvBucket(session, library, name, stream);
+    }
+
+    static void checkName(String bucket) throws CommandException {
+        if (!VALID_NAME.matcher(bucket).matches()) {
+            throw CommandException.of("nats: invalid bucket name");
+        }
+    }
+
+    public static String streamName(String bucket) {
+        return STREAM_PREFIX + bucket;
+    }
+
+    /** Whether a stream is a bucket, by its name. */
+    static boolean isBucket(String stream) {
+        return stream.startsWith(STREAM_PREFIX);
+    }
+
+    static String withoutPrefix(String stream) {
+        return isBucket(stream) ? stream.substring(STREAM_PREFIX.length()) : stream;
+    }
+
+    String name() {
+        return name;
+    }
+
+    StreamInfo stream() {
+        return stream;
+    }
+
+    public NatsGoClient library() {
+        return library;
+    }
+
+    // ---- reading
+
+    /** The value of a key, at that revision or (0) the last one. */
+    public KvEntry get(String key, long revision) throws CommandException {
+        return entry(key, revision).filter(KvEntry::hasValue).orElseThrow(() -> CommandException.of(KEY_NOT_FOUND));
+    }
+
+    private Optional<KvEntry> entry(String key, long revision) throws CommandException {
+        checkKey(key);
+        StreamConfig config = stream.config();
+        Optional<ApiResponse.StoredMessage> message = config.allowDirect()
+                ? library.findMessageDirect(config.name(), revision, readPrefix + key)
+                : library.findMessage(config.name(), revision, readPrefix + key);
+        return message.filter(found -> found.subject().equals(readPrefix + key))
+                .map(found -> entry(found.subject(), found.seq(), found.headers(), found.data(), found.time()));
+    }
+
+    private KvEntry entry(String subject, long revision, Headers headers, Payload value, Instant created) {
+        String marker = headers.get("Nats-Marker-Reason");
+        Operation operation = marker.isEmpty()
+                ? OPERATIONS.getOrDefault(headers.get(OPERATION_HEADER), Operation.PUT)
+                : MARKER_OPERATIONS.getOrDefault(marker, Operation.PUT);
+        return new KvEntry(name, subject.substring(readPrefix.length()), revision, created, operation, value);
+    }
+
+    /** Revisions of the keys that match a pattern. */
+    OrderedPushConsumer.WatchOptions watchOptions(String keyPattern, DeliverPolicy deliverPolicy)
+            throws CommandException {
+        return new OrderedPushConsumer.WatchOptions(stream.config().name(), subjectFilter(keyPattern), deliverPolicy);
+    }
+
+    /** The subjects of keys that match a pattern. */
+    String subjectFilter(String keyPattern) throws CommandException {
+        if (!VALID_KEY_PATTERN.matcher(keyPattern).matches()) {
+            throw CommandException.of("nats: invalid key: key cannot be empty and must be a valid NATS subject");
+        }
+        return readPrefix + keyPattern;
+    }
+
+    OrderedPushConsumer watch(OrderedPushConsumer.WatchOptions options, Consumer<KvEntry> listener)
+            throws CommandException {
+        return OrderedPushConsumer.start(
+                session,
+                library,
+                options,
+                (message, delivery) -> listener.accept(entry(
+                        message.subject(),
+                        delivery.streamSeq(),
+                        message.headers(),
+                        message.payload(),
+                        delivery.time())));
+    }
+
+    /** All that there is now. */
+    List<KvEntry> readAll(OrderedPushConsumer.WatchOptions options) throws CommandException {
+        List<KvEntry> entries = new ArrayList<>();
+        watch(options, entries::add).drainAndDelete();
+        return entries;
+    }
+
+    // ---- writing
+
+    void put(String key, Payload value) throws CommandException {
+        publish(key, Headers.NONE, value);
+    }
+
+    /** Only where the last revision of the key is that one; 0: where there is none. */
+    void update(String key, Payload value, long revision) throws CommandException {
+        publish(key, expectedRevisionHeader(revision), value);
+    }
+
+    /** Only where the key has no value. {@code ttl}: as Go writes it, or empty. */
+    void create(String key, Payload value, String ttl) throws CommandException {
+        checkKey(key);
+        Optional<ApiError> error = library.publish(writePrefix + key, withTtl(expectedRevisionHeader(0), ttl), value);
+        if (error.isEmpty()) {
+            return;
+        }
+        Optional<KvEntry> last = entry(key, 0);
+        if (last.isEmpty() || last.get().hasValue()) {
+            boolean exists = error.get().errCode() == WRONG_LAST_SEQUENCE;
+            throw publishError(error.get(), exists ? ": key exists" : "");
+        }
+        publish(key, withTtl(expectedRevisionHeader(last.get().revision()), ttl), value);
+    }
+
+    void delete(String key) throws CommandException {
+        publish(key, Headers.of(OPERATION_HEADER, "DEL"), Payload.EMPTY);
+    }
+
+    void purge(String key, String ttl) throws CommandException {
+        publish(key, withTtl(Headers.of(OPERATION_HEADER, "PURGE").with(ROLLUP_HEADER, "sub"), ttl), Payload.EMPTY);
+    }
+
+    private static Headers expectedRevisionHeader(long revision) {
+        return Headers.of(EXPECTED_SEQUENCE_HEADER, Long.toString(revision));
+    }
+
+    private static Headers withTtl(Headers headers, String ttl) {
+        return ttl.isEmpty() ? headers : headers.with(TTL_HEADER, ttl);
+    }
+
+    private static void checkKey(String key) throws CommandException {
+        if (!VALID_KEY.matcher(key).matches()) {
+            throw CommandException.of("nats: invalid key");
+        }
+    }
+
+    private void publish(String key, Headers headers, Payload value) throws CommandException {
+        checkKey(key);
+        Optional<ApiError> error = library.publish(writePrefix + key, headers, value);
+        if (error.isPresent()) {
+            throw publishError(error.get(), "");
+        }
+    }
+
+    private static CommandException publishError(ApiError error, String suffix) {
+        return CommandException.of(
+                "nats: " + CommandException.fromClientLibrary(error).message() + suffix);
+    }
+}

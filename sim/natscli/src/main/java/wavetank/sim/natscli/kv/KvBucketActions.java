@@ -1,0 +1,172 @@
+package wavetank.sim.natscli.kv;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.consumer.DeliverPolicy;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.client.NatsGoClient;
+
+/** What {@code kv …} does to whole buckets. */
+public final class KvBucketActions {
+    private static final int STREAM_NAME_IN_USE = 10058;
+    private static final long MARKER_RETENTION_MINUTES = 30;
+
+    private KvBucketActions() {}
+
+    static int add(CliSession session) throws CommandException {
+        String name = session.args().argument("bucket");
+        KvBucketFlags flags = KvBucketFlags.parse(session.args());
+        NatsGoClient library = library(session);
+        KvBucket.checkName(name);
+        StreamConfig config = flags.toNewConfig(name);
+        checkAccount(library, config);
+        Optional<ApiError> error = library.createStream(config);
+        if (error.isPresent()) {
+            if (error.get().errCode() == STREAM_NAME_IN_USE) {
+                // The library looks whether the stream differs only in what older versions of it did otherwise.
+                library.streamInfo(config.name());
+            }
+            throw createError(name, error.get());
+        }
+        return show(session, library.streamInfo(config.name()));
+    }
+
+    /** The library tells that a name is taken in words of its own. */
+    public static CommandException createError(String name, ApiError error) {
+        if (error.errCode() != STREAM_NAME_IN_USE) {
+            return CommandException.fromClientLibrary(error);
+        }
+        ApiError nameInUse = new ApiError(error.code(), error.errCode(), "stream name already in use");
+        return CommandException.of("nats: bucket name already in use: " + name + "\n"
+                + CommandException.fromClientLibrary(nameInUse).message());
+    }
+
+    /** As often as the library wants to know something about the account. */
+    private static void checkAccount(NatsGoClient library, StreamConfig config) throws CommandException {
+        library.checkAccount();
+        if (KvBucketFlags.hasMarkers(config)) {
+            library.checkAccount();
+        }
+    }
+
+    static int edit(CliSession session) throws CommandException {
+        KvBucketFlags flags = KvBucketFlags.parse(session.args());
+        KvBucket bucket = KvBucket.open(session, session.args().argument("bucket"));
+        NatsGoClient library = bucket.library();
+        String stream = KvBucket.streamName(bucket.name());
+        StreamConfig config = flags.toEditedConfig(library.streamInfo(stream).config(), bucket.name());
+        checkAccount(library, config);
+        library.updateStream(config);
+        return show(session, library.streamInfo(stream));
+    }
+
+    static int info(CliSession session) throws CommandException {
+        String argument = session.args().argument("bucket");
+        String name = argument.isEmpty()
+                ? promptForBucket(session, KvBucket::isBucket, KvBucket::withoutPrefix, "no KV buckets found")
+                : argument;
+        KvBucket bucket = KvBucket.open(session, name);
+        return show(session, bucket.library().streamInfo(KvBucket.streamName(bucket.name())));
+    }
+
+    /** One of a list. {@code streamFilter}: streams that count; {@code emptyMessage}: the error where there are none. */
+    public static String promptForBucket(
+            CliSession session, Predicate<String> streamFilter, UnaryOperator<String> toBucketName, String emptyMessage)
+            throws CommandException {
+        session.connection();
+        List<String> options = new JsmClient(session)
+                .streamNames("").stream().filter(streamFilter).map(toBucketName).toList();
+        if (options.isEmpty()) {
+            throw CommandException.of(emptyMessage);
+        }
+        if (!session.isInteractive()) {
+            throw CommandException.of("cannot prompt for user input without a terminal");
+        }
+        return session.choose("Select a Bucket", options);
+    }
+
+    private static int show(CliSession session, StreamInfo stream) {
+        session.print(KvBucketReport.render(stream, session.reportContext()));
+        return 0;
+    }
+
+    static int ls(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        if (args.hasArgument("bucket")) {
+            return KvKeyActions.ls(session);
+        }
+        session.connection();
+        List<StreamInfo> buckets = new JsmClient(session)
+                .listStreams("").streams().stream()
+                        .filter(stream -> KvBucket.isBucket(stream.config().name()))
+                        .toList();
+        if (args.isTrue("names")) {
+            buckets.forEach(stream ->
+                    session.printLine(KvBucket.withoutPrefix(stream.config().name())));
+        } else if (buckets.isEmpty()) {
+            session.printLine("No Key-Value buckets found");
+        } else {
+            session.print(KvTables.renderBuckets(buckets, session.reportContext()));
+        }
+        return 0;
+    }
+
+    static int del(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        if (args.hasArgument("key")) {
+            return KvKeyActions.del(session);
+        }
+        String name = args.argument("bucket");
+        if (!confirmUnlessForced(session, "Delete bucket " + name + "?", "Skipping delete")) {
+            return 0;
+        }
+        NatsGoClient library = library(session);
+        KvBucket.checkName(name);
+        if (!library.deleteStream(KvBucket.streamName(name))) {
+            throw CommandException.of("nats: bucket not found: " + name + "\n"
+                    + CommandException.fromClientLibrary(NatsGoClient.NO_STREAM).message());
+        }
+        return 0;
+    }
+
+    /** Asks unless {@code --force} is given; says so when nothing is done. */
+    public static boolean confirmUnlessForced(CliSession session, String question, String declinedMessage)
+            throws CommandException {
+        boolean confirmed = session.args().isTrue("force") || session.confirm(question, false);
+        if (!confirmed) {
+            session.printLine(declinedMessage);
+        }
+        return confirmed;
+    }
+
+    /** Removes what deleted keys leave, but for the markers of the last half hour. */
+    static int compact(CliSession session) throws CommandException {
+        KvBucket bucket = KvBucket.open(session, session.args().argument("bucket"));
+        String question =
+                "Purge all historic values and audit trails for deleted keys in bucket " + bucket.name() + "?";
+        if (!confirmUnlessForced(session, question, "Skipping delete")) {
+            return 0;
+        }
+        for (KvEntry entry : bucket.readAll(bucket.watchOptions(">", DeliverPolicy.LAST_PER_SUBJECT))) {
+            if (!entry.hasValue()) {
+                boolean isOld = entry.created().isBefore(session.now().minusSeconds(MARKER_RETENTION_MINUTES * 60));
+                bucket.library()
+                        .purge(KvBucket.streamName(bucket.name()), bucket.subjectFilter(entry.key()), isOld ? 0 : 1);
+            }
+        }
+        return 0;
+    }
+
+    private static NatsGoClient library(CliSession session) throws CommandException {
+        session.connection();
+        return new NatsGoClient(session, new JsmClient(session));
+    }
+}

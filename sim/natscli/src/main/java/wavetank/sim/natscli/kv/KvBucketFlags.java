@@ -1,0 +1,171 @@
+package wavetank.sim.natscli.kv;
+
+import java.util.ArrayList;
+import java.util.List;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.stream.Discard;
+import wavetank.core.api.stream.ExternalStream;
+import wavetank.core.api.stream.Republish;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamSource;
+import wavetank.core.api.subject.SubjectTransform;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.gocompat.GoStrconv;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.common.ByteSizeParser;
+import wavetank.sim.natscli.common.MetadataFlags;
+
+/** The flags of {@code kv add} and {@code kv edit}, read before anything else happens, and the stream that they ask for. */
+final class KvBucketFlags {
+    private static final int MAX_HISTORY = 64;
+    private static final int INT_BITS = 32;
+    private static final int LONG_BITS = 64;
+    private static final long DUPLICATE_WINDOW = 2 * Micros.MINUTE * Micros.NANOS_PER_MICRO;
+
+    private final ParsedArgs args;
+    private final int history;
+    private final int maxValueSize;
+    private final long maxBucketSize;
+
+    private KvBucketFlags(ParsedArgs args) throws CommandException {
+        this.args = args;
+        this.history = parseHistory(args.string("history"));
+        this.maxValueSize = (int) parseSize(args.string("max-value-size"), INT_BITS);
+        this.maxBucketSize = parseSize(args.string("max-bucket-size"), LONG_BITS);
+    }
+
+    static KvBucketFlags parse(ParsedArgs args) throws CommandException {
+        return new KvBucketFlags(args);
+    }
+
+    private static int parseHistory(String text) throws CommandException {
+        long history;
+        try {
+            history = GoStrconv.atoi(text);
+        } catch (GoStrconv.InvalidNumberException e) {
+            throw CommandException.of(
+                    "history: strconv.ParseInt: parsing " + AssetNames.quote(text) + ": invalid syntax");
+        }
+        if (history < 1) {
+            throw CommandException.of("history: must be greater than or equal to 1");
+        }
+        if (history > MAX_HISTORY) {
+            throw CommandException.of("history: must be less than or equal to 64");
+        }
+        return (int) history;
+    }
+
+    /** Without a limit where there is none, or 0. */
+    private static long parseSize(String text, int bits) throws CommandException {
+        long size = ByteSizeParser.parse(text, bits);
+        return size == 0 ? -1 : size;
+    }
+
+    /** Whether keys may have a time to live of their own, which not all servers can. */
+    static boolean hasMarkers(StreamConfig config) {
+        return config.subjectDeleteMarkerTtlNanos() > 0;
+    }
+
+    StreamConfig toNewConfig(String bucket) {
+        StreamConfig.Builder config = StreamConfig.builder();
+        config.name = KvBucket.streamName(bucket);
+        config.maxConsumers = -1;
+        config.maxMsgs = -1;
+        config.discard = Discard.NEW;
+        config.denyDelete = true;
+        config.allowRollup = true;
+        config.allowDirect = true;
+        config.storage = args.string("storage").startsWith("m") ? Storage.MEMORY : Storage.FILE;
+        config.maxMsgsPerSubject = history;
+        config.maxMsgSize = maxValueSize;
+        config.maxBytes = maxBucketSize;
+        config.numReplicas = (int) Math.max(1, args.number("replicas"));
+        config.compression = "none";
+        if (!args.string("mirror").isEmpty()) {
+            config.mirror = toStreamSource(args.string("mirror"), args.string("mirror-domain"), List.of());
+        } else {
+            config.sources = sources(bucket);
+        }
+        applyFlags(config);
+        return deriveAndBuild(config, bucket);
+    }
+
+    StreamConfig toEditedConfig(StreamConfig before, String bucket) {
+        StreamConfig.Builder config = before.toBuilder();
+        config.maxMsgsPerSubject = args.isExplicit("history") ? history : before.maxMsgsPerSubject();
+        config.maxMsgSize = args.isExplicit("max-value-size") ? maxValueSize : before.maxMsgSize();
+        config.maxBytes = args.isExplicit("max-bucket-size") ? maxBucketSize : before.maxBytes();
+        config.numReplicas = args.isExplicit("replicas") ? (int) args.number("replicas") : before.numReplicas();
+        config.mirror = args.isTrue("no-mirror") ? null : before.mirror();
+        List<StreamSource> sources = new ArrayList<>(before.sources());
+        sources.addAll(sources(bucket));
+        config.sources = sources;
+        applyFlags(config);
+        return deriveAndBuild(config, bucket);
+    }
+
+    /** What a flag says where it is given, for new buckets and old ones alike. */
+    private void applyFlags(StreamConfig.Builder config) {
+        String cluster = args.string("cluster");
+        List<String> tags = args.strings("tags");
+        if (args.isExplicit("description")) {
+            config.description = args.string("description");
+        }
+        if (args.isExplicit("ttl")) {
+            config.maxAgeNanos = args.durationNanos("ttl");
+        }
+        if (args.isExplicit("marker-ttl")) {
+            config.subjectDeleteMarkerTtlNanos = args.durationNanos("marker-ttl");
+        }
+        if (!cluster.isEmpty() || !tags.isEmpty()) {
+            config.placement = new Placement(cluster, tags, "");
+        }
+        if (args.isExplicit("compress")) {
+            config.compression = args.isTrue("compress") ? "s2" : "none";
+        }
+        if (args.isExplicit("metadata")) {
+            config.metadata = MetadataFlags.parse(args.strings("metadata"));
+        }
+        if (!args.string("republish-source").isEmpty()
+                && !args.string("republish-destination").isEmpty()) {
+            config.republish = new Republish(
+                    args.string("republish-source"),
+                    args.string("republish-destination"),
+                    args.isTrue("republish-headers"));
+        }
+    }
+
+    /** What follows from the rest. */
+    private static StreamConfig deriveAndBuild(StreamConfig.Builder config, String bucket) {
+        boolean isMirror = config.mirror != null;
+        config.subjects = isMirror ? List.of() : List.of(subjects(bucket));
+        config.mirrorDirect = isMirror;
+        config.allowMsgTtl = config.subjectDeleteMarkerTtlNanos > 0;
+        config.duplicateWindowNanos =
+                config.maxAgeNanos > 0 ? Math.min(DUPLICATE_WINDOW, config.maxAgeNanos) : DUPLICATE_WINDOW;
+        return config.build();
+    }
+
+    private List<StreamSource> sources(String bucket) {
+        List<StreamSource> sources = new ArrayList<>();
+        for (String name : args.strings("source")) {
+            String origin = KvBucket.withoutPrefix(name);
+            sources.add(toStreamSource(origin, "", List.of(new SubjectTransform(subjects(origin), subjects(bucket)))));
+        }
+        return sources;
+    }
+
+    private static StreamSource toStreamSource(String bucket, String domain, List<SubjectTransform> transforms) {
+        ExternalStream external = domain.isEmpty() ? null : new ExternalStream("$JS." + domain + ".API", "");
+        String stream = KvBucket.streamName(KvBucket.withoutPrefix(bucket));
+        return new StreamSource(stream, 0, ApiTime.ZERO, "", transforms, external);
+    }
+
+    private static String subjects(String bucket) {
+        return "$KV." + bucket + ".>";
+    }
+}

@@ -1,0 +1,240 @@
+package wavetank.sim.natscli.object;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.DeliverPolicy;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.gocompat.JsonException;
+import wavetank.sim.json.RequestWriter;
+import wavetank.sim.json.natscli.ObjectInfo;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.client.NatsGoClient;
+import wavetank.sim.natscli.client.OrderedPushConsumer;
+import wavetank.sim.natscli.kv.KvBucket;
+
+/** An object store as the client library uses it (nats.go {@code ObjectBucket}): chunks under one subject for each object, and what is known of it under another. */
+final class ObjectBucket {
+    static final String OBJECT_NOT_FOUND = "nats: object not found";
+
+    private static final String STREAM_PREFIX = "OBJ_";
+    private static final Pattern VALID_NAME = Pattern.compile("[\\w-]+");
+    private static final int ID_LENGTH = 22;
+
+    /** An object, and since when the store has it so. */
+    record Entry(ObjectInfo object, Instant modified) {}
+
+    private final CliSession session;
+    private final NatsGoClient library;
+    private final String name;
+    private final String stream;
+
+    private ObjectBucket(CliSession session, NatsGoClient library, String name) {
+        this.session = session;
+        this.library = library;
+        this.name = name;
+        this.stream = streamName(name);
+    }
+
+    static ObjectBucket open(CliSession session, String name) throws CommandException {
+        session.connection();
+        checkName(name);
+        NatsGoClient library = new NatsGoClient(session, new JsmClient(session));
+        if (library.findStreamInfo(streamName(name)).isEmpty()) {
+            throw CommandException.of(KvBucket.NOT_FOUND);
+        }
+        return new ObjectBucket(session, library, name);
+    }
+
+    static void checkName(String store) throws CommandException {
+        if (!VALID_NAME.matcher(store).matches()) {
+            throw CommandException.of("nats: invalid object-store name");
+        }
+    }
+
+    static String streamName(String store) {
+        return STREAM_PREFIX + store;
+    }
+
+    /** Whether a stream is an object store, by its name. */
+    static boolean isStore(String stream) {
+        return stream.startsWith(STREAM_PREFIX);
+    }
+
+    static String withoutPrefix(String stream) {
+        return stream.substring(STREAM_PREFIX.length());
+    }
+
+    static List<String> subjects(String store) {
+        return List.of(chunks(store, ">"), "$O." + store + ".M.>");
+    }
+
+    private static String chunks(String store, String id) {
+        return "$O." + store + ".C." + id;
+    }
+
+    private String metadataSubject(String object) {
+        byte[] bytes = Payload.of(object).toBytes();
+        return "$O." + name + ".M." + Base64.getUrlEncoder().encodeToString(bytes);
+    }
+
+    String name() {
+        return name;
+    }
+
+    NatsGoClient library() {
+        return library;
+    }
+
+    /** What the store is now. */
+    StreamInfo streamInfo() throws CommandException {
+        return library.streamInfo(stream);
+    }
+
+    // ---- reading
+
+    /** What is known of an object, also of one that was deleted. */
+    Optional<Entry> find(String object) throws CommandException {
+        Optional<ApiResponse.StoredMessage> message = library.findMessageDirect(stream, 0, metadataSubject(object));
+        return message.isEmpty()
+                ? Optional.empty()
+                : Optional.of(parseEntry(message.get().data(), message.get().time()));
+    }
+
+    /** The same of one that the store has heard of. */
+    ObjectInfo getIncludingDeleted(String object) throws CommandException {
+        return find(object)
+                .orElseThrow(() -> CommandException.of(OBJECT_NOT_FOUND))
+                .object();
+    }
+
+    /** One that is there. */
+    Entry get(String object) throws CommandException {
+        return find(object)
+                .filter(entry -> !entry.object().deleted())
+                .orElseThrow(() -> CommandException.of(OBJECT_NOT_FOUND));
+    }
+
+    private static Entry parseEntry(Payload data, Instant time) throws CommandException {
+        try {
+            return new Entry(ObjectInfo.read(data), time);
+        } catch (JsonException e) {
+            throw CommandException.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Begins to fetch the chunks of an object. */
+    OrderedPushConsumer fetch(ObjectInfo object, Consumer<byte[]> chunks) throws CommandException {
+        OrderedPushConsumer.WatchOptions options =
+                new OrderedPushConsumer.WatchOptions(stream, chunks(name, object.id()), DeliverPolicy.ALL);
+        return OrderedPushConsumer.start(
+                session,
+                library,
+                options,
+                (message, delivery) -> chunks.accept(message.payload().toBytes()));
+    }
+
+    /** Objects as they change; those that are there are told first. */
+    OrderedPushConsumer watch(DeliverPolicy deliverPolicy, Consumer<Entry> listener) throws CommandException {
+        String metadataSubjects = "$O." + name + ".M.>";
+        library.findMessageDirect(stream, 0, metadataSubjects);
+        return OrderedPushConsumer.start(
+                session,
+                library,
+                new OrderedPushConsumer.WatchOptions(stream, metadataSubjects, deliverPolicy),
+                (message, delivery) -> {
+                    try {
+                        listener.accept(parseEntry(message.payload(), delivery.time()));
+                    } catch (CommandException ignored) {
+                        // The library passes over what it did not write.
+                    }
+                });
+    }
+
+    List<Entry> listAll() throws CommandException {
+        List<Entry> entries = new ArrayList<>();
+        watch(DeliverPolicy.LAST_PER_SUBJECT, entries::add).drainAndDelete();
+        return entries;
+    }
+
+    // ---- writing
+
+    /** Stores an object in the place of one with the same name. {@code template}: what to say of it. */
+    ObjectInfo put(ObjectInfo template, byte[] content) throws CommandException {
+        Optional<Entry> existing = find(template.name());
+        String id = session.uniqueId(ID_LENGTH);
+        List<Payload> chunks = chunks(content, (int) template.chunkSize());
+        Optional<ApiError> error = Optional.empty();
+        for (Payload chunk : chunks) {
+            error = firstError(error, library.publish(chunks(name, id), Headers.NONE, chunk));
+        }
+        ObjectInfo stored = new ObjectInfo(
+                name,
+                template.name(),
+                template.description(),
+                template.headers(),
+                template.chunkSize(),
+                id,
+                content.length,
+                chunks.size(),
+                "SHA-256=" + Base64.getUrlEncoder().encodeToString(sha256(content)),
+                false);
+        error = firstError(error, publishMetadata(stored));
+        if (error.isPresent()) {
+            library.sendWithoutWaiting(
+                    "STREAM.PURGE." + stream, RequestWriter.write(new ApiRequest.StreamPurge(0, chunks(name, id), 0)));
+            throw CommandException.fromClientLibrary(error.get());
+        }
+        if (existing.isPresent() && !existing.get().object().deleted()) {
+            library.purge(stream, chunks(name, existing.get().object().id()), 0);
+        }
+        return stored;
+    }
+
+    private static Optional<ApiError> firstError(Optional<ApiError> earlier, Optional<ApiError> next) {
+        return earlier.isPresent() ? earlier : next;
+    }
+
+    private Optional<ApiError> publishMetadata(ObjectInfo object) throws CommandException {
+        return library.publish(metadataSubject(object.name()), Headers.of("Nats-Rollup", "sub"), object.write());
+    }
+
+    private static List<Payload> chunks(byte[] content, int size) {
+        List<Payload> chunks = new ArrayList<>();
+        for (int from = 0; from < content.length; from += size) {
+            chunks.add(Payload.of(Arrays.copyOfRange(content, from, Math.min(content.length, from + size))));
+        }
+        return chunks;
+    }
+
+    private static byte[] sha256(byte[] content) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(content);
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every Java has it", e);
+        }
+    }
+
+    void delete(String object) throws CommandException {
+        ObjectInfo stored = getIncludingDeleted(object);
+        Optional<ApiError> error = publishMetadata(stored.asDeleted());
+        if (error.isPresent()) {
+            throw CommandException.fromClientLibrary(error.get());
+        }
+        library.purge(stream, chunks(name, stored.id()), 0);
+    }
+}

@@ -1,0 +1,167 @@
+package wavetank.sim.natscli.object;
+
+import java.util.List;
+import java.util.Optional;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.stream.Discard;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.client.NatsGoClient;
+import wavetank.sim.natscli.common.ByteSizeParser;
+import wavetank.sim.natscli.common.Confirmations;
+import wavetank.sim.natscli.common.MetadataFlags;
+import wavetank.sim.natscli.kv.KvBucketActions;
+
+/** What {@code object …} does to whole stores. */
+final class ObjectBucketActions {
+    private static final int LONG_BITS = 64;
+
+    private ObjectBucketActions() {}
+
+    static int add(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String name = args.argument("bucket");
+        long maxBytes = maxBytes(args);
+        session.connection();
+        ObjectBucket.checkName(name);
+        NatsGoClient library = new NatsGoClient(session, new JsmClient(session));
+        StreamConfig.Builder config = baseConfig(name);
+        config.maxBytes = maxBytes;
+        config.storage = args.string("storage").startsWith("m") ? Storage.MEMORY : Storage.FILE;
+        config.numReplicas = (int) args.number("replicas");
+        config.placement = Placement.NONE;
+        applyFlags(config, args);
+        Optional<ApiError> error = library.createStream(config.build());
+        if (error.isPresent()) {
+            throw KvBucketActions.createError(name, error.get());
+        }
+        return show(session, library.streamInfo(ObjectBucket.streamName(name)));
+    }
+
+    static int edit(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        long maxBytes = maxBytes(args);
+        ObjectBucket store = ObjectBucket.open(session, args.argument("bucket"));
+        StreamConfig before = store.streamInfo().config();
+        StreamConfig.Builder config = baseConfig(store.name());
+        config.description = before.description();
+        config.maxAgeNanos = before.maxAgeNanos();
+        config.storage = before.storage();
+        config.compression = before.compression();
+        config.metadata = before.metadata();
+        config.placement = before.placement();
+        config.maxBytes = args.isExplicit("max-bucket-size") ? maxBytes : before.maxBytes();
+        config.numReplicas = args.isExplicit("replicas") ? (int) args.number("replicas") : before.numReplicas();
+        applyFlags(config, args);
+        store.library().updateStream(config.build());
+        return show(session, store.streamInfo());
+    }
+
+    private static long maxBytes(ParsedArgs args) throws CommandException {
+        return ByteSizeParser.parse(args.string("max-bucket-size"), LONG_BITS);
+    }
+
+    /** What all stores have; where the library says nothing, the server decides. */
+    private static StreamConfig.Builder baseConfig(String name) {
+        StreamConfig.Builder config = StreamConfig.builder();
+        config.name = ObjectBucket.streamName(name);
+        config.subjects = ObjectBucket.subjects(name);
+        config.discard = Discard.NEW;
+        config.allowRollup = true;
+        config.allowDirect = true;
+        config.compression = "none";
+        return config;
+    }
+
+    /** What a flag says where it is given. */
+    private static void applyFlags(StreamConfig.Builder config, ParsedArgs args) {
+        if (args.isExplicit("description")) {
+            config.description = args.string("description");
+        }
+        if (args.isExplicit("ttl")) {
+            config.maxAgeNanos = args.durationNanos("ttl");
+        }
+        if (args.isExplicit("metadata")) {
+            config.metadata = MetadataFlags.parse(args.strings("metadata"));
+        }
+        if (args.isExplicit("compress")) {
+            config.compression = args.isTrue("compress") ? "s2" : "none";
+        }
+        if (!args.string("cluster").isEmpty() || !args.strings("tags").isEmpty()) {
+            config.placement = new Placement(args.string("cluster"), args.strings("tags"), "");
+        }
+    }
+
+    static int ls(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        if (args.hasArgument("bucket")) {
+            return ObjectActions.ls(session);
+        }
+        session.connection();
+        List<StreamInfo> stores = new JsmClient(session)
+                .listStreams("").streams().stream()
+                        .filter(stream -> ObjectBucket.isStore(stream.config().name()))
+                        .toList();
+        if (stores.isEmpty()) {
+            session.printLine("No Object Store buckets found");
+        } else if (args.isTrue("names")) {
+            stores.forEach(stream ->
+                    session.printLine(ObjectBucket.withoutPrefix(stream.config().name())));
+        } else {
+            session.print(ObjectReport.renderStores(stores, session.reportContext()));
+        }
+        return 0;
+    }
+
+    static int info(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String argument = args.argument("bucket");
+        String name = argument.isEmpty()
+                ? KvBucketActions.promptForBucket(
+                        session, ObjectBucket::isStore, ObjectBucket::withoutPrefix, "no Object buckets found\n")
+                : argument;
+        ObjectBucket store = ObjectBucket.open(session, name);
+        return args.hasArgument("file") ? ObjectActions.info(session, store) : show(session, store.streamInfo());
+    }
+
+    static int del(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        if (args.hasArgument("file")) {
+            return ObjectActions.del(session);
+        }
+        String name = args.argument("bucket");
+        ObjectBucket store = ObjectBucket.open(session, name);
+        if (!KvBucketActions.confirmUnlessForced(
+                session, "Delete bucket " + name + " and all its files?", "Skipping delete")) {
+            return 0;
+        }
+        store.library().deleteStream(ObjectBucket.streamName(store.name()));
+        return 0;
+    }
+
+    /** For good: nothing changes in it any more. */
+    static int seal(CliSession session) throws CommandException {
+        String name = session.args().argument("bucket");
+        String question = "Really seal Bucket " + name + ", sealed buckets can not be unsealed or modified";
+        if (!session.args().isTrue("force") && !Confirmations.confirm(session, question)) {
+            return 0;
+        }
+        ObjectBucket store = ObjectBucket.open(session, name);
+        StreamConfig.Builder config = store.streamInfo().config().toBuilder();
+        config.sealed = true;
+        store.library().updateStream(config.build());
+        session.printLine(name + " has been sealed");
+        return show(session, store.streamInfo());
+    }
+
+    static int show(CliSession session, StreamInfo stream) {
+        session.print(ObjectReport.renderStore(stream, session.reportContext()));
+        return 0;
+    }
+}

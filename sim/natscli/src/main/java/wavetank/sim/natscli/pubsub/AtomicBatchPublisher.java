@@ -1,0 +1,97 @@
+package wavetank.sim.natscli.pubsub;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.client.NatsGoClient;
+import wavetank.sim.natscli.format.Humanize;
+
+/** {@code publish --atomic}: the lines of stdin become messages that a stream stores all together or not at all. */
+final class AtomicBatchPublisher {
+    private static final int ID_LENGTH = 22;
+    private static final int MIN_API_LEVEL = 2;
+
+    private record BatchMessage(String subject, Headers headers, Payload body) {}
+
+    private final CliSession session;
+    private final ParsedArgs args;
+    private final PayloadSource bodies;
+    private final List<BatchMessage> messages = new ArrayList<>();
+
+    AtomicBatchPublisher(CliSession session, PayloadSource bodies) {
+        this.session = session;
+        this.args = session.args();
+        this.bodies = bodies;
+    }
+
+    void run() throws CommandException {
+        if (!bodies.isByLine()) {
+            throw CommandException.of("atomic batch publishing requires JetStream and STDIN with --send-on=newline");
+        }
+        JsmClient api = new JsmClient(session);
+        if (api.accountInfo().api().level() < MIN_API_LEVEL) {
+            throw CommandException.of("Atomic Batch Publishing requires NATS Server 2.12");
+        }
+        for (Optional<String> line = bodies.next(); line.isPresent(); line = bodies.next()) {
+            for (int i = 1; i <= Math.max(1, args.number("count")); i++) {
+                add(line.get(), i);
+            }
+        }
+        if (messages.isEmpty()) {
+            throw CommandException.of("there is nothing to publish");
+        }
+        NatsGoClient library = new NatsGoClient(session, api);
+        String subject = args.argument("subject");
+        String stream = library.streamNameBySubject(subject);
+        if (!library.streamInfo(stream).config().allowAtomic()) {
+            throw CommandException.of(
+                    "atomic publishing is not allowed for stream " + stream + " with subject " + subject);
+        }
+        commit(subject);
+    }
+
+    private void add(String line, int number) throws CommandException {
+        String subject = MessageTemplates.expandOrKeep(session, "subject", args.argument("subject"), number);
+        Payload body = Payload.of(MessageTemplates.expandOrKeep(session, "body", line, number));
+        messages.add(
+                new BatchMessage(subject, PublishAction.parseHeaders(session, args.strings("header"), number), body));
+        if (!args.isTrue("quiet")) {
+            session.log("Adding " + body.size() + " bytes to batch on subject " + AssetNames.quote(subject));
+        }
+    }
+
+    /** The first message is answered, so that a stream which takes none is known at once. Of the last one the real tool sends the body only. */
+    private void commit(String subject) throws CommandException {
+        String id = session.uniqueId(ID_LENGTH);
+        int last = messages.size();
+        for (int i = 1; i < last; i++) {
+            BatchMessage message = messages.get(i - 1);
+            Headers headers = message.headers().with("Nats-Batch-Id", id).with("Nats-Batch-Sequence", "" + i);
+            if (i > 1) {
+                session.connection().publish(message.subject(), headers, message.body());
+                continue;
+            }
+            Payload response = PublishAction.requestAck(session, message.subject(), headers, message.body());
+            if (response.size() > 0) {
+                PublishAction.parseAck(response);
+            }
+        }
+        Headers headers =
+                Headers.of("Nats-Batch-Commit", "1").with("Nats-Batch-Id", id).with("Nats-Batch-Sequence", "" + last);
+        ApiResponse.PubAck ack = PublishAction.parseAck(PublishAction.requestAck(
+                session, subject, headers, messages.get(last - 1).body()));
+        if (!args.isTrue("quiet")) {
+            session.log("Wrote batch ID: " + ack.batch() + " Messages: " + Humanize.commas(ack.count()) + " Sequence: "
+                    + Humanize.commas(ack.seq())
+                    + (ack.domain().isEmpty() ? "" : " Domain: " + AssetNames.quote(ack.domain())));
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package wavetank.sim.natscli.pubsub;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.subject.Subjects;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.DeliveryMetadata;
+
+/** What {@code subscribe} hears, from its first message until it has had enough or is interrupted. */
+final class CliSubscription {
+    private static final String INBOXES = "_INBOX.>";
+    private static final String CLEAR_SCREEN = "\u001b[2J\u001b[H";
+    private static final long NANOS_PER_MICRO = 1_000;
+
+    private final CliSession session;
+    private final ParsedArgs args;
+    private final SubscribeAction.SubscribeOptions options;
+    private final SubscriptionPrinter printer;
+    private final SubjectReport subjects = new SubjectReport();
+    private final List<String> ignored = new ArrayList<>();
+
+    /** Requests whose answers are awaited, by the subject of the answer. */
+    private final Map<String, CliConnection.Message> pendingRequests = new LinkedHashMap<>();
+
+    private final List<Runnable> cleanups = new ArrayList<>();
+    private Optional<RateGraph> graph = Optional.empty();
+    private Runnable cancelIdleTimer = () -> {};
+    private Runnable cancelReportTimer = () -> {};
+    private long count;
+    private boolean finished;
+
+    CliSubscription(CliSession session, SubscribeAction.SubscribeOptions options) throws CommandException {
+        this.session = session;
+        this.args = session.args();
+        this.options = options;
+        this.printer = new SubscriptionPrinter(session);
+        for (String list : args.strings("ignore-subject")) {
+            ignored.addAll(List.of(list.strip().split("[,\\s]+")));
+        }
+    }
+
+    /** What {@code --ignore-subject} adds to the first line. */
+    String ignoredSubjectsNote() {
+        return ignored.isEmpty() ? "" : "\nIgnored subjects: " + String.join(", ", ignored);
+    }
+
+    boolean isFinished() {
+        return finished;
+    }
+
+    /** What else ends with it. */
+    void addCleanup(Runnable cleanup) {
+        cleanups.add(cleanup);
+    }
+
+    // ---- what is published
+
+    void subscribeToSubjects() throws CommandException {
+        boolean verbose = !args.isTrue("raw") && args.string("dump").isEmpty();
+        resetIdleTimer();
+        if (args.isTrue("match-replies")) {
+            if (verbose) {
+                session.log("Matching replies with inbox prefix " + INBOXES);
+            }
+            session.connection().subscribe(INBOXES, "", this::onReply);
+        }
+        if (verbose || args.isTrue("inbox")) {
+            String all = String.join(", ", options.subjects());
+            session.log("Subscribing on "
+                    + (args.isTrue("ack") ? options.filter() + " with acknowledgement of JetStream messages" : all)
+                    + " "
+                    + ignoredSubjectsNote());
+        }
+        if (args.isTrue("graph")) {
+            graph = Optional.of(session.rateGraph(options.subjects()));
+        }
+        for (String subject : options.subjects()) {
+            cleanups.add(session.connection()
+                    .subscribe(subject, args.string("queue"), message -> onCoreMessage(subject, message)));
+        }
+        scheduleReport();
+        session.runUntilInterrupted();
+    }
+
+    private void onCoreMessage(String subject, CliConnection.Message message) {
+        if (isIgnored(message)) {
+            return;
+        }
+        if (isReport()) {
+            subjects.count(
+                    args.isTrue("report-subscriptions") ? subject : message.subject(),
+                    message.payload().size());
+        } else if (graph.isPresent()) {
+            graph.get().count(subject);
+        } else if (args.isTrue("match-replies") && !message.reply().isEmpty()) {
+            pendingRequests.put(message.reply(), message);
+        } else {
+            printer.printCoreMessage(message, null, count + 1);
+        }
+        if (args.isTrue("ack") && DeliveryMetadata.parse(message.reply()) != null) {
+            session.requireConnection().publish(message.reply(), Headers.NONE, Payload.EMPTY);
+        }
+        countMessage(false);
+    }
+
+    /** The real tool does not know the number of a request by the time its answer comes. */
+    private void onReply(CliConnection.Message response) {
+        CliConnection.Message request = pendingRequests.remove(response.subject());
+        if (request != null) {
+            printer.printCoreMessage(request, response, 0);
+            if (isCountReached()) {
+                finish();
+            }
+        }
+    }
+
+    // ---- what a stream holds
+
+    void subscribeToStream() throws CommandException {
+        resetIdleTimer();
+        StreamSubscriber subscriber = new StreamSubscriber(session, options, this);
+        subscriber.start();
+        scheduleReport();
+        subscriber.catchUp();
+        if (!finished) {
+            session.runUntilInterrupted(subscriber::onReconnect);
+        }
+    }
+
+    /** One that a consumer delivered. */
+    void onConsumerMessage(CliConnection.Message message, DeliveryMetadata delivery, boolean acknowledge) {
+        if (finished || isIgnored(message)) {
+            return;
+        }
+        if (isReport()) {
+            subjects.count(message.subject(), message.payload().size());
+        } else {
+            printer.printConsumerMessage(message, delivery, count + 1);
+        }
+        if (acknowledge) {
+            session.requireConnection().publish(message.reply(), Headers.NONE, Payload.of("+ACK"));
+        }
+        countMessage(args.isTrue("terminate-at-end") && delivery.pending() == 0);
+    }
+
+    /** One that was got without a consumer. */
+    void onDirectMessage(CliConnection.Message message) {
+        if (!finished && !isIgnored(message)) {
+            printer.printDirectMessage(message, count + 1);
+            countMessage(false);
+        }
+    }
+
+    // ---- how it ends
+
+    private boolean isIgnored(CliConnection.Message message) {
+        return ignored.stream().anyMatch(pattern -> Subjects.matches(pattern, message.subject()));
+    }
+
+    private void countMessage(boolean wasLast) {
+        count++;
+        if (wasLast || isCountReached()) {
+            finish();
+        } else {
+            resetIdleTimer();
+        }
+    }
+
+    private boolean isCountReached() {
+        return args.number("count") > 0 && count >= args.number("count");
+    }
+
+    /** Answers that are awaited are still heard. */
+    private void finish() {
+        finished = pendingRequests.isEmpty();
+        cleanups.forEach(Runnable::run);
+        cleanups.clear();
+        if (finished) {
+            cancelIdleTimer.run();
+            cancelReportTimer.run();
+        }
+    }
+
+    private void resetIdleTimer() {
+        long wait = args.durationNanos("wait") / NANOS_PER_MICRO;
+        if (wait > 0) {
+            cancelIdleTimer.run();
+            cancelIdleTimer = session.requireConnection().schedule(wait, () -> {
+                pendingRequests.clear();
+                finish();
+            });
+        }
+    }
+
+    // ---- reports
+
+    private boolean isReport() {
+        return args.isTrue("report-subjects") || args.isTrue("report-subscriptions");
+    }
+
+    /** What is reported is shown anew each second. */
+    private void scheduleReport() {
+        if (!finished && (isReport() || graph.isPresent())) {
+            cancelReportTimer = session.requireConnection().schedule(Micros.SECOND, () -> {
+                String table = subjects.render((int) args.number("report-top"), session.reportContext()) + "\n";
+                session.print(
+                        CLEAR_SCREEN + graph.map(RateGraph::advanceAndRender).orElse(table));
+                scheduleReport();
+            });
+        }
+    }
+}

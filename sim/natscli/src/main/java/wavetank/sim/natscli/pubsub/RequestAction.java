@@ -1,0 +1,112 @@
+package wavetank.sim.natscli.pubsub;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.SystemClient;
+import wavetank.sim.natscli.common.BodyFormatter;
+import wavetank.sim.natscli.format.Humanize;
+
+/** {@code request}: sends messages and shows who answers. */
+final class RequestAction {
+    private static final long NANOS_PER_MICRO = 1_000;
+
+    /** What the real tool takes where it wants any number. */
+    private static final int UNLIMITED = 32_767;
+
+    private final CliSession session;
+    private final ParsedArgs args;
+    private final BodyFormatter bodyFormatter;
+
+    private RequestAction(CliSession session) {
+        this.session = session;
+        this.args = session.args();
+        this.bodyFormatter = new BodyFormatter(session);
+    }
+
+    static int run(CliSession session) throws CommandException {
+        session.connection();
+        PayloadSource payloads = new PayloadSource(session);
+        payloads.logIfReadingStdin();
+        RequestAction request = new RequestAction(session);
+        for (Optional<String> body = payloads.next(); body.isPresent(); body = payloads.next()) {
+            request.send(body.get());
+        }
+        return 0;
+    }
+
+    private void send(String body) throws CommandException {
+        long count = args.number("count") < 1 ? UNLIMITED : args.number("count");
+        for (int i = 1; i <= count; i++) {
+            if (!send(body, i)) {
+                session.log("No responders are available");
+                return;
+            }
+        }
+    }
+
+    /** Gives whether anybody listens. An answer that does not come is nothing to talk about. */
+    private boolean send(String text, int number) throws CommandException {
+        String subject = MessageTemplates.expandOrKeep(session, "subject", args.argument("subject"), number);
+        Payload body = Payload.of(MessageTemplates.expandOrKeep(session, "body", text, number));
+        if (!args.isTrue("raw")) {
+            session.log("Sending request on " + AssetNames.quote(subject));
+        }
+        Headers headers = PublishAction.parseHeaders(session, args.strings("header"), number);
+        int replies = args.isTrue("wait-for-empty") ? UNLIMITED : (int) args.number("replies");
+        if (replies != 1) {
+            return sendAndGather(subject, headers, body, replies);
+        }
+        CliConnection.RequestResult result =
+                session.connection().request(subject, headers, body, session.timeoutMicros());
+        if (result instanceof CliConnection.RequestResult.Success success) {
+            show(success.message());
+        }
+        return !(result instanceof CliConnection.RequestResult.NoResponders);
+    }
+
+    /** {@code expected}: 0 = all that come in time; else an empty one is the last. */
+    private boolean sendAndGather(String subject, Headers headers, Payload body, int expected) throws CommandException {
+        Instant start = session.now();
+        long quietMicros = expected == 0 ? 0 : args.durationNanos("reply-timeout") / NANOS_PER_MICRO;
+        CliConnection.GatherLimits limits =
+                new CliConnection.GatherLimits(expected, session.timeoutMicros(), quietMicros);
+        List<CliConnection.Message> replies = session.connection().requestMany(subject, headers, body, limits);
+        for (CliConnection.Message reply : replies) {
+            show(reply);
+            if (expected > 0 && reply.payload().size() == 0) {
+                return true;
+            }
+        }
+        boolean timedOut = SystemClient.microsSince(start, session.connection()) >= session.timeoutMicros();
+        return !replies.isEmpty() || timedOut;
+    }
+
+    private void show(CliConnection.Message reply) throws CommandException {
+        if (!args.isTrue("raw")) {
+            session.log("Received with rtt " + Humanize.goDuration(reply.elapsedMicros() * NANOS_PER_MICRO));
+            showHeaders(reply.headers());
+        }
+        session.print(bodyFormatter.formatBlock(reply.payload(), reply.subject(), ""));
+    }
+
+    private void showHeaders(Headers headers) throws CommandException {
+        if (headers.isEmpty()) {
+            return;
+        }
+        for (Headers.Header field : headers.fields().stream()
+                .sorted(Comparator.comparing(Headers.Header::name))
+                .toList()) {
+            session.log(field.name() + ": " + field.value());
+        }
+        session.log("");
+    }
+}

@@ -1,0 +1,248 @@
+package wavetank.sim.natscli.pubsub;
+
+import java.util.List;
+import java.util.Optional;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.consumer.DeliverPolicy;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.DeliveryMetadata;
+import wavetank.sim.natscli.client.DirectGetReader;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.client.NatsGoClient;
+import wavetank.sim.natscli.client.PullSubscription;
+import wavetank.sim.natscli.common.FilterFlags;
+import wavetank.sim.natscli.format.Humanize;
+
+/** {@code subscribe} to a stream: by a consumer of its own, a durable one, or without any. */
+final class StreamSubscriber {
+    private static final int NAME_LENGTH = 8;
+
+    private final CliSession session;
+    private final ParsedArgs args;
+    private final JsmClient api;
+    private final NatsGoClient library;
+    private final SubscribeAction.SubscribeOptions options;
+    private final StreamInfo stream;
+    private final String name;
+    private final CliSubscription subscription;
+    private Runnable onReconnect = () -> {};
+    private boolean caughtUp;
+    private long received;
+
+    StreamSubscriber(CliSession session, SubscribeAction.SubscribeOptions options, CliSubscription subscription) {
+        this.session = session;
+        this.args = session.args();
+        this.api = new JsmClient(session);
+        this.library = new NatsGoClient(session, api);
+        this.options = options;
+        this.stream = options.stream().orElseThrow();
+        this.name = stream.config().name();
+        this.subscription = subscription;
+    }
+
+    void start() throws CommandException {
+        if (options.direct()) {
+            readDirect();
+        } else {
+            readWithConsumer();
+        }
+    }
+
+    /** Waits for what the stream held, as long as it comes. */
+    void catchUp() throws CommandException {
+        long before;
+        do {
+            before = received;
+            session.connection().await(() -> caughtUp || subscription.isFinished(), session.timeoutMicros());
+        } while (!caughtUp && !subscription.isFinished() && received > before);
+    }
+
+    /** There is a connection again. */
+    void onReconnect() {
+        onReconnect.run();
+    }
+
+    // ---- consumers
+
+    private void readWithConsumer() throws CommandException {
+        ConsumerConfig config = consumerConfig();
+        String durable = args.string("durable");
+        if (durable.isEmpty()) {
+            try {
+                attach(library.createConsumer(name, session.uniqueId(NAME_LENGTH), config, "create"));
+            } catch (CommandException e) {
+                throw CommandException.of("failed to create consumer: " + e.message());
+            }
+            return;
+        }
+        ConsumerInfo info = findOrCreateDurable(durable, config);
+        if (info.config().filterSubjects().size() > 1) {
+            throw CommandException.of("cannot subscribe to multi filter consumers");
+        }
+        attach(info);
+    }
+
+    private ConsumerInfo findOrCreateDurable(String durable, ConsumerConfig config) throws CommandException {
+        Optional<ConsumerInfo> existing = library.findConsumer(name, durable);
+        if (existing.isEmpty()) {
+            ConsumerConfig.Builder builder = config.toBuilder();
+            builder.name = durable;
+            try {
+                library.createConsumer(name, durable, builder.build(), "create");
+            } catch (CommandException e) {
+                throw CommandException.of(
+                        "failed to create durable consumer " + AssetNames.quote(durable) + ": " + e.message());
+            }
+            return requireConsumer(durable);
+        }
+        String suffix = " consumer " + AssetNames.quote(durable);
+        String subscribing = "Subscribing to JetStream Stream " + AssetNames.quote(name) + " using existing ";
+        ConsumerInfo info = requireConsumer(durable);
+        if (info.config().deliverSubject().isEmpty()) {
+            session.log(subscribing + "pull" + suffix);
+            return info;
+        }
+        info = requireConsumer(durable);
+        session.log(subscribing + "push" + suffix);
+        session.log("Detected push" + suffix + " on stream " + AssetNames.quote(name)
+                + " — push consumers are deprecated and will be removed in a future release."
+                + " Please update to use a pull-based consumer.");
+        return info;
+    }
+
+    private ConsumerInfo requireConsumer(String durable) throws CommandException {
+        return library.findConsumer(name, durable)
+                .orElseThrow(() -> CommandException.of("error fetching consumer info: nats: consumer not found"));
+    }
+
+    private void attach(ConsumerInfo consumer) {
+        boolean acknowledge = consumer.config().ackPolicy() != AckPolicy.NONE;
+        String target = consumer.config().deliverSubject();
+        caughtUp = consumer.numPending() == 0;
+        if (!target.isEmpty()) {
+            subscription.addCleanup(session.requireConnection()
+                    .subscribe(
+                            target, consumer.config().deliverGroup(), message -> onPushMessage(message, acknowledge)));
+            return;
+        }
+        PullSubscription pullSubscription =
+                new PullSubscription(session, api, name, consumer.name(), message -> onDelivery(message, acknowledge));
+        onReconnect = pullSubscription::restartPull;
+        subscription.addCleanup(pullSubscription::stop);
+        pullSubscription.start();
+    }
+
+    /** Flow control wants an answer, a heartbeat none. */
+    private void onPushMessage(CliConnection.Message message, boolean acknowledge) {
+        if (message.headers().get("Status").isEmpty()) {
+            onDelivery(message, acknowledge);
+        } else if (!message.reply().isEmpty()) {
+            session.requireConnection().publish(message.reply(), Headers.NONE, Payload.EMPTY);
+        }
+    }
+
+    private void onDelivery(CliConnection.Message message, boolean acknowledge) {
+        DeliveryMetadata delivery = DeliveryMetadata.parse(message.reply());
+        if (delivery != null) {
+            received++;
+            caughtUp |= delivery.pending() == 0;
+            subscription.onConsumerMessage(message, delivery, acknowledge);
+        }
+    }
+
+    // ---- where it begins
+
+    private ConsumerConfig consumerConfig() throws CommandException {
+        ConsumerConfig.Builder config = ConsumerConfig.builder();
+        config.filterSubject = options.filter().isEmpty() ? ">" : options.filter();
+        config.headersOnly = args.isTrue("headers-only") || args.isTrue("subjects-only");
+        String prefix = "Subscribing to subject " + config.filterSubject + " ";
+        if (args.number("start-sequence") > 0) {
+            config.optStartSeq = args.number("start-sequence");
+            config.deliverPolicy = DeliverPolicy.BY_START_SEQUENCE;
+            logStart(prefix + "starting at sequence " + config.optStartSeq);
+        } else if (args.isTrue("last")) {
+            config.deliverPolicy = DeliverPolicy.LAST;
+            logStart(prefix + "from last received message");
+        } else if (args.isTrue("all")) {
+            logStart(prefix + "from first received message");
+        } else if (args.isTrue("new")) {
+            config.deliverPolicy = DeliverPolicy.NEW;
+            logStart(prefix + "for new messages");
+        } else if (!args.string("since").isEmpty()) {
+            long since = FilterFlags.parseDuration(args, "since");
+            config.optStartTime = session.now().minusNanos(since);
+            config.deliverPolicy = DeliverPolicy.BY_START_TIME;
+            logStart(prefix + "since " + Humanize.duration(session.style(), since));
+        } else if (args.isTrue("last-per-subject")) {
+            config.deliverPolicy = DeliverPolicy.LAST_PER_SUBJECT;
+            logStart(prefix + "for last message per subject");
+        }
+        return config.build();
+    }
+
+    private void logStart(String message) throws CommandException {
+        session.log(message + " " + subscription.ignoredSubjectsNote());
+    }
+
+    // ---- without a consumer
+
+    private void readDirect() throws CommandException {
+        String subjects =
+                options.subjects().isEmpty() ? String.join(", ", stream.config().subjects()) : options.filter();
+        String prefix = "Subscribing to JetStream Stream (direct) holding messages with subject " + subjects + " ";
+        DirectGetReader reader = new DirectGetReader(
+                session,
+                api,
+                name,
+                startPosition(prefix, library.streamInfo(name)),
+                message -> {
+                    received++;
+                    subscription.onDirectMessage(message);
+                },
+                () -> caughtUp = true);
+        onReconnect = reader::requestNext;
+        subscription.addCleanup(reader::stop);
+        reader.start();
+    }
+
+    private DirectGetReader.StartPosition startPosition(String prefix, StreamInfo info) throws CommandException {
+        long last = info.state().lastSeq();
+        if (args.number("start-sequence") > 0) {
+            logStart(prefix + "starting with sequence " + args.number("start-sequence"));
+            return atSequence(args.number("start-sequence"));
+        } else if (args.isTrue("last")) {
+            logStart(prefix + "starting with the last message received");
+            return atSequence(last);
+        } else if (args.isTrue("all")) {
+            logStart(prefix + "starting with the first message received");
+        } else if (args.isTrue("new")) {
+            logStart(prefix + "delivering any new messages received");
+            return atSequence(last + 1);
+        } else if (!args.string("since").isEmpty()) {
+            long since = FilterFlags.parseDuration(args, "since");
+            logStart(prefix + "starting with messages since " + Humanize.duration(session.style(), since));
+            return new DirectGetReader.StartPosition(last + 1, session.now().minusNanos(since), List.of());
+        } else if (args.isTrue("last-per-subject")) {
+            logStart(prefix + "for the last messages for each subject in the Stream");
+            if (options.subjects().isEmpty()) {
+                throw CommandException.of("at least one subject is required");
+            }
+            return new DirectGetReader.StartPosition(last, null, options.subjects());
+        }
+        return atSequence(info.state().firstSeq());
+    }
+
+    private static DirectGetReader.StartPosition atSequence(long sequence) {
+        return new DirectGetReader.StartPosition(sequence, null, List.of());
+    }
+}

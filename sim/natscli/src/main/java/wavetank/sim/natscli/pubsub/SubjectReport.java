@@ -1,0 +1,39 @@
+package wavetank.sim.natscli.pubsub;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import wavetank.core.api.monitor.DataStats;
+import wavetank.sim.natscli.format.Humanize;
+import wavetank.sim.natscli.format.ReportContext;
+import wavetank.sim.natscli.format.TextTable;
+
+/** {@code subscribe --report-subjects}: where messages came, the busiest subjects first. */
+public final class SubjectReport {
+    private final SortedMap<String, DataStats> subjects = new TreeMap<>();
+
+    /** A message of so many bytes came there. */
+    public void count(String subject, int bytes) {
+        subjects.merge(subject, new DataStats(1, bytes), DataStats::plus);
+    }
+
+    /** The table of the first {@code top} subjects; its totals are of these, too. */
+    public String render(int top, ReportContext context) {
+        TextTable table = TextTable.titled(top == 1 ? "Top Subject Report" : "Top " + top + " Active Subjects Report")
+                .header("Subject", "Message Count", "Bytes");
+        List<Map.Entry<String, DataStats>> busiest = subjects.entrySet().stream()
+                .sorted(Comparator.comparingLong(entry -> -entry.getValue().msgs()))
+                .limit(top)
+                .toList();
+        DataStats total = DataStats.NONE;
+        for (Map.Entry<String, DataStats> entry : busiest) {
+            DataStats stats = entry.getValue();
+            table.row(entry.getKey(), Humanize.commas(stats.msgs()), Humanize.bytes(stats.bytes()));
+            total = total.plus(stats);
+        }
+        return table.footer("Totals", Humanize.commas(total.msgs()), Humanize.bytes(total.bytes()))
+                .render(context);
+    }
+}

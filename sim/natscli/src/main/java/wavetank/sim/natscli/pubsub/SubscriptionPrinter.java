@@ -1,0 +1,155 @@
+package wavetank.sim.natscli.pubsub;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.Payload;
+import wavetank.sim.json.NatsCliJson;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.DeliveryMetadata;
+import wavetank.sim.natscli.common.BodyFormatter;
+import wavetank.sim.natscli.format.Humanize;
+import wavetank.sim.natscli.format.MessageFormatter;
+
+/** How {@code subscribe} shows messages: for people, raw, or as JSON in files or on stdout. */
+final class SubscriptionPrinter {
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
+            DateTimeFormatter.ofPattern("MMM ppd HH:mm:ss.SSSSSS", Locale.ROOT);
+    private static final String STDOUT = "-";
+    private static final int FILES_PER_DOT = 100;
+
+    private final CliSession session;
+    private final ParsedArgs args;
+    private final BodyFormatter bodyFormatter;
+    private final String directory;
+    private final Instant start;
+
+    SubscriptionPrinter(CliSession session) throws CommandException {
+        this.session = session;
+        this.args = session.args();
+        this.bodyFormatter = new BodyFormatter(session);
+        this.directory = args.string("dump");
+        this.start = session.now();
+    }
+
+    /** A message that was published. {@code response}: what its reply subject got, if that is shown with it. */
+    void printCoreMessage(CliConnection.Message message, CliConnection.@Nullable Message response, long number) {
+        traceReplySubject(message);
+        DeliveryMetadata delivery = DeliveryMetadata.parse(message.reply());
+        if (!directory.isEmpty()) {
+            String name = Long.toString(delivery == null ? number : delivery.streamSeq());
+            dump(message, name, number);
+            if (response != null) {
+                dump(response, name + "_reply", number);
+            }
+        } else if (args.isTrue("raw")) {
+            session.print(bodyFormatter.formatLines(message.payload()));
+            session.print(response == null ? "" : response.payload().text() + "\n");
+        } else {
+            String time = "[#" + number + "]"
+                    + formatTimestamp(session.requireConnection().now(), start);
+            String reply = message.reply().isEmpty() ? "" : " with reply " + AssetNames.quote(message.reply());
+            session.printLine(time + " Received on " + AssetNames.quote(message.subject()) + reply);
+            printContent(message);
+            if (response != null) {
+                session.printLine(time + " Matched reply on " + AssetNames.quote(response.subject()));
+                printHeadersAndBody(response);
+            }
+        }
+    }
+
+    /** A message that a consumer delivered. */
+    void printConsumerMessage(CliConnection.Message message, DeliveryMetadata delivery, long number) {
+        traceReplySubject(message);
+        if (!directory.isEmpty()) {
+            dump(message, Long.toString(delivery.streamSeq()), number);
+        } else if (args.isTrue("raw")) {
+            session.print(bodyFormatter.formatLines(message.payload()));
+        } else {
+            session.printLine("[#" + number + "]" + formatTimestamp(delivery.time(), delivery.time())
+                    + " Received JetStream message: stream: " + delivery.stream()
+                    + " seq: " + Humanize.commas(delivery.streamSeq())
+                    + " / pending: " + Humanize.commas(delivery.pending())
+                    + " / subject: " + message.subject()
+                    + " / time: " + Humanize.localTime(delivery.time(), session.zone()));
+            printContent(message);
+        }
+    }
+
+    /** A message that was got from a stream without a consumer; its headers say where it lay. */
+    void printDirectMessage(CliConnection.Message message, long number) {
+        String sequence = message.headers().get("Nats-Sequence");
+        if (!directory.isEmpty()) {
+            dump(message, sequence, number);
+        } else if (args.isTrue("raw")) {
+            session.print(bodyFormatter.formatLines(message.payload()));
+        } else {
+            Instant time = Instant.parse(message.headers().get("Nats-Time-Stamp"));
+            session.printLine("[#" + number + "]"
+                    + formatTimestamp(session.requireConnection().now(), start)
+                    + " Received JetStream message (direct): stream: "
+                    + message.headers().get("Nats-Stream")
+                    + " seq " + sequence
+                    + " / subject: " + message.subject()
+                    + " / time: " + Humanize.localTime(time, session.zone()));
+            printContent(message);
+        }
+    }
+
+    private void traceReplySubject(CliConnection.Message message) {
+        if (session.isTraceEnabled() && !message.reply().isEmpty()) {
+            session.printLine("<<< Reply Subject: " + message.reply());
+        }
+    }
+
+    private void printContent(CliConnection.Message message) {
+        if (!args.isTrue("subjects-only")) {
+            printHeadersAndBody(message);
+        }
+    }
+
+    private void printHeadersAndBody(CliConnection.Message message) {
+        session.print(MessageFormatter.formatHeaders("", message.headers()));
+        session.print(
+                args.isTrue("headers-only") ? "" : bodyFormatter.formatBlock(message.payload(), message.subject(), ""));
+    }
+
+    /** {@code since}: what {@code --delta-time} counts from. */
+    private String formatTimestamp(Instant time, Instant since) {
+        if (args.isTrue("timestamp")) {
+            return " @ " + TIMESTAMP_FORMAT.format(time.atZone(session.zone()));
+        }
+        Duration elapsed = Duration.between(since, session.requireConnection().now());
+        return args.isTrue("delta-time") ? " @ " + Humanize.goDuration(elapsed.toNanos()) : "";
+    }
+
+    // ---- dumps
+
+    private void dump(CliConnection.Message message, String name, long number) {
+        Payload body;
+        try {
+            body = bodyFormatter.translate(message.payload(), "", "");
+        } catch (BodyFormatter.TranslationException e) {
+            session.logConnected(String.valueOf(e.getMessage()));
+            return;
+        }
+        String json = NatsCliJson.dumpedMessage(message.subject(), message.reply(), message.headers(), body);
+        if (directory.equals(STDOUT)) {
+            session.print(json + "\0");
+            return;
+        }
+        try {
+            session.files().write(directory + "/" + name + ".json", json);
+        } catch (IOException e) {
+            session.logConnected("Could not save message: " + e.getMessage());
+        }
+        session.print(number % FILES_PER_DOT == 0 ? "." : "");
+    }
+}

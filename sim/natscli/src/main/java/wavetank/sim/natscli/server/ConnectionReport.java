@@ -1,0 +1,168 @@
+package wavetank.sim.natscli.server;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import wavetank.core.api.monitor.ConnectionList;
+import wavetank.core.api.monitor.ServerInfo;
+import wavetank.sim.gocompat.GoDuration;
+import wavetank.sim.json.natscli.ServerConnection;
+import wavetank.sim.natscli.format.Humanize;
+import wavetank.sim.natscli.format.ReportContext;
+import wavetank.sim.natscli.format.RowSorter;
+import wavetank.sim.natscli.format.TextTable;
+
+/** {@code server report connections} and {@code account report connections}: clients of all servers, then how many each server has. */
+public final class ConnectionReport {
+    private record ServerCount(ServerInfo server, int connections) {}
+
+    private static final int MAX_NAME_LENGTH = 40;
+    private static final int MAX_ACCOUNT_LENGTH = 46;
+
+    private ConnectionReport() {}
+
+    /**
+     * Both tables.
+     *
+     * @param sort a word of the option
+     * @param top rows to show, 0 = all
+     * @param showReasons whether to tell why connections were closed
+     */
+    public static String render(
+            List<ServerConnection> rows,
+            String sort,
+            boolean reverse,
+            int top,
+            boolean showReasons,
+            ReportContext context) {
+        List<ServerConnection> sorted = new ArrayList<>(rows);
+        RowSorter.sort(sorted, comparator(sort), reverse);
+        int shown = top > 0 ? Math.min(top, rows.size()) : rows.size();
+        TextTable table = TextTable.titled(
+                        "Top " + shown + " Connections out of " + Humanize.commas(rows.size()) + " by " + sort)
+                .header(cells(
+                        showReasons,
+                        "Reason",
+                        "CID",
+                        "Name",
+                        "Server",
+                        "Cluster",
+                        "IP",
+                        "Account",
+                        "Uptime",
+                        "In Msgs",
+                        "Out Msgs",
+                        "In Bytes",
+                        "Out Bytes",
+                        "Subs"));
+        sorted.subList(0, shown).forEach(row -> addRow(table, showReasons, row));
+        if (rows.size() > 1) {
+            addTotals(table, showReasons, rows);
+        }
+        return table.render(context) + renderPerServer(sorted, context);
+    }
+
+    private static Comparator<ServerConnection> comparator(String sort) {
+        return switch (sort) {
+            case "in-bytes" ->
+                Comparator.comparingLong(row -> row.connection().in().bytes());
+            case "out-bytes" ->
+                Comparator.comparingLong(row -> row.connection().out().bytes());
+            case "in-msgs" ->
+                Comparator.comparingLong(row -> row.connection().in().msgs());
+            case "out-msgs" ->
+                Comparator.comparingLong(row -> row.connection().out().msgs());
+            case "uptime" ->
+                Comparator.comparing((ServerConnection row) -> row.connection().start())
+                        .reversed();
+            case "cid" -> Comparator.comparingLong(row -> row.connection().cid());
+            default ->
+                Comparator.comparingInt(
+                        row -> row.connection().subscriptionList().size());
+        };
+    }
+
+    /** The cells of a row, with a last one if it is wanted. */
+    private static List<String> cells(boolean includeLast, String last, String... cells) {
+        List<String> all = new ArrayList<>(List.of(cells));
+        if (includeLast) {
+            all.add(last);
+        }
+        return all;
+    }
+
+    private static void addRow(TextTable table, boolean showReasons, ServerConnection row) {
+        ConnectionList.Entry c = row.connection();
+        String name = c.name().length() > MAX_NAME_LENGTH ? c.name().substring(0, MAX_NAME_LENGTH) + " .." : c.name();
+        String account = c.account().length() > MAX_ACCOUNT_LENGTH ? c.account().substring(0, 12) + " .." : c.account();
+        table.row(cells(
+                showReasons,
+                c.reason(),
+                c.kind().equals("Client") ? Long.toString(c.cid()) : c.kind().charAt(0) + Long.toString(c.cid()),
+                name,
+                row.server().name(),
+                row.server().cluster(),
+                c.ip() + ":" + c.port(),
+                account,
+                GoDuration.formatUptime(c.uptimeNanos()),
+                Humanize.commas(c.in().msgs()),
+                Humanize.commas(c.out().msgs()),
+                Humanize.bytes(c.in().bytes()),
+                Humanize.bytes(c.out().bytes()),
+                Humanize.commas(c.subscriptionList().size())));
+    }
+
+    private static void addTotals(TextTable table, boolean showReasons, List<ServerConnection> rows) {
+        long inMessages = 0;
+        long outMessages = 0;
+        long inBytes = 0;
+        long outBytes = 0;
+        long subscriptions = 0;
+        for (ServerConnection row : rows) {
+            inMessages += row.connection().in().msgs();
+            outMessages += row.connection().out().msgs();
+            inBytes += row.connection().in().bytes();
+            outBytes += row.connection().out().bytes();
+            subscriptions += row.connection().subscriptions();
+        }
+        table.footer(cells(
+                showReasons,
+                "",
+                "",
+                "Totals for " + Humanize.commas(rows.size()) + " connections",
+                "",
+                "",
+                "",
+                "",
+                "",
+                Humanize.commas(inMessages),
+                Humanize.commas(outMessages),
+                Humanize.bytes(inBytes),
+                Humanize.bytes(outBytes),
+                Humanize.commas(subscriptions)));
+    }
+
+    private static String renderPerServer(List<ServerConnection> rows, ReportContext context) {
+        Map<String, ServerCount> counts = new LinkedHashMap<>();
+        for (ServerConnection row : rows) {
+            ServerCount before = counts.get(row.server().name());
+            counts.put(
+                    row.server().name(), new ServerCount(row.server(), before == null ? 1 : before.connections() + 1));
+        }
+        if (counts.isEmpty()) {
+            return "";
+        }
+        List<Map.Entry<String, ServerCount>> sorted = new ArrayList<>(counts.entrySet());
+        sorted.sort(Comparator.comparingInt(entry -> entry.getValue().connections()));
+        TextTable table = TextTable.titled("Connections per server").header("Server", "Cluster", "Connections");
+        for (Map.Entry<String, ServerCount> entry : sorted) {
+            table.row(
+                    entry.getKey(),
+                    entry.getValue().server().cluster(),
+                    entry.getValue().connections());
+        }
+        return "\n" + table.render(context);
+    }
+}

@@ -1,0 +1,190 @@
+package wavetank.sim.natscli.server;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.monitor.ConnectionList;
+import wavetank.core.api.monitor.MonitorData;
+import wavetank.core.api.monitor.MonitorOptions;
+import wavetank.sim.json.natscli.ReportJson;
+import wavetank.sim.json.natscli.ServerConnection;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.SystemClient;
+import wavetank.sim.natscli.common.ExpressionBindings;
+import wavetank.sim.natscli.expr.ExpressionException;
+import wavetank.sim.natscli.expr.FilterExpression;
+
+/** Reports on the connections of all servers, for those who run them and for an account's own users. */
+public final class ConnectionReportActions {
+    private static final int PAGE_SIZE = 1_024;
+    private static final List<String> STATES = List.of("open", "closed", "all");
+    private static final String NO_RESULTS = "did not get results from any servers";
+    private static final String ACCOUNT_STATZ_SUBJECT = "$SYS.REQ.ACCOUNT.PING.STATZ";
+
+    private ConnectionReportActions() {}
+
+    /** {@code server report connections}. */
+    static int serverConnections(CliSession session) throws CommandException {
+        int expected = expectedServers(session);
+        String source = session.args().string("filter");
+        if (source.isEmpty()) {
+            return show(session, fetchConnections(session, session.args().string("account"), expected));
+        }
+        try {
+            FilterExpression filter = FilterExpression.of(source);
+            Instant now = session.now();
+            List<ServerConnection> selected =
+                    fetchConnections(session, session.args().string("account"), expected).stream()
+                            .filter(connection -> filter.test(ExpressionBindings.bind(connection), now))
+                            .toList();
+            return show(session, requireNonEmpty(session, selected));
+        } catch (ExpressionException e) {
+            // The real tool says it twice.
+            throw CommandException.of("Invalid expression: " + e.getMessage() + ": " + e.getMessage());
+        }
+    }
+
+    /** {@code account report connections}: takes what comes, as it cannot ask how many servers there are. */
+    static int accountConnections(CliSession session) throws CommandException {
+        return show(session, fetchConnections(session, "", 0));
+    }
+
+    private static int show(CliSession session, List<ServerConnection> connections) throws CommandException {
+        ParsedArgs args = session.args();
+        if (args.isTrue("json")) {
+            session.printLine(ReportJson.formatConnections(connections));
+            return 0;
+        }
+        boolean showReasons =
+                !args.string("state").isEmpty() && !args.string("state").equals("open");
+        session.print("\n"
+                + ConnectionReport.render(
+                        connections,
+                        args.string("sort"),
+                        args.isTrue("reverse"),
+                        (int) args.number("top"),
+                        showReasons,
+                        session.reportContext()));
+        return 0;
+    }
+
+    /** {@code server report accounts}: all of them, or the connections of one. */
+    static int accounts(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String accountName = args.argument("account");
+        List<ServerConnection> connections = fetchConnections(session, accountName, expectedServers(session));
+        List<ReportJson.Account> accounts = AccountActivityReport.groupByAccount(
+                connections, args.string("sort"), args.isTrue("reverse"), (int) args.number("top"));
+        if (accountName.isEmpty()) {
+            session.print(
+                    args.isTrue("json")
+                            ? ReportJson.formatAccounts(accounts) + "\n"
+                            : "\n" + AccountActivityReport.renderOverview(accounts, session.reportContext()));
+        } else if (args.isTrue("json")) {
+            session.printLine(ReportJson.formatAccount(accounts.get(0)));
+        } else {
+            show(session, connections);
+        }
+        return 0;
+    }
+
+    private static int expectedServers(CliSession session) throws CommandException {
+        MonitorReportActions.rejectWatchFlag(session.args());
+        session.connection();
+        long limit = session.args().numberArgument("limit");
+        return limit > 0 ? (int) limit : new SystemClient(session).activeServers();
+    }
+
+    private static List<ServerConnection> fetchConnections(CliSession session, String account, int expected)
+            throws CommandException {
+        ParsedArgs args = session.args();
+        MonitorOptions options = new MonitorOptions.Connz(
+                "",
+                true,
+                true,
+                false,
+                0,
+                PAGE_SIZE,
+                0,
+                "",
+                Math.max(0, STATES.indexOf(args.string("state"))),
+                args.string("username"),
+                account,
+                args.string("subject"));
+        Pattern reason = compileReasonPattern(args.string("closed-reason"));
+        List<ServerConnection> connections = new ArrayList<>();
+        for (ApiResponse.Monitor response : requestConnz(session, options, expected)) {
+            if (response.data() instanceof ConnectionList list) {
+                list.entries().stream()
+                        .filter(entry -> reason.matcher(entry.reason()).find())
+                        .forEach(entry -> connections.add(new ServerConnection(response.server(), entry)));
+            }
+        }
+        return requireNonEmpty(session, connections);
+    }
+
+    private static List<ServerConnection> requireNonEmpty(CliSession session, List<ServerConnection> connections)
+            throws CommandException {
+        if (connections.isEmpty()) {
+            if (!session.args().isTrue("json")) {
+                session.print("\n");
+            }
+            throw CommandException.of(NO_RESULTS);
+        }
+        return connections;
+    }
+
+    private static List<ApiResponse.Monitor> requestConnz(CliSession session, MonitorOptions options, int expected)
+            throws CommandException {
+        session.connection();
+        try {
+            return MonitorReportActions.requestAll(session, "CONNZ", options, expected);
+        } catch (CommandException e) {
+            throw e.message().endsWith("(0)") ? CommandException.of("invalid response received: " + e.message()) : e;
+        }
+    }
+
+    private static Pattern compileReasonPattern(String pattern) throws CommandException {
+        try {
+            return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);
+        } catch (PatternSyntaxException e) {
+            throw CommandException.of("bad expression '" + pattern + "': " + e.getDescription());
+        }
+    }
+
+    /** {@code account report statistics}. */
+    public static int statistics(CliSession session) throws CommandException {
+        session.connection();
+        List<CliConnection.Message> replies =
+                new SystemClient(session).requestAll(ACCOUNT_STATZ_SUBJECT, Payload.of("{}"), 0);
+        if (replies.isEmpty()) {
+            throw CommandException.of(NO_RESULTS);
+        }
+        List<AccountActivityReport.Statistics> servers = new ArrayList<>();
+        for (CliConnection.Message reply : replies) {
+            ApiResponse.Monitor response = MonitorReportActions.parseResponse(reply);
+            if (response.data() instanceof MonitorData.AccountStats stats
+                    && !stats.accounts().isEmpty()) {
+                servers.add(new AccountActivityReport.Statistics(
+                        response.server(), stats.accounts().get(0)));
+            }
+        }
+        session.print(AccountActivityReport.renderStatistics(replies.size(), servers, session.reportContext()));
+        return 0;
+    }
+
+    /** {@code server report leafnodes}. */
+    static int leafNodes(CliSession session) throws CommandException {
+        MonitorReportActions.requestAll(
+                session, "LEAFZ", new MonitorOptions.Leafz(false, session.args().string("account")));
+        session.print(AccountActivityReport.renderLeafNodes(session.reportContext()));
+        return 0;
+    }
+}

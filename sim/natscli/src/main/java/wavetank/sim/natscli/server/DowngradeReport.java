@@ -1,0 +1,33 @@
+package wavetank.sim.natscli.server;
+
+import java.util.List;
+import java.util.SortedMap;
+import wavetank.core.api.common.DigitParser;
+import wavetank.sim.json.natscli.ReportJson.Asset;
+import wavetank.sim.natscli.format.AssetMetadata;
+import wavetank.sim.natscli.format.ReportContext;
+import wavetank.sim.natscli.format.TextTable;
+
+/** {@code server report downgrade}: streams and consumers that need a newer API than an older server would have. */
+public final class DowngradeReport {
+    private DowngradeReport() {}
+
+    /** What an asset needs, by its metadata. */
+    public static int requiredApiLevel(SortedMap<String, String> metadata) {
+        return (int) DigitParser.parse(new AssetMetadata(metadata).requiredLevel(), DigitParser.MAX_INT_DIGITS, 0);
+    }
+
+    /** A table for streams, one for consumers, each with an empty line; or that there is nothing to tell. */
+    public static String render(List<Asset> streams, List<Asset> consumers, ReportContext context) {
+        if (streams.isEmpty() && consumers.isEmpty()) {
+            return "All assets are compatible with the specified API level.\n";
+        }
+        TextTable streamTable = TextTable.titled("Assets: Streams").header("Account", "Stream", "Required API level");
+        streams.forEach(asset -> streamTable.row(asset.account(), asset.stream(), asset.level()));
+        TextTable consumerTable =
+                TextTable.titled("Assets: Consumers").header("Account", "Stream", "Consumer", "Required API level");
+        consumers.forEach(asset -> consumerTable.row(asset.account(), asset.stream(), asset.consumer(), asset.level()));
+        return (streams.isEmpty() ? "" : streamTable.render(context) + "\n")
+                + (consumers.isEmpty() ? "" : consumerTable.render(context) + "\n");
+    }
+}

@@ -1,0 +1,67 @@
+package wavetank.sim.natscli.server;
+
+import java.util.List;
+import wavetank.core.api.monitor.EventFilter;
+import wavetank.core.api.monitor.JszOptions;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.SystemClient;
+import wavetank.sim.natscli.format.JsonIndent;
+
+/** {@code server request jetstream}: each server's answer as it came, one a line. */
+final class JszRequestAction {
+    /** natscli 0.0.22 sets answers on several lines. */
+    private static final String FIRST_GENERATION_INDENT = "   ";
+
+    private JszRequestAction() {}
+
+    static int jetStream(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        session.connection();
+        SystemClient api = new SystemClient(session);
+        int expected = (int) args.numberArgument("wait");
+        if (args.isTrue("leader")) {
+            expected = 1;
+        } else if (expected == 0) {
+            boolean singleServer =
+                    !args.string("name").isEmpty() || !args.string("host").isEmpty();
+            expected = singleServer ? 1 : api.activeServers();
+        }
+        for (CliConnection.Message reply : api.jsz(options(args), serverFilter(args), expected)) {
+            session.printLine(formatResponse(session, reply.payload().text()));
+        }
+        return 0;
+    }
+
+    private static String formatResponse(CliSession session, String json) {
+        return session.isFirstGeneration() ? JsonIndent.of(json, FIRST_GENERATION_INDENT) : json;
+    }
+
+    private static JszOptions options(ParsedArgs args) {
+        boolean all = args.isTrue("all");
+        return new JszOptions(
+                args.string("account"),
+                all || args.isTrue("accounts"),
+                all || args.isTrue("streams"),
+                all || args.isTrue("consumer"),
+                false,
+                all || args.isTrue("config"),
+                args.isTrue("leader"),
+                (int) args.number("offset"),
+                (int) args.number("limit"),
+                all || args.isTrue("raft"),
+                args.isTrue("stream-leader"));
+    }
+
+    static EventFilter serverFilter(ParsedArgs args) {
+        return new EventFilter(
+                args.string("name"),
+                args.string("cluster"),
+                args.string("host"),
+                true,
+                List.copyOf(args.strings("tags")),
+                args.string("js-domain"));
+    }
+}

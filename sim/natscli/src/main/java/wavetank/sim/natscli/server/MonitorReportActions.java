@@ -1,0 +1,213 @@
+package wavetank.sim.natscli.server;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.monitor.EventFilter;
+import wavetank.core.api.monitor.GatewayList;
+import wavetank.core.api.monitor.HealthStatus;
+import wavetank.core.api.monitor.MonitorData;
+import wavetank.core.api.monitor.MonitorOptions;
+import wavetank.core.api.monitor.RouteList;
+import wavetank.core.api.monitor.ServerVariables;
+import wavetank.sim.gocompat.JsonException;
+import wavetank.sim.json.RequestWriter;
+import wavetank.sim.json.ResponseReader;
+import wavetank.sim.json.natscli.ReportJson;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.SystemClient;
+
+/** {@code server info} and the reports of {@code server report} that monitoring services feed. */
+public final class MonitorReportActions {
+    private static final int SERVER_ID_LENGTH = 56;
+    private static final String NO_RESULTS =
+            "no results received, ensure the account used has system privileges and appropriate permissions";
+
+    private MonitorReportActions() {}
+
+    // ---- server info
+
+    static int info(CliSession session) throws CommandException {
+        String server = session.args().argument("server");
+        boolean isId = server.length() == SERVER_ID_LENGTH && server.matches("[A-Z0-9]+");
+        ServerVariables variables = isId
+                ? requestVarz(session, "$SYS.REQ.SERVER." + server + ".VARZ", Payload.of("{}"))
+                : requestVarz(session, server);
+        session.print(ServerInfoReport.render(variables, session.reportContext()));
+        return 0;
+    }
+
+    /** What the server of that name tells of itself. */
+    public static ServerVariables requestVarz(CliSession session, String name) throws CommandException {
+        EventFilter filter = new EventFilter(name, "", "", true, List.of(), "");
+        Payload body = RequestWriter.write(new ApiRequest.Monitor(new MonitorOptions.Varz(), filter));
+        return requestVarz(session, SystemClient.PING + ".VARZ", body);
+    }
+
+    private static ServerVariables requestVarz(CliSession session, String subject, Payload body)
+            throws CommandException {
+        session.trace(">>> " + subject + ": " + body.text() + "\n");
+        CliConnection.RequestResult result =
+                session.connection().request(subject, Headers.NONE, body, session.timeoutMicros());
+        if (!(result instanceof CliConnection.RequestResult.Success success)) {
+            throw CommandException.of(NO_RESULTS);
+        }
+        if (!(parseData(success.message()) instanceof ServerVariables variables)) {
+            throw CommandException.of("no data received in response");
+        }
+        return variables;
+    }
+
+    // ---- reports
+
+    static int health(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        MonitorOptions options = new MonitorOptions.Healthz(
+                false,
+                args.isTrue("js-enabled"),
+                args.isTrue("server-only"),
+                false,
+                args.string("account"),
+                args.string("stream"),
+                args.string("consumer"),
+                true);
+        List<ServerHealthReport.ServerHealth> responses = new ArrayList<>();
+        for (ApiResponse.Monitor response : requestAll(session, "HEALTHZ", options)) {
+            if (response.data() instanceof HealthStatus health) {
+                responses.add(new ServerHealthReport.ServerHealth(response.server(), health));
+            }
+        }
+        session.print(ServerHealthReport.render(responses, args.isTrue("reverse"), session.reportContext()));
+        return 0;
+    }
+
+    static int routes(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        List<ServerLinkReports.Routes> responses = new ArrayList<>();
+        for (ApiResponse.Monitor response : requestAll(session, "ROUTEZ", new MonitorOptions.Routez(false, false))) {
+            if (response.data() instanceof RouteList routes) {
+                responses.add(new ServerLinkReports.Routes(response.server(), routes));
+            }
+        }
+        session.print(ServerLinkReports.renderRoutes(
+                responses, args.string("sort"), args.isTrue("reverse"), session.reportContext()));
+        return 0;
+    }
+
+    static int gateways(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        MonitorOptions options = new MonitorOptions.Gatewayz(args.string("filter-name"), true, "", false, false);
+        List<ServerLinkReports.Gateways> responses = new ArrayList<>();
+        for (ApiResponse.Monitor response : requestAll(session, "GATEWAYZ", options)) {
+            if (response.data() instanceof GatewayList gateways) {
+                responses.add(new ServerLinkReports.Gateways(response.server(), gateways));
+            }
+        }
+        session.print(ServerLinkReports.renderGateways(
+                responses, args.string("sort"), args.isTrue("reverse"), session.reportContext()));
+        return 0;
+    }
+
+    static int cpu(CliSession session) throws CommandException {
+        SortedMap<String, Double> usage = fetchUsage(session, false);
+        session.print(
+                isJson(session)
+                        ? ReportJson.formatNumbers(usage) + "\n"
+                        : UsageGraph.renderCpu(usage, session.reportContext()));
+        return 0;
+    }
+
+    static int memory(CliSession session) throws CommandException {
+        SortedMap<String, Double> usage = fetchUsage(session, true);
+        session.print(
+                isJson(session)
+                        ? ReportJson.formatNumbers(usage) + "\n"
+                        : UsageGraph.renderMemory(usage, session.reportContext()));
+        return 0;
+    }
+
+    private static boolean isJson(CliSession session) {
+        return session.args().isTrue("json");
+    }
+
+    private static SortedMap<String, Double> fetchUsage(CliSession session, boolean memory) throws CommandException {
+        ParsedArgs args = session.args();
+        rejectWatchFlag(args);
+        session.connection();
+        Payload body = RequestWriter.write(new ApiRequest.Statsz(serverFilter(args)));
+        SortedMap<String, Double> usage = new TreeMap<>();
+        for (CliConnection.Message reply :
+                new SystemClient(session).requestAll(SystemClient.PING, body, (int) args.numberArgument("limit"))) {
+            ApiResponse.Statsz statsz = SystemClient.parseStatsz(reply);
+            double used = memory ? statsz.stats().mem() : statsz.stats().cpu();
+            usage.put(statsz.server().name(), used);
+        }
+        return usage;
+    }
+
+    // ---- asking
+
+    static void rejectWatchFlag(ParsedArgs args) throws CommandException {
+        if (args.number("watch") > 0) {
+            throw CommandException.of("the simulator does not watch, run the report again instead");
+        }
+    }
+
+    static List<ApiResponse.Monitor> requestAll(CliSession session, String service, MonitorOptions options)
+            throws CommandException {
+        rejectWatchFlag(session.args());
+        session.connection();
+        return requestAll(session, service, options, (int) session.args().numberArgument("limit"));
+    }
+
+    static List<ApiResponse.Monitor> requestAll(
+            CliSession session, String service, MonitorOptions options, int expected) throws CommandException {
+        ApiRequest request = new ApiRequest.Monitor(options, serverFilter(session.args()));
+        List<ApiResponse.Monitor> responses = new ArrayList<>();
+        for (CliConnection.Message reply : new SystemClient(session)
+                .requestAll(SystemClient.PING + "." + service, RequestWriter.write(request), expected)) {
+            responses.add(parseResponse(reply));
+        }
+        return responses;
+    }
+
+    private static EventFilter serverFilter(ParsedArgs args) {
+        return new EventFilter(
+                args.string("host"),
+                args.string("cluster"),
+                "",
+                true,
+                List.copyOf(args.strings("tags")),
+                args.string("js-domain"));
+    }
+
+    static ApiResponse.Monitor parseResponse(CliConnection.Message reply) throws CommandException {
+        ApiResponse response;
+        try {
+            response = ResponseReader.read(reply.payload());
+        } catch (JsonException e) {
+            throw CommandException.of(String.valueOf(e.getMessage()));
+        }
+        if (response instanceof ApiResponse.SystemError error) {
+            throw CommandException.of(error.description() + " (0)");
+        }
+        if (response instanceof ApiResponse.Monitor monitor) {
+            return monitor;
+        }
+        throw CommandException.of("no data received");
+    }
+
+    /** The data of an answer, null where it is none. */
+    static @Nullable MonitorData parseData(CliConnection.Message reply) throws CommandException {
+        return parseResponse(reply).data();
+    }
+}

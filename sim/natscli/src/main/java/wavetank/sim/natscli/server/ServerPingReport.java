@@ -1,0 +1,66 @@
+package wavetank.sim.natscli.server;
+
+import java.util.List;
+import java.util.Locale;
+import wavetank.sim.natscli.format.Humanize;
+import wavetank.sim.natscli.format.LinePlot;
+
+/** {@code server ping}: who answers, and how fast. All on stdout. */
+public final class ServerPingReport {
+    private static final LinePlot.Layout PLOT_LAYOUT =
+            new LinePlot.Layout(60, 15, 5, value -> Humanize.fixed(value, 2));
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long BUCKET_NANOS = 25 * NANOS_PER_MILLI;
+
+    private ServerPingReport() {}
+
+    /** The line of one answer. {@code withId}: option {@code --id}. */
+    public static String renderReply(PingReply reply, boolean withId) {
+        String name =
+                String.format(Locale.ROOT, "%-60s", reply.statsz().server().name());
+        String id = withId ? reply.statsz().server().id() + " " : "";
+        return id + name + " rtt=" + Humanize.goDuration(reply.rttNanos()) + "\n";
+    }
+
+    /**
+     * What follows the last answer, an empty line first.
+     *
+     * @param expected how many servers should have answered; 0 when nobody can say
+     * @param graph whether to draw how many answers came when
+     */
+    public static String renderSummary(List<PingReply> replies, int expected, boolean graph) {
+        StringBuilder out = new StringBuilder("\n---- ping statistics ----\n");
+        if (replies.isEmpty()) {
+            out.append("no responses received\n");
+        } else {
+            out.append(statistics(replies)).append(graph ? "\n" + distribution(replies) : "");
+        }
+        if (replies.size() < expected) {
+            out.append("\nMissing ").append(expected - replies.size()).append(" server(s)\n");
+        }
+        return out.toString();
+    }
+
+    private static String distribution(List<PingReply> replies) {
+        long slowest = replies.stream().mapToLong(PingReply::rttNanos).max().orElse(0);
+        double[] histogram = new double[(int) (slowest / BUCKET_NANOS) + 1];
+        replies.forEach(reply -> histogram[(int) (reply.rttNanos() / BUCKET_NANOS)]++);
+        return LinePlot.render(histogram, "Responses per 25ms", PLOT_LAYOUT);
+    }
+
+    /** Whole milliseconds, cut off, yet printed as if there were decimals. */
+    private static String statistics(List<PingReply> replies) {
+        long max = 0;
+        long min = Long.MAX_VALUE;
+        long sum = 0;
+        for (PingReply reply : replies) {
+            long millis = reply.rttNanos() / NANOS_PER_MILLI;
+            max = Math.max(max, millis);
+            min = Math.min(min, millis);
+            sum += millis;
+        }
+        double average = (double) sum / replies.size();
+        return replies.size() + " replies max: " + max + ".00" + " min: " + min + ".00" + " avg: "
+                + Humanize.fixed(average, 2) + "\n";
+    }
+}

@@ -1,0 +1,181 @@
+package wavetank.sim.natscli.server;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.monitor.EventFilter;
+import wavetank.core.api.monitor.JszOptions;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.SystemClient;
+import wavetank.sim.natscli.format.JsonIndent;
+
+/** {@code server report jetstream}, {@code server list} and {@code server ping}. */
+final class ServerReportActions {
+    private static final int ACCOUNT_LIMIT = 10_000;
+    private static final long NANOS_PER_MICRO = 1_000;
+
+    /** Members of an answer that the tool does not know. */
+    private static final Pattern UNKNOWN_FIELDS = Pattern.compile(",\"(sent_to|received_from)_clients\":\\{[^}]*}");
+
+    private static final String NO_RESULTS =
+            "no results received, ensure the account used has system privileges and appropriate permissions";
+
+    private ServerReportActions() {}
+
+    static int jetStream(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        session.connection();
+        if (args.number("watch") > 0) {
+            throw CommandException.of("the simulator does not watch, run the report again instead");
+        }
+        List<ApiResponse.Jsz> replies = SystemClient.parseJsz(new SystemClient(session)
+                .jsz(jszOptions(args.string("account")), serverFilter(args), (int) args.numberArgument("limit")));
+        if (replies.isEmpty()) {
+            throw CommandException.of(session.isModern() ? NO_RESULTS : "no responses received");
+        }
+        boolean filtered = !args.string("host").isEmpty()
+                || !args.string("cluster").isEmpty()
+                || !args.strings("tags").isEmpty();
+        JetStreamReport.Options options = new JetStreamReport.Options(
+                args.string("account"),
+                parseJetStreamSort(args.string("sort")),
+                args.isTrue("compact"),
+                args.isTrue("leaders"),
+                args.isTrue("reverse"),
+                filtered);
+        session.print(JetStreamReport.render(replies, options, session.reportContext()));
+        return 0;
+    }
+
+    private static JszOptions jszOptions(String account) {
+        boolean singleAccount = !account.isEmpty();
+        return new JszOptions(
+                account,
+                false,
+                singleAccount,
+                singleAccount,
+                false,
+                false,
+                false,
+                0,
+                singleAccount ? ACCOUNT_LIMIT : 0,
+                true,
+                false);
+    }
+
+    private static EventFilter serverFilter(ParsedArgs args) {
+        return new EventFilter(
+                args.string("host"),
+                args.string("cluster"),
+                "",
+                true,
+                List.copyOf(args.strings("tags")),
+                args.string("js-domain"));
+    }
+
+    private static JetStreamReport.Sort parseJetStreamSort(String name) {
+        return switch (name) {
+            case "name" -> JetStreamReport.Sort.NAME;
+            case "streams" -> JetStreamReport.Sort.STREAMS;
+            case "consumers" -> JetStreamReport.Sort.CONSUMERS;
+            case "msgs" -> JetStreamReport.Sort.MESSAGES;
+            case "mbytes", "bytes" -> JetStreamReport.Sort.BYTES;
+            case "mem" -> JetStreamReport.Sort.MEMORY;
+            case "file", "store" -> JetStreamReport.Sort.FILE;
+            case "api" -> JetStreamReport.Sort.API;
+            case "err" -> JetStreamReport.Sort.ERRORS;
+            default -> JetStreamReport.Sort.CLUSTER;
+        };
+    }
+
+    // server list
+
+    static int list(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        session.connection();
+        List<CliConnection.Message> replies;
+        try {
+            replies = new SystemClient(session).ping((int) args.numberArgument("expect"));
+        } catch (CommandException ignored) {
+            replies = List.of();
+        }
+        if (replies.isEmpty()) {
+            throw CommandException.of(NO_RESULTS);
+        }
+        if (args.isTrue("json")) {
+            String all = replies.stream()
+                    .map(reply -> UNKNOWN_FIELDS.matcher(reply.payload().text()).replaceAll(""))
+                    .collect(Collectors.joining(",", "[", "]"));
+            session.printLine(JsonIndent.of(all, "  "));
+            return 0;
+        }
+        ServerListReport.Options options = new ServerListReport.Options(
+                parseListSort(args.string("sort")), args.isTrue("reverse"), args.isTrue("compact"));
+        session.print(ServerListReport.render(parseReplies(replies), options, session.reportContext()));
+        return 0;
+    }
+
+    private static List<PingReply> parseReplies(List<CliConnection.Message> replies) throws CommandException {
+        List<PingReply> parsed = new ArrayList<>();
+        for (CliConnection.Message reply : replies) {
+            parsed.add(new PingReply(SystemClient.parseStatsz(reply), reply.elapsedMicros() * NANOS_PER_MICRO));
+        }
+        return parsed;
+    }
+
+    private static ServerListReport.Sort parseListSort(String name) {
+        return switch (name) {
+            case "name" -> ServerListReport.Sort.NAME;
+            case "cluster" -> ServerListReport.Sort.CLUSTER;
+            case "conns", "conn" -> ServerListReport.Sort.CONNECTIONS;
+            case "subs", "sub" -> ServerListReport.Sort.SUBSCRIPTIONS;
+            case "routes", "route" -> ServerListReport.Sort.ROUTES;
+            case "gw" -> ServerListReport.Sort.GATEWAYS;
+            case "mem" -> ServerListReport.Sort.MEMORY;
+            case "cpu" -> ServerListReport.Sort.CPU;
+            case "slow" -> ServerListReport.Sort.SLOW;
+            case "uptime" -> ServerListReport.Sort.UPTIME;
+            default -> ServerListReport.Sort.RTT;
+        };
+    }
+
+    // server ping
+
+    /** Waits for as many answers as there are servers, by what the first one says, or until the time is over. */
+    static int ping(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        CliConnection connection = session.connection();
+        Instant start = connection.now();
+        long timeout = session.timeoutMicros();
+        int requested = (int) args.numberArgument("expect");
+        List<CliConnection.Message> responses = connection.requestMany(
+                SystemClient.PING,
+                Headers.NONE,
+                Payload.EMPTY,
+                new CliConnection.GatherLimits(requested, timeout, requested == 0 ? SystemClient.QUIET_MICROS : 0));
+        if (responses.isEmpty() && SystemClient.microsSince(start, connection) < timeout) {
+            session.printLine("503 status from $SYS.REQ.SERVER.PING, ensure a system account is used with appropriate "
+                    + "permissions");
+            return 1;
+        }
+        List<PingReply> replies = parseReplies(responses);
+        int expected = requested > 0 || replies.isEmpty()
+                ? requested
+                : replies.get(0).statsz().stats().activeServers();
+        replies.forEach(reply -> session.print(ServerPingReport.renderReply(reply, args.isTrue("id"))));
+        long remainingMicros = timeout - SystemClient.microsSince(start, connection);
+        if (replies.size() < expected && remainingMicros > 0) {
+            connection.sleep(remainingMicros);
+        }
+        session.print(ServerPingReport.renderSummary(replies, expected, args.isTrue("graph")));
+        return 0;
+    }
+}

@@ -1,0 +1,105 @@
+package wavetank.sim.natscli.stream;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.common.ConfigFiles;
+
+/** {@code stream add}: flags, questions for what no flag says, the client's own checks, the request. */
+final class StreamAddAction {
+    private StreamAddAction() {}
+
+    static int run(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        StreamSizeFlags limits = StreamSizeFlags.parse(args);
+        JsmClient api = session.jetStream("could not create Stream");
+        boolean maxBytesRequired = isMaxBytesRequired(api);
+        StreamConfig config = args.string("config").isEmpty()
+                ? StreamConfigWizard.buildConfig(session, limits, maxBytesRequired)
+                : ConfigFiles.streamConfig(session);
+        if (args.isTrue("validate")) {
+            return validate(session, config);
+        }
+        if (!args.string("output").isEmpty()) {
+            return save(session, config);
+        }
+        requireApiLevel(api, config);
+        StreamInfo created;
+        try {
+            AssetNames.checkStream(config.name());
+            checkSchema(session, config);
+            created = api.createStream(config);
+        } catch (CommandException e) {
+            throw e.withContext("could not create Stream");
+        }
+        if (!StreamInfoActions.omitsCreatedLine(session)) {
+            session.print("Stream " + config.name() + " was created\n\n");
+        }
+        StreamInfoActions.printInfo(session, created, false);
+        return 0;
+    }
+
+    /** Whether the account wants a size limit on each stream; a failure to find out means no. */
+    private static boolean isMaxBytesRequired(JsmClient api) {
+        try {
+            return api.accountInfo().limits().maxBytesRequired();
+        } catch (CommandException ignored) {
+            return false;
+        }
+    }
+
+    private static void checkSchema(CliSession session, StreamConfig config) throws CommandException {
+        List<String> errors = session.isValidationEnabled() ? StreamSchemaValidator.validate(config) : List.of();
+        if (!errors.isEmpty()) {
+            throw CommandException.of("configuration validation failed: " + String.join(", ", errors));
+        }
+    }
+
+    static void requireApiLevel(JsmClient api, StreamConfig config) throws CommandException {
+        if (config.allowAtomic() && api.accountInfo().api().level() < 2) {
+            throw CommandException.of("Atomic Batch Publishing requires NATS Server 2.12");
+        }
+        if (config.allowMsgCounter() && api.accountInfo().api().level() < 2) {
+            throw CommandException.of("Distributed Counters requires NATS Server 2.12");
+        }
+    }
+
+    private static int validate(CliSession session, StreamConfig config) throws CommandException {
+        session.print(ConfigFiles.toJson(config) + "\n\n");
+        requireValid(session, config);
+        session.printLine("Configuration is a valid Stream matching io.nats.jetstream.api.v1.stream_configuration");
+        return 0;
+    }
+
+    private static int save(CliSession session, StreamConfig config) throws CommandException {
+        requireValid(session, config);
+        String json = ConfigFiles.toJson(config);
+        try {
+            session.files().write(session.args().string("output"), json);
+        } catch (IOException e) {
+            throw CommandException.of("open " + session.args().string("output") + ": " + e.getMessage());
+        }
+        return 0;
+    }
+
+    private static void requireValid(CliSession session, StreamConfig config) throws CommandException {
+        List<String> errors = new ArrayList<>();
+        if (session.isValidationEnabled()) {
+            boolean capturesAllSubjects = !config.noAck() && config.subjects().contains(">");
+            errors.addAll(
+                    capturesAllSubjects
+                            ? List.of("subjects cannot be '>' when acknowledgement is enabled")
+                            : StreamSchemaValidator.validate(config));
+        }
+        if (!errors.isEmpty()) {
+            throw CommandException.fatal("Validation Failed: " + String.join("\n\t", errors));
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package wavetank.sim.natscli.stream;
+
+import java.util.ArrayList;
+import java.util.List;
+import wavetank.core.api.common.ClusterInfo;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.common.LeaderBalancer;
+
+/** {@code stream cluster balance}: chooses streams by the flags and spreads their leaders. */
+final class StreamBalanceAction {
+    private StreamBalanceAction() {}
+
+    static int run(CliSession session) throws CommandException {
+        JsmClient api = session.jetStream();
+        List<StreamInfo> streams = new StreamQuery(session, api).findMatching();
+        if (streams.isEmpty()) {
+            return 0;
+        }
+        int moved;
+        try {
+            api.accountInfo();
+            List<LeaderBalancer.Entity> entities = entities(streams);
+            moved = new LeaderBalancer(session, "stream", api::stepDownStream).balance(entities);
+        } catch (CommandException e) {
+            throw CommandException.of("failed to balance streams: " + e.message());
+        }
+        session.printLine("Balanced " + moved + " streams.");
+        return 0;
+    }
+
+    private static List<LeaderBalancer.Entity> entities(List<StreamInfo> streams) throws CommandException {
+        List<LeaderBalancer.Entity> entities = new ArrayList<>();
+        for (StreamInfo stream : streams) {
+            String name = stream.config().name();
+            ClusterInfo cluster = stream.cluster();
+            if (cluster == null) {
+                throw CommandException.of("stream " + AssetNames.quote(name) + " has no cluster information");
+            }
+            entities.add(new LeaderBalancer.Entity(name, cluster));
+        }
+        return entities;
+    }
+}

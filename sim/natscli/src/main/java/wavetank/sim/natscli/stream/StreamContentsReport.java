@@ -1,0 +1,75 @@
+package wavetank.sim.natscli.stream;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import wavetank.sim.natscli.format.Humanize;
+import wavetank.sim.natscli.format.ReportContext;
+import wavetank.sim.natscli.format.RowSorter;
+import wavetank.sim.natscli.format.TextTable;
+
+/** {@code stream subjects} and {@code stream gaps}: what is in a stream, and what is not. */
+public final class StreamContentsReport {
+    /** Messages that are missing, from the first to the last. */
+    public record Gap(long first, long last) {}
+
+    private static final int THREE_COLUMN_LIMIT = 20;
+    private static final int TWO_COLUMN_LIMIT = 30;
+
+    private StreamContentsReport() {}
+
+    /** Subjects with their messages, the fewest first, or by name. */
+    public static List<Map.Entry<String, Long>> sortSubjects(
+            SortedMap<String, Long> subjects, boolean byName, boolean reverse) {
+        List<Map.Entry<String, Long>> sorted = new ArrayList<>(subjects.entrySet());
+        RowSorter.sort(sorted, byName ? Map.Entry.comparingByKey() : Map.Entry.comparingByValue(), reverse);
+        return sorted;
+    }
+
+    /** One name a line. */
+    public static String renderNames(List<Map.Entry<String, Long>> subjects) {
+        StringBuilder out = new StringBuilder();
+        subjects.forEach(subject -> out.append(subject.getKey()).append('\n'));
+        return out.toString();
+    }
+
+    /** The table and an empty line; short subjects stand side by side. */
+    public static String renderSubjects(String stream, List<Map.Entry<String, Long>> subjects, ReportContext context) {
+        int longest = 0;
+        long maxCount = 0;
+        for (Map.Entry<String, Long> subject : subjects) {
+            longest = Math.max(longest, subject.getKey().length());
+            maxCount = Math.max(maxCount, subject.getValue());
+        }
+        int width = longest + Humanize.commas(maxCount).length();
+        int columns = width < THREE_COLUMN_LIMIT ? 3 : width < TWO_COLUMN_LIMIT ? 2 : 1;
+        List<String> header = new ArrayList<>();
+        for (int i = 0; i < columns; i++) {
+            header.addAll(List.of("Subject", "Count"));
+        }
+        TextTable table = TextTable.titled(subjects.size() + " Subjects in stream " + stream)
+                .header(header);
+        for (int i = 0; i < subjects.size(); i += columns) {
+            List<String> row = new ArrayList<>();
+            for (Map.Entry<String, Long> subject : subjects.subList(i, Math.min(i + columns, subjects.size()))) {
+                row.add(subject.getKey());
+                row.add(Humanize.commas(subject.getValue()));
+            }
+            table.row(row);
+        }
+        return table.render(context.withModernStyle()) + "\n";
+    }
+
+    /** The table and an empty line. */
+    public static String renderGaps(String stream, List<Gap> gaps, ReportContext context) {
+        String count = gaps.size() == 1 ? "1 gap" : Humanize.commas(gaps.size()) + " gaps";
+        TextTable table =
+                TextTable.titled(count + " found in Stream " + stream).header("First Message", "Last Message");
+        gaps.stream()
+                .sorted(Comparator.comparingLong(Gap::first))
+                .forEach(gap -> table.row(Humanize.commas(gap.first()), Humanize.commas(gap.last())));
+        return table.render(context.withModernStyle()) + "\n";
+    }
+}

@@ -1,0 +1,83 @@
+package wavetank.sim.natscli.stream;
+
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.common.AssetSelector;
+import wavetank.sim.natscli.common.Confirmations;
+
+/** {@code stream copy} and {@code stream seal}. */
+final class StreamCopyActions {
+    private StreamCopyActions() {}
+
+    /** A new stream like another; messages stay where they are. */
+    static int copy(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        String source = args.argument("source");
+        String target = args.argument("destination");
+        if (source.equals(target)) {
+            throw CommandException.fatal("source and destination Stream names cannot be the same");
+        }
+        StreamSizeFlags limits = StreamSizeFlags.parse(args);
+        JsmClient api = session.jetStream();
+        AssetSelector.SelectedStream selected = new AssetSelector(session, api, false).selectStream(source);
+        StreamInfo old =
+                StreamInfoActions.loadInfo(api, selected, "could not request Stream " + source + " configuration");
+        StreamConfig.Builder config;
+        try {
+            config = StreamEditAction.override(session, old.config(), limits).toBuilder();
+        } catch (CommandException e) {
+            throw e.isFatal() ? e : e.withContext("could not copy Stream " + source);
+        }
+        config.name = target;
+        StreamInfo created;
+        try {
+            created = api.createStream(config.build());
+        } catch (CommandException e) {
+            throw e.withContext("could not create Stream");
+        }
+        if (!args.isTrue("json")) {
+            session.print("Stream " + target + " was created\n\n");
+        }
+        StreamInfoActions.printInfo(session, withName(created, source), false);
+        return 0;
+    }
+
+    /** The real tool's heading names the source. */
+    private static StreamInfo withName(StreamInfo info, String name) {
+        StreamConfig.Builder config = info.config().toBuilder();
+        config.name = name;
+        return new StreamInfo(
+                config.build(),
+                info.created(),
+                info.state(),
+                info.domain(),
+                info.cluster(),
+                info.mirror(),
+                info.sources(),
+                info.alternates(),
+                info.ts());
+    }
+
+    static int seal(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        JsmClient api = session.jetStream();
+        AssetSelector.SelectedStream selected =
+                new AssetSelector(session, api, false).selectStream(args.argument("stream"));
+        String name = selected.name();
+        if (!args.isTrue("force")
+                && !Confirmations.confirm(
+                        session, "Really seal Stream " + name + ", sealed streams can not be unsealed or modified")) {
+            return 0;
+        }
+        StreamConfig.Builder config =
+                StreamInfoActions.loadInfo(api, selected, "could not seal Stream").config().toBuilder();
+        config.sealed = true;
+        api.updateStream(config.build());
+        StreamInfoActions.printInfo(session, api.streamInfo(name), false);
+        return 0;
+    }
+}

@@ -1,0 +1,159 @@
+package wavetank.sim.natscli.stream;
+
+import java.time.Instant;
+import java.util.List;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.DeliverPolicy;
+import wavetank.core.api.consumer.ReplayPolicy;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.json.RequestWriter;
+import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.CliSession;
+import wavetank.sim.natscli.client.CommandException;
+import wavetank.sim.natscli.client.DeliveryMetadata;
+import wavetank.sim.natscli.client.JsmClient;
+import wavetank.sim.natscli.common.AssetSelector;
+import wavetank.sim.natscli.common.BodyFormatter;
+import wavetank.sim.natscli.format.Humanize;
+
+/** {@code stream view}: messages of a stream page by page, through a consumer of its own (jsm.go {@code StreamPager}). */
+final class StreamPager {
+    private static final int MAX_PAGE_SIZE = 25;
+    private static final int DEFAULT_PAGE_SIZE = 10;
+    private static final long SECOND_MICROS = 1_000_000;
+
+    /** The last message is followed by a status at once. */
+    private static final long QUIET_MICROS = SECOND_MICROS / 10;
+
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+    private final CliSession session;
+    private final ParsedArgs args;
+    private final JsmClient api;
+
+    private StreamPager(CliSession session) throws CommandException {
+        this.session = session;
+        this.args = session.args();
+        this.api = session.jetStream();
+    }
+
+    static int run(CliSession session) throws CommandException {
+        if (!session.isInteractive()) {
+            throw CommandException.of("interactive stream paging requires a valid terminal");
+        }
+        return new StreamPager(session).run();
+    }
+
+    private int run() throws CommandException {
+        int size = pageSize();
+        AssetSelector.SelectedStream selected =
+                new AssetSelector(session, api, false).selectStream(args.argument("stream"));
+        StreamInfo stream = StreamInfoActions.loadInfo(api, selected, "");
+        if (stream.config().retention() != Retention.LIMITS) {
+            throw CommandException.of("the simulator pages streams with limits only");
+        }
+        ConsumerConfig config = consumerConfig();
+        api.createConsumer(selected.name(), config);
+        try {
+            boolean more = true;
+            while (more) {
+                more = showPage(selected.name(), config.name(), size);
+            }
+        } finally {
+            deleteConsumerQuietly(selected.name(), config.name());
+        }
+        return 0;
+    }
+
+    /** If that fails, the server removes the consumer in an hour. */
+    private void deleteConsumerQuietly(String stream, String consumer) {
+        try {
+            api.deleteConsumer(stream, consumer);
+        } catch (CommandException e) {
+            assert !e.message().isEmpty();
+        }
+    }
+
+    private int pageSize() throws CommandException {
+        long requested = args.argument("size").isEmpty() ? DEFAULT_PAGE_SIZE : args.numberArgument("size");
+        if (requested > MAX_PAGE_SIZE) {
+            session.log("Page size is limited to 25, setting to 25...");
+        }
+        return (int) Math.min(requested, MAX_PAGE_SIZE);
+    }
+
+    private ConsumerConfig consumerConfig() throws CommandException {
+        Instant now = session.now();
+        ConsumerConfig.Builder config = ConsumerConfig.builder();
+        config.description = "JSM Stream Pager";
+        config.name = "stream_pager_" + now.getEpochSecond() + now.getNano();
+        config.durableName = config.name;
+        config.ackPolicy = AckPolicy.EXPLICIT;
+        config.ackWaitNanos = 30 * NANOS_PER_SECOND;
+        config.replayPolicy = ReplayPolicy.INSTANT;
+        config.filterSubject = args.string("subject").isEmpty() ? ">" : args.string("subject");
+        config.inactiveThresholdNanos = 3_600 * NANOS_PER_SECOND;
+        config.numReplicas = 1;
+        config.memStorage = true;
+        if (args.durationNanos("since") > 0) {
+            config.deliverPolicy = DeliverPolicy.BY_START_TIME;
+            config.optStartTime = now.minusNanos(args.durationNanos("since"));
+        } else if (args.number("id") > 0) {
+            config.deliverPolicy = DeliverPolicy.BY_START_SEQUENCE;
+            config.optStartSeq = args.number("id");
+        }
+        return config.build();
+    }
+
+    /** Gives whether another page is wanted. */
+    private boolean showPage(String stream, String consumer, int size) throws CommandException {
+        Payload body = RequestWriter.write(new ApiRequest.Next(size, 0, true, 0, 0));
+        String subject = api.apiSubject("CONSUMER.MSG.NEXT." + stream + "." + consumer);
+        List<CliConnection.Message> page = session.connection()
+                .requestMany(
+                        subject,
+                        Headers.NONE,
+                        body,
+                        new CliConnection.GatherLimits(size, 5 * SECOND_MICROS, QUIET_MICROS));
+        int shown = 0;
+        for (CliConnection.Message message : page) {
+            if (message.headers().get("Status").isEmpty()) {
+                session.connection().publish(message.reply(), Headers.NONE, Payload.of("+ACK"));
+                show(message);
+                shown++;
+            }
+        }
+        if (shown < size) {
+            session.log("Reached apparent end of data");
+            return false;
+        }
+        return session.confirm("Next Page?", true);
+    }
+
+    private void show(CliConnection.Message message) {
+        if (args.isTrue("raw")) {
+            session.printLine(message.payload().text());
+            return;
+        }
+        DeliveryMetadata delivery = DeliveryMetadata.parse(message.reply());
+        session.printLine(
+                delivery == null
+                        ? "Subject: " + message.subject() + " Reply: " + message.reply()
+                        : "[" + delivery.streamSeq() + "] Subject: " + message.subject() + " Received: "
+                                + Humanize.localTime(delivery.time(), session.zone()));
+        if (!message.headers().isEmpty()) {
+            session.printLine("");
+            message.headers()
+                    .fields()
+                    .forEach(header -> session.printLine("  " + header.name() + ": " + header.value()));
+        }
+        String stream = delivery == null ? "" : delivery.stream();
+        session.print(new BodyFormatter(session).formatBlock(message.payload(), message.subject(), stream));
+    }
+}

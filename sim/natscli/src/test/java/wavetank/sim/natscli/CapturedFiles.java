@@ -1,0 +1,86 @@
+package wavetank.sim.natscli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import wavetank.sim.natscli.client.CliFileSystem;
+
+/** The files beside which the tool was captured: one of two lines, and the backups that it made; whatever else was written. */
+final class CapturedFiles implements CliFileSystem {
+    private static final CliFileSystem LOCAL = CliFileSystem.local();
+    private static final String DATA_DIRECTORY = "/data/";
+    private static final String NOTE = DATA_DIRECTORY + "note.txt";
+    private static final Path BACKUPS = backups();
+
+    private static Path backups() {
+        try {
+            return Path.of(Objects.requireNonNull(CapturedFiles.class.getResource("/natscli/oracle/28-backups/files"))
+                    .toURI());
+        } catch (URISyntaxException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private String fixturePath(String path) {
+        return BACKUPS.resolve(absolutePath(path).substring(DATA_DIRECTORY.length()))
+                .toString();
+    }
+
+    @Override
+    public boolean exists(String path) {
+        return absolutePath(path).equals(NOTE)
+                || LOCAL.exists(path)
+                || absolutePath(path).startsWith(DATA_DIRECTORY) && LOCAL.exists(fixturePath(path));
+    }
+
+    @Override
+    public boolean isDirectory(String path) {
+        return LOCAL.isDirectory(fixturePath(path));
+    }
+
+    @Override
+    public List<String> list(String path) throws IOException {
+        return LOCAL.list(fixturePath(path));
+    }
+
+    @Override
+    public String read(String path) throws IOException {
+        return LOCAL.read(LOCAL.exists(path) ? path : fixturePath(path));
+    }
+
+    @Override
+    public void write(String path, String text) throws IOException {
+        LOCAL.write(path, text);
+    }
+
+    @Override
+    public byte[] readBytes(String path) throws IOException {
+        return absolutePath(path).equals(NOTE)
+                ? "one\ntwo\n".getBytes(StandardCharsets.UTF_8)
+                : LOCAL.readBytes(fixturePath(path));
+    }
+
+    /** What the real tool wrote must be written here, too. */
+    @Override
+    public void writeBytes(String path, byte[] bytes) throws IOException {
+        assert absolutePath(path).startsWith(DATA_DIRECTORY) : path;
+        if (bytes.length > 0 && LOCAL.exists(fixturePath(path))) {
+            assertThat(bytes).as(path).isEqualTo(LOCAL.readBytes(fixturePath(path)));
+        }
+    }
+
+    @Override
+    public String absolutePath(String path) {
+        return path.startsWith("/") ? path : DATA_DIRECTORY + path;
+    }
+
+    @Override
+    public void createDirectories(String path) {
+        assert absolutePath(path).startsWith(DATA_DIRECTORY) : path;
+    }
+}

@@ -1,0 +1,125 @@
+package wavetank.sim.natscli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import wavetank.sim.natscli.format.CliStyle;
+
+/**
+ * One command that a real tool ran: how it was called, what it exchanged with the servers, what it printed.
+ *
+ * @param columns width of its terminal; 0: none
+ * @param keys what was typed at its questions, {@code ^C} for an interrupt; null when it had no terminal
+ * @param input its stdin, where it had no terminal
+ */
+public record CommandCapture(
+        String name,
+        CliStyle style,
+        int exit,
+        int columns,
+        @Nullable List<String> keys,
+        String input,
+        boolean useSystemAccount,
+        List<String> args) {
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final int FIXED_FIELDS = 6;
+
+    public static List<CommandCapture> all() {
+        List<CommandCapture> captures = new ArrayList<>();
+        for (String line : readResource("/natscli/captures.tsv").lines().toList()) {
+            if (!line.startsWith("#")) {
+                captures.add(parse(line.split("\t", -1)));
+            }
+        }
+        return captures;
+    }
+
+    private static CommandCapture parse(String[] fields) {
+        String inputSpec = fields[4];
+        return new CommandCapture(
+                fields[0],
+                CliStyle.forName(fields[1]).orElseThrow(),
+                Integer.parseInt(fields[2]),
+                Integer.parseInt(fields[3]),
+                inputSpec.startsWith("ask:")
+                        ? List.of(inputSpec.substring("ask:".length()).split(",", -1))
+                        : null,
+                inputSpec.startsWith("in:")
+                        ? inputSpec.substring("in:".length()).replace("\\n", "\n")
+                        : "",
+                fields[5].equals("system"),
+                Arrays.asList(fields).subList(FIXED_FIELDS, fields.length));
+    }
+
+    /** What it printed, stdout and stderr mixed. */
+    public String output() {
+        return readResource(path(".txt"));
+    }
+
+    /** Requests in order; empty when it did not get as far as sending one. */
+    List<JsonNode> exchanges() {
+        List<JsonNode> exchanges = new ArrayList<>();
+        if (CommandCapture.class.getResource(path(".json")) != null) {
+            for (JsonNode exchange : JSON.readTree(readResource(path(".json")))) {
+                if (exchange.has("subject")) {
+                    exchanges.add(exchange);
+                }
+            }
+        }
+        return exchanges;
+    }
+
+    /** When the tool was started; some captures do not tell it, and do not depend on it. */
+    public Instant startTime() {
+        if (CommandCapture.class.getResource(path(".json")) != null) {
+            for (JsonNode exchange : JSON.readTree(readResource(path(".json")))) {
+                if (exchange.has("began")) {
+                    return OffsetDateTime.parse(exchange.path("began").asString())
+                            .toInstant();
+                }
+            }
+        }
+        return Instant.parse("2026-11-23T06:48:00Z");
+    }
+
+    /** Messages that answered no request by their subject: what a pull brought. */
+    List<JsonNode> unsolicited() {
+        List<JsonNode> messages = new ArrayList<>();
+        if (CommandCapture.class.getResource(path(".json")) != null) {
+            for (JsonNode exchange : JSON.readTree(readResource(path(".json")))) {
+                exchange.path("unsolicited").forEach(messages::add);
+            }
+        }
+        return messages;
+    }
+
+    private String path(String suffix) {
+        String shared = "/oracle/" + name + suffix;
+        return CommandCapture.class.getResource(shared) == null ? "/natscli" + shared : shared;
+    }
+
+    static String readResource(String resource) {
+        try (InputStream in = CommandCapture.class.getResourceAsStream(resource)) {
+            if (in == null) {
+                throw new IllegalArgumentException("no test resource " + resource);
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name + " (" + style.optionName() + ": nats " + String.join(" ", args) + ")";
+    }
+}

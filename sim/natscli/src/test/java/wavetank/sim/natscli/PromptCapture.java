@@ -1,0 +1,104 @@
+package wavetank.sim.natscli;
+
+import static java.util.stream.Collectors.joining;
+
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.sim.natscli.client.CliEnvironment;
+import wavetank.sim.natscli.client.CommandIo;
+import wavetank.sim.natscli.prompt.Prompter;
+
+/**
+ * A captured session of the real tool at a terminal.
+ *
+ * @param screens at which somebody was asked, and the last one
+ * @param keys that were sent at each screen but the last
+ */
+public record PromptCapture(CommandCapture capture, List<String> screens, List<String> keys) {
+    private static final Pattern BLOCK =
+            Pattern.compile("(?m)^===== (?:screen before answer \\d+; keys sent: '(.*)'|final screen)\n");
+
+    /** A key that was sent when nobody asked any more: the terminal itself showed it, as an empty line. */
+    private static final Pattern AFTER_LAST_PROMPT = Pattern.compile("HH:MM:SS Requesting leader step down of .*\\z");
+
+    private static final Pattern ECHO = Pattern.compile("(?<=HH:MM:SS Requesting leader step down of .{1,99}\n)\n");
+
+    public static List<PromptCapture> all() {
+        return CommandCapture.all().stream()
+                .filter(c -> CommandCapture.class.getResource(resource(c, ".prompts.txt")) != null)
+                .map(PromptCapture::load)
+                .toList();
+    }
+
+    private static PromptCapture load(CommandCapture capture) {
+        String text = CommandCapture.readResource(resource(capture, ".prompts.txt"));
+        List<String> screens = new ArrayList<>();
+        List<String> keys = new ArrayList<>();
+        Matcher block = BLOCK.matcher(text);
+        int start = -1;
+        while (block.find()) {
+            if (start >= 0) {
+                screens.add(text.substring(start, block.start()).stripTrailing());
+            }
+            start = block.end();
+            if (block.group(1) != null) {
+                keys.add(block.group(1).replace("\\r", "\r").replace("\\x03", "\u0003"));
+            }
+        }
+        screens.add(text.substring(start).stripTrailing());
+        return new PromptCapture(capture, screens, keys);
+    }
+
+    private static String resource(CommandCapture capture, String suffix) {
+        return "/natscli/oracle/" + capture.name() + suffix;
+    }
+
+    /** All that the real tool wrote, escape sequences included. */
+    String rawOutput() {
+        return CommandCapture.readResource(resource(capture, ".tty.raw"));
+    }
+
+    /** The same command with the same answers of the servers; whoever sits behind {@code prompter} has the keys. */
+    void replay(Prompter prompter, Consumer<String> output) {
+        ReplayConnection connection = new ReplayConnection(capture, false, Map.of());
+        NatsCli.run(
+                capture.args(),
+                new CommandIo(output, output, prompter, 0, false),
+                CliEnvironment.of(capture.style(), ZoneOffset.UTC, new TreeMap<>(), target -> connection));
+    }
+
+    /** A screen without what differs from run to run. */
+    public static String mask(String screen) {
+        String text = screen.replaceAll("(?m)^\\d\\d:\\d\\d:\\d\\d ", "HH:MM:SS ")
+                .replaceAll("(?m)^nats-(classic|ascii): error", "nats: error")
+                .replaceAll(
+                        "(?s)Differences \\(-old \\+new\\):\n.*?(?=Stream |nats: error|\\? Really|\\z)",
+                        "<differences>\n");
+        return ECHO.matcher(text).replaceFirst("");
+    }
+
+    /** Whether nobody asked any more when the keys of this screen were sent. */
+    static boolean isAfterLastPrompt(String screen) {
+        return AFTER_LAST_PROMPT.matcher(mask(screen)).find();
+    }
+
+    /** Where the requests are known to be others, the last screen shows another answer. */
+    String normalize(List<String> actual) {
+        boolean includeLast = !KnownCaptureDifferences.reasonsByCapture().containsKey(capture.name());
+        return actual.subList(0, actual.size() - (includeLast ? 0 : 1)).stream()
+                .filter(screen -> !isAfterLastPrompt(screen))
+                .map(PromptCapture::mask)
+                .collect(joining("\n=====\n"));
+    }
+
+    @Override
+    public String toString() {
+        return capture.name();
+    }
+}

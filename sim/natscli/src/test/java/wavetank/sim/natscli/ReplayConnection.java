@@ -1,0 +1,389 @@
+package wavetank.sim.natscli;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.StringNode;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.subject.Subjects;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.wire.HeaderBlock;
+
+/**
+ * A connection whose other end is a capture: it gives the captured answers and notes where the tool asks something else than the
+ * real one did. Time is the capture's: a request moves the clock to when the real one was sent.
+ */
+final class ReplayConnection implements CliConnection {
+    private record Listener(String subject, Consumer<Message> listener) {}
+
+    private record Timer(Instant time, Runnable task) {}
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final String NO_RESPONDERS = "NATS/1.0 503";
+
+    /** Member that holds what is no text. */
+    private static final String BINARY_FIELD = "_base64";
+
+    private final Deque<JsonNode> exchanges;
+    private final Deque<JsonNode> messages;
+    private final Map<String, Long> rtts;
+    private final String capturedOutput;
+    private final boolean strict;
+    private final List<String> deviations = new ArrayList<>();
+    private final List<Listener> listeners = new ArrayList<>();
+    private final List<Timer> timers = new ArrayList<>();
+    private final Deque<Message> responses = new ArrayDeque<>();
+    private String inbox = "";
+    private final Instant start;
+    private Instant now;
+
+    /**
+     * @param strict whether subjects, order and bodies must be the captured ones; else only the subject decides
+     * @param rtts µs until a server answers, by its name
+     */
+    ReplayConnection(CommandCapture capture, boolean strict, Map<String, Long> rtts) {
+        this.exchanges = new ArrayDeque<>(capture.exchanges());
+        this.messages = new ArrayDeque<>(capture.unsolicited());
+        this.capturedOutput = capture.output();
+        this.strict = strict;
+        this.rtts = rtts;
+        this.start = capture.startTime();
+        this.now = start;
+    }
+
+    /** What was asked otherwise than captured, and what was not asked at all. */
+    List<String> deviations() {
+        if (!strict) {
+            return List.of();
+        }
+        List<String> all = new ArrayList<>(deviations);
+        exchanges.forEach(e -> all.add("not asked: " + e.path("subject").asString()));
+        return all;
+    }
+
+    /** What the real tool asks the server about its user, the replica knows from the greeting; client and round trip are told by the text only. */
+    @Override
+    public ConnectionInfo info() {
+        JsonNode user = takeExchangeFor("$SYS.REQ.USER.INFO");
+        JsonNode server = user == null
+                ? JsonNodeFactory.instance.objectNode()
+                : user.path("responses").path(0).path("server");
+        return new ConnectionInfo(
+                server.path("name").asString("n1-c1"),
+                server.path("id").asString("NAAA"),
+                server.path("ver").asString("2.14.5"),
+                server.path("cluster").asString("C1"),
+                "nats://127.0.0.1:4222",
+                "127.0.0.1:4222",
+                "APP",
+                false,
+                findInOutput("Client ID: ([\\d,]+)").orElse(7),
+                "127.0.0.1",
+                1 << 20);
+    }
+
+    @Override
+    public long ping() {
+        OptionalLong millis = findInOutput("(?:RTT|:4222): (\\d+)ms");
+        return millis.isPresent() ? millis.getAsLong() * 1_000 : 184;
+    }
+
+    /** What the captured text tells; where it has no such number, nobody compares one with it. */
+    private OptionalLong findInOutput(String regex) {
+        Matcher found = Pattern.compile(regex).matcher(capturedOutput);
+        return found.find() ? OptionalLong.of(Long.parseLong(found.group(1).replace(",", ""))) : OptionalLong.empty();
+    }
+
+    @Override
+    public RequestResult request(String subject, Headers headers, Payload body, long timeoutMicros) {
+        JsonNode exchange = nextExchange(subject, body);
+        compareHeaders(exchange, headers);
+        if (exchange == null) {
+            return new RequestResult.NoResponders();
+        }
+        if (subject.contains(".CONSUMER.MSG.NEXT.") && !messages.isEmpty()) {
+            return new RequestResult.Success(toPulledMessage(messages.remove()));
+        }
+        JsonNode response = exchange.path("responses").path(0);
+        if (response.isMissingNode() || isExpired(response)) {
+            now = now.plus(Duration.ofNanos(timeoutMicros * 1_000));
+            return new RequestResult.TimedOut();
+        }
+        return isNoResponders(response)
+                ? new RequestResult.NoResponders()
+                : new RequestResult.Success(toReply(response));
+    }
+
+    @Override
+    public List<Message> requestMany(String subject, Headers headers, Payload body, GatherLimits limits) {
+        JsonNode exchange = nextExchange(subject, body);
+        if (exchange == null || isNoResponders(exchange.path("responses").path(0))) {
+            return List.of();
+        }
+        List<Message> replies = new ArrayList<>();
+        if (subject.contains(".CONSUMER.MSG.NEXT.")) {
+            // Each came to two subscriptions of the client.
+            Map<String, Message> pulled = new LinkedHashMap<>();
+            messages.forEach(message -> pulled.putIfAbsent(toMessage(message).reply(), toMessage(message)));
+            replies.addAll(pulled.values());
+        }
+        exchange.path("responses").forEach(response -> replies.add(toReply(response)));
+        if (replies.isEmpty()) {
+            now = now.plus(Duration.ofNanos(limits.timeoutMicros() * 1_000));
+        }
+        return limits.expected() > 0 && limits.expected() < replies.size()
+                ? replies.subList(0, limits.expected())
+                : replies;
+    }
+
+    @Override
+    public void publish(String subject, String reply, Headers headers, Payload body) {
+        JsonNode exchange = nextExchange(subject, body);
+        compareHeaders(exchange, headers);
+        if (reply.startsWith("_INBOX.") && exchange != null) {
+            inbox = reply;
+            if (subject.contains(".DIRECT.GET.")) {
+                // Each came to two subscriptions of the client.
+                JsonNode last = null;
+                for (JsonNode response : exchange.path("responses")) {
+                    if (!response.equals(last)) {
+                        responses.add(toResponse(response));
+                    }
+                    last = response;
+                }
+            }
+        }
+    }
+
+    private static Message toResponse(JsonNode response) {
+        Message message = toMessage(JSON.createObjectNode().set("payload", response));
+        String block = response.path("_headers").asString("");
+        return block.matches("(?s)NATS/1.0 \\d{3}.*")
+                ? new Message(message.headers().with("Status", block.substring(9, 12)), message.payload())
+                : message;
+    }
+
+    @Override
+    public Runnable subscribe(String subject, String queue, Consumer<Message> listener) {
+        Listener entry = new Listener(subject, listener);
+        listeners.add(entry);
+        return () -> listeners.remove(entry);
+    }
+
+    /** All that came while the real tool listened. */
+    @Override
+    public void runUntilInterrupted(Runnable onDisconnect, Runnable onReconnect) {
+        await(() -> false, Duration.ofDays(1).toSeconds() * 1_000_000);
+    }
+
+    /** Until nothing more was captured. */
+    @Override
+    public void await(BooleanSupplier done, long micros) {
+        Instant end = now.plus(Duration.ofNanos(micros * 1_000));
+        while (!done.getAsBoolean() && !listeners.isEmpty() && (!responses.isEmpty() || !messages.isEmpty())) {
+            if (!responses.isEmpty()) {
+                deliver(inbox, responses.remove());
+                continue;
+            }
+            Instant arrival = start.plusMillis(messages.element().path("t_ms").asLong());
+            if (arrival.isAfter(end)) {
+                return;
+            }
+            now = arrival.isAfter(now) ? arrival : now;
+            fireDueTimers();
+            JsonNode message = messages.remove();
+            deliver(message.path("subject").asString(), toMessage(message));
+        }
+    }
+
+    /** What a consumer delivers has the subject that it was stored under, wherever it is sent. */
+    private void deliver(String subject, Message message) {
+        List<Listener> matching = listeners.stream()
+                .filter(entry -> Subjects.matches(entry.subject(), subject))
+                .toList();
+        boolean delivered = matching.isEmpty()
+                && listeners.size() == 1
+                && (message.reply().startsWith("$JS.ACK.") || subject.startsWith("_INBOX."));
+        (delivered ? List.copyOf(listeners) : matching)
+                .forEach(entry -> entry.listener().accept(message));
+    }
+
+    private void fireDueTimers() {
+        for (Timer entry : List.copyOf(timers)) {
+            if (!entry.time().isAfter(now) && timers.remove(entry)) {
+                entry.task().run();
+            }
+        }
+    }
+
+    @Override
+    public Runnable schedule(long micros, Runnable task) {
+        Timer timer = new Timer(now.plus(Duration.ofNanos(micros * 1_000)), task);
+        timers.add(timer);
+        return () -> timers.remove(timer);
+    }
+
+    private static Message toMessage(JsonNode message) {
+        JsonNode payload = message.path("payload");
+        JsonNode body = payload.has("_payload") ? payload.get("_payload") : payload;
+        String text = body.isString() ? body.asString() : body.isNull() ? "" : body.toString();
+        Headers headers =
+                HeaderBlock.parse(payload.path("_headers").asString("").getBytes(StandardCharsets.UTF_8));
+        return new Message(
+                headers,
+                body.has(BINARY_FIELD)
+                        ? Payload.of(Base64.getDecoder()
+                                .decode(body.path(BINARY_FIELD).asString()))
+                        : Payload.of(text),
+                message.path("subject").asString(),
+                message.path("reply").asString(""),
+                0);
+    }
+
+    @Override
+    public void sleep(long micros) {
+        now = now.plus(Duration.ofNanos(micros * 1_000));
+    }
+
+    @Override
+    public Instant now() {
+        return now;
+    }
+
+    private @Nullable JsonNode nextExchange(String subject, Payload body) {
+        if (subject.contains(".CONSUMER.DELETE.") && exchanges.isEmpty()) {
+            // The real tool had left before it said so.
+            return null;
+        }
+        JsonNode exchange = strict ? exchanges.poll() : takeExchangeFor(subject);
+        if (exchange == null) {
+            deviations.add("asked beyond the capture: " + subject);
+            return null;
+        }
+        Instant sent = start.plusMillis(exchange.path("t_ms").asLong());
+        now = sent.isAfter(now) ? sent : now;
+        if (strict) {
+            compare(exchange, subject, body);
+        }
+        return exchange;
+    }
+
+    private @Nullable JsonNode takeExchangeFor(String subject) {
+        for (JsonNode exchange : exchanges) {
+            if (exchange.path("subject").asString().equals(subject)) {
+                exchanges.remove(exchange);
+                return exchange;
+            }
+        }
+        return null;
+    }
+
+    private void compare(JsonNode exchange, String subject, Payload body) {
+        String captured = exchange.path("subject").asString();
+        if (!maskGeneratedValues(captured).equals(maskGeneratedValues(subject))) {
+            deviations.add("asked " + subject + " instead of " + captured);
+            return;
+        }
+        String expected = maskGeneratedValues(exchange.path("request").toString());
+        String actual = maskGeneratedValues(toJsonTree(body).toString());
+        if (!expected.equals(actual) && !JSON.readTree(expected).equals(JSON.readTree(actual))) {
+            deviations.add(subject + ": body " + actual + " instead of " + expected);
+        }
+    }
+
+    /** Ids and the time from which a schedule counts are others each time; which API a request needs, the replica does not say. */
+    private void compareHeaders(@Nullable JsonNode exchange, Headers headers) {
+        String captured = exchange == null ? "" : exchange.path("headers").asString("");
+        if (strict && !captured.isEmpty()) {
+            String expected = fields(HeaderBlock.parse(captured.getBytes(StandardCharsets.UTF_8)));
+            String actual = fields(headers);
+            if (!expected.equals(actual)) {
+                deviations.add("headers " + actual + " instead of " + expected);
+            }
+        }
+    }
+
+    private static String fields(Headers headers) {
+        return headers.fields().stream()
+                .filter(entry -> !entry.name().equals("Nats-Required-Api-Level"))
+                .map(entry -> entry.name() + ": " + entry.value())
+                .sorted()
+                .toList()
+                .toString()
+                .replaceAll("(Nats-Batch-Id: )\\w{22}", "$1<id>")
+                .replaceAll("(Nats-Schedule: )\\d{4}-[^,]*", "$1<time>");
+    }
+
+    /** The name of a consumer that the tool makes for itself has the time in it; a pause ends and a consumer starts so much from now. */
+    private static String maskGeneratedValues(String text) {
+        return text.replaceAll("stream_pager_\\d+", "stream_pager")
+                .replaceAll("\\b\\w{22}_1\\b", "<ordered>")
+                .replaceAll("(CONSUMER\\.(CREATE|DELETE|MSG\\.NEXT)\\.\\w+\\.)\\w{8}\\b", "$1<ephemeral>")
+                .replaceAll("(\"(opt_)?start_time\":\"[^\"]{16})[^\"]*", "$1")
+                .replaceAll("(\\$O\\.\\w+\\.C\\.)\\w{22}", "$1<id>")
+                .replaceAll("(\"nuid\":\")\\w{22}", "$1<id>")
+                .replaceAll("(\"deliver_subject\":\"_INBOX)[^\"]*", "$1")
+                .replaceAll("(\"pause_until\":\"[^\"]{16})[^\"]*", "$1");
+    }
+
+    private static JsonNode toJsonTree(Payload body) {
+        if (body.size() == 0) {
+            return JsonNodeFactory.instance.nullNode();
+        }
+        if (!Payload.of(body.text()).equals(body)) {
+            return JSON.createObjectNode().put(BINARY_FIELD, Base64.getEncoder().encodeToString(body.toBytes()));
+        }
+        try {
+            return JSON.readTree(body.text());
+        } catch (JacksonException e) {
+            return StringNode.valueOf(body.text());
+        }
+    }
+
+    private Message toReply(JsonNode response) {
+        JsonNode body = response.has("_payload") ? response.get("_payload") : response;
+        long after = rtts.getOrDefault(body.path("server").path("name").asString(""), 0L);
+        Headers headers = toResponse(response).headers();
+        String text = body.isString() ? body.asString() : body.isNull() ? "" : body.toString();
+        return new Message(headers, Payload.of(text), "", "", after);
+    }
+
+    /** The end of a pull, which reaches the tool just after its own time is over. */
+    private static boolean isExpired(JsonNode response) {
+        return response.path("_headers").asString("").startsWith("NATS/1.0 408");
+    }
+
+    /** Where to acknowledge it tells only the acknowledgment that was sent. */
+    private Message toPulledMessage(JsonNode message) {
+        JsonNode ackExchange = exchanges.peek();
+        String reply = ackExchange == null ? "" : ackExchange.path("subject").asString();
+        return new Message(
+                toMessage(message).headers(),
+                toMessage(message).payload(),
+                message.path("subject").asString(""),
+                reply.startsWith("$JS.ACK.") ? reply : "",
+                0);
+    }
+
+    private static boolean isNoResponders(JsonNode response) {
+        return response.path("_headers").asString("").startsWith(NO_RESPONDERS);
+    }
+}

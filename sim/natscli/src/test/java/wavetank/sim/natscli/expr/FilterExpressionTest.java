@@ -1,0 +1,65 @@
+package wavetank.sim.natscli.expr;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What the Go library expr 1.17 said of each expression in {@code expressions.tsv}: true, false or what is wrong. */
+class FilterExpressionTest {
+    private static final Instant NOW = Instant.parse("2026-11-23T06:48:00Z");
+
+    private static final Map<String, Object> VALUES = Map.of(
+            "config",
+            Map.of(
+                    "name",
+                    "ORDERS",
+                    "subjects",
+                    List.of("orders.>", "old"),
+                    "replicas",
+                    3L,
+                    "sealed",
+                    false,
+                    "metadata",
+                    Map.of("team", "a"),
+                    "max_age",
+                    "1h0m0s"),
+            "state",
+            Map.of("messages", 12L, "ratio", 0.5, "first_ts", Instant.parse("2026-01-01T00:00:00Z")),
+            "info",
+            Map.of(),
+            "Info",
+            new StructValue(
+                    "*main.State", Map.of("Msgs", 12L, "Age", Duration.ofHours(1), "Ratio", 0.5, "Last", Nil.NIL)));
+
+    private static String evaluate(String expression) {
+        try {
+            return String.valueOf(
+                    FilterExpression.parse(expression, VALUES.keySet()).test(VALUES, NOW));
+        } catch (ExpressionException e) {
+            return String.valueOf(e.getMessage()).replace("\n", "\\n");
+        }
+    }
+
+    @Test
+    void matchesTheGoExprLibrary() throws IOException {
+        List<String> expected = new ArrayList<>();
+        List<String> actual = new ArrayList<>();
+        try (InputStream in = FilterExpressionTest.class.getResourceAsStream("/natscli/expr/expressions.tsv")) {
+            for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList()) {
+                expected.add(line);
+                actual.add(line.split("\t", 2)[0] + "\t" + evaluate(line.split("\t", 2)[0]));
+            }
+        }
+        assertThat(actual).hasSizeGreaterThan(100).containsExactlyElementsOf(expected);
+    }
+}

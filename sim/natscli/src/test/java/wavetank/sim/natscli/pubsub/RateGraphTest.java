@@ -1,0 +1,23 @@
+package wavetank.sim.natscli.pubsub;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import wavetank.sim.natscli.format.ReportResources;
+
+/** The charts of {@code subscribe --graph}, as natscli v0.4.0 drew them on a terminal of 50 columns and 24 rows. */
+final class RateGraphTest {
+    @Test
+    void matchesCapturedCharts() {
+        RateGraph graph = new RateGraph(List.of("a.*", "b"), 50, 24);
+        StringBuilder drawn = new StringBuilder(graph.advanceAndRender());
+        for (int messages : new int[] {7, 20, 1_300}) {
+            for (int i = 0; i < messages; i++) {
+                graph.count("a.*");
+            }
+            drawn.append("----\n").append(graph.advanceAndRender());
+        }
+        assertThat(drawn).hasToString(ReportResources.read("rate-graph.txt"));
+    }
+}

@@ -1,0 +1,85 @@
+package wavetank.sim.backup;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import wavetank.core.backup.BackupFormat;
+import wavetank.core.backup.StreamBackup;
+import wavetank.core.consumer.ConsumerStateFile;
+import wavetank.core.kernel.WallClock;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.sim.json.BackupJson;
+
+/** The format of nats-server 2.14 (NATS {@code fileStore.streamSnapshot}, {@code Account.RestoreStream}). */
+public final class BackupArchive implements BackupFormat {
+    @Override
+    public Iterator<byte[]> write(StreamBackup backup, WallClock clock, long now) {
+        List<Supplier<byte[]>> parts = new Writer(backup, clock, clock.at(now)).parts();
+        return Stream.concat(Stream.of(S2Writer.begin()), parts.stream().flatMap(part -> S2Writer.frames(part.get())))
+                .iterator();
+    }
+
+    @Override
+    public Reader reader(WallClock clock) {
+        return new ArchiveReader(clock);
+    }
+
+    /** Bytes in an archive before they were compressed, as far as it can be read. */
+    public static long uncompressedSize(byte[] archive) {
+        S2Reader reader = new S2Reader();
+        reader.feed(archive);
+        return reader.size();
+    }
+
+    private record Writer(StreamBackup backup, WallClock clock, Instant now) {
+        List<Supplier<byte[]>> parts() {
+            String stream = backup.config().name();
+            List<Supplier<byte[]>> parts = new ArrayList<>();
+            byte[] meta = BackupJson.write(new BackupJson.StreamMeta(backup.created(), backup.config()));
+            addMeta(parts, "", stream, meta);
+            addMessages(parts);
+            backup.consumers().forEach(consumer -> addConsumer(parts, consumer));
+            parts.add(StoreDirectory::tarTrailer);
+            return parts;
+        }
+
+        private void add(List<Supplier<byte[]>> parts, String name, Supplier<byte[]> content) {
+            parts.add(() -> StoreDirectory.tarEntry(name, content.get(), now));
+        }
+
+        private void addMeta(List<Supplier<byte[]>> parts, String directory, String hashKey, byte[] meta) {
+            String sum = HexFormat.of().formatHex(new HighwayHash(hashKey).checksum(meta));
+            add(parts, directory + StoreDirectory.META, () -> meta);
+            add(parts, directory + StoreDirectory.SUM, () -> sum.getBytes(US_ASCII));
+        }
+
+        private void addMessages(List<Supplier<byte[]>> parts) {
+            MessageBlockCodec store = new MessageBlockCodec(backup.config().name(), clock);
+            List<List<StoredMessage>> files = MessageBlockCodec.splitIntoFiles(backup.messages());
+            for (int i = 0; i < files.size(); i++) {
+                int number = i + 1;
+                List<StoredMessage> messages = files.get(i);
+                long end = number == files.size() ? backup.lastSeq() : 0;
+                add(
+                        parts,
+                        StoreDirectory.MESSAGES + number + StoreDirectory.BLOCK,
+                        () -> store.writeFile(number, messages, end, backup.lastTimeMicros()));
+            }
+        }
+
+        private void addConsumer(List<Supplier<byte[]>> parts, StreamBackup.Consumer consumer) {
+            String directory = StoreDirectory.CONSUMERS + consumer.name() + "/";
+            byte[] meta = BackupJson.write(
+                    new BackupJson.ConsumerMeta(consumer.created(), consumer.name(), consumer.config()));
+            addMeta(parts, directory, backup.config().name() + "/" + consumer.name(), meta);
+            long epoch = clock.instant(0).getEpochSecond();
+            add(parts, directory + StoreDirectory.STATE, () -> ConsumerStateFile.encode(consumer.state(), epoch));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package wavetank.sim.backup;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.sim.wire.HeaderBlock;
+
+/**
+ * A file with messages, {@code msgs/N.blk} (NATS {@code writeMsgRecord}). Each record has its length (4 bytes, the highest bit: whether there are headers), sequence (8; the two highest
+ * bits: see {@link Kind}), time (8, ns since 1970), length of the subject (2), subject, length of the headers (4, if there are any), headers, body and checksum (8). All
+ * numbers begin with the lowest byte.
+ */
+final class BlockFile {
+    /** What a record stands for. */
+    enum Kind {
+        MESSAGE(0),
+        /** The message was deleted and overwritten, or there was never any. */
+        ERASED(1L << 63),
+        /** The message of that sequence, which stands somewhere before, is deleted. */
+        TOMBSTONE(1L << 62);
+
+        private final long bit;
+
+        Kind(long bit) {
+            this.bit = bit;
+        }
+
+        private static Kind of(long sequence) {
+            if ((sequence & TOMBSTONE.bit) != 0) {
+                return TOMBSTONE;
+            }
+            return (sequence & ERASED.bit) != 0 || sequence == 0 ? ERASED : MESSAGE;
+        }
+    }
+
+    record Entry(Kind kind, long seq, long timeNanos, String subject, Headers headers, Payload body) {
+        static Entry erased(long seq, long timeNanos) {
+            return new Entry(Kind.ERASED, seq, timeNanos, "", Headers.NONE, Payload.EMPTY);
+        }
+    }
+
+    private static final int HEADER = 22;
+    private static final int HEADERS_LENGTH = 4;
+    private static final int WITH_HEADERS = 1 << 31;
+
+    /** Of the first bytes, those of sequence and time are part of the checksum. */
+    private static final int CHECKED_FROM = 4;
+
+    private static final int CHECKED_TO = 20;
+
+    private final HighwayHash hash;
+
+    /** File number {@code index} of a stream of that name. */
+    BlockFile(String stream, int index) {
+        this.hash = new HighwayHash(stream + "-" + index);
+    }
+
+    byte[] write(List<Entry> entries) {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        entries.forEach(entry -> write(entry, file));
+        return file.toByteArray();
+    }
+
+    private void write(Entry entry, ByteArrayOutputStream file) {
+        byte[] subject = entry.subject().getBytes(StandardCharsets.UTF_8);
+        byte[] headers = HeaderBlock.write(entry.headers());
+        byte[] body = entry.body().toBytes();
+        boolean hasHeaders = headers.length > 0;
+        int length = HEADER
+                + subject.length
+                + (hasHeaders ? HEADERS_LENGTH + headers.length : 0)
+                + body.length
+                + HighwayHash.BYTES;
+        ByteBuffer record = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
+        record.putInt(hasHeaders ? length | WITH_HEADERS : length)
+                .putLong(entry.seq() | entry.kind().bit)
+                .putLong(entry.timeNanos())
+                .putShort((short) subject.length)
+                .put(subject);
+        if (hasHeaders) {
+            record.putInt(headers.length).put(headers);
+        }
+        byte[] start = Arrays.copyOfRange(record.array(), CHECKED_FROM, CHECKED_TO);
+        record.put(body).put(hash.checksum(start, subject, headers, body));
+        file.writeBytes(record.array());
+    }
+
+    /** The records of a file up to the first that is damaged: a server loses what follows. */
+    List<Entry> read(byte[] file) {
+        List<Entry> entries = new ArrayList<>();
+        ByteBuffer in = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
+        while (in.remaining() >= HEADER) {
+            int start = in.position();
+            int length = in.getInt(start) & ~WITH_HEADERS;
+            if (length < HEADER + HighwayHash.BYTES || length > in.remaining()) {
+                break;
+            }
+            byte[] record = new byte[length];
+            in.get(record);
+            if (!isValid(record)) {
+                break;
+            }
+            entries.add(parseEntry(record));
+        }
+        return entries;
+    }
+
+    private boolean isValid(byte[] record) {
+        int subject = HEADER + subjectLength(record);
+        int rest = subject + (hasHeaders(record) ? HEADERS_LENGTH : 0);
+        int end = record.length - HighwayHash.BYTES;
+        if (rest > end || rest + headersLength(record) > end) {
+            return false;
+        }
+        byte[] expected = hash.checksum(
+                Arrays.copyOfRange(record, CHECKED_FROM, CHECKED_TO),
+                Arrays.copyOfRange(record, HEADER, subject),
+                Arrays.copyOfRange(record, rest, end));
+        return Arrays.equals(expected, 0, HighwayHash.BYTES, record, end, record.length);
+    }
+
+    private static Entry parseEntry(byte[] record) {
+        ByteBuffer in = ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN);
+        long sequence = in.getLong(CHECKED_FROM);
+        int subject = HEADER + subjectLength(record);
+        int headers = subject + (hasHeaders(record) ? HEADERS_LENGTH : 0);
+        int body = headers + headersLength(record);
+        return new Entry(
+                Kind.of(sequence),
+                sequence & ~(Kind.ERASED.bit | Kind.TOMBSTONE.bit),
+                in.getLong(CHECKED_FROM + Long.BYTES),
+                new String(record, HEADER, subject - HEADER, StandardCharsets.UTF_8),
+                HeaderBlock.parse(Arrays.copyOfRange(record, headers, body)),
+                Payload.of(Arrays.copyOfRange(record, body, record.length - HighwayHash.BYTES)));
+    }
+
+    private static int subjectLength(byte[] record) {
+        return ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN).getShort(CHECKED_TO) & 0xffff;
+    }
+
+    private static boolean hasHeaders(byte[] record) {
+        return record[3] < 0;
+    }
+
+    private static int headersLength(byte[] record) {
+        ByteBuffer in = ByteBuffer.wrap(record).order(ByteOrder.LITTLE_ENDIAN);
+        return hasHeaders(record) ? Math.max(0, in.getInt(HEADER + subjectLength(record))) : 0;
+    }
+}

@@ -1,0 +1,120 @@
+package wavetank.sim.backup;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.WallClock;
+import wavetank.core.stream.store.StoredMessage;
+import wavetank.core.stream.store.StreamStore;
+
+/** Puts messages into files as a store has them, and finds them there again (NATS {@code recoverMsgs}, {@code recoverFullState}). */
+final class MessageBlockCodec {
+    /** What there is in the files of a stream. */
+    record Recovered(long lastSeq, long lastTimeNanos, List<StoredMessage> messages) {}
+
+    /** Bytes of a file, about. */
+    private static final int FILE_SIZE = 4 << 20;
+
+    private static final long SECOND_NANOS = 1_000_000_000L;
+
+    private final String stream;
+    private final WallClock clock;
+
+    MessageBlockCodec(String stream, WallClock clock) {
+        this.stream = stream;
+        this.clock = clock;
+    }
+
+    // ---- writing
+
+    /** The messages of each file. */
+    static List<List<StoredMessage>> splitIntoFiles(List<StoredMessage> messages) {
+        List<List<StoredMessage>> files = new ArrayList<>();
+        int from = 0;
+        long size = 0;
+        for (int i = 0; i < messages.size(); i++) {
+            size += messages.get(i).payload().size();
+            if (size >= FILE_SIZE) {
+                files.add(messages.subList(from, i + 1));
+                from = i + 1;
+                size = 0;
+            }
+        }
+        files.add(messages.subList(from, messages.size()));
+        return files;
+    }
+
+    /** File number {@code index}. {@code lastSeq}: where the stream ends that the file is the last of, else 0. */
+    byte[] writeFile(int index, List<StoredMessage> messages, long lastSeq, long lastTimeMicros) {
+        List<BlockFile.Entry> entries = new ArrayList<>();
+        messages.forEach(message -> entries.add(toEntry(message)));
+        long end = messages.isEmpty() ? 0 : messages.get(messages.size() - 1).seq();
+        if (lastSeq > end) {
+            entries.add(BlockFile.Entry.erased(lastSeq, toUnixNanos(lastTimeMicros)));
+        }
+        return new BlockFile(stream, index).write(entries);
+    }
+
+    private BlockFile.Entry toEntry(StoredMessage message) {
+        return new BlockFile.Entry(
+                BlockFile.Kind.MESSAGE,
+                message.seq(),
+                toUnixNanos(message.timeMicros()),
+                message.subject(),
+                message.headers(),
+                message.payload());
+    }
+
+    private long toUnixNanos(long micros) {
+        if (micros == StreamStore.NO_TIME) {
+            return 0;
+        }
+        Instant time = clock.instant(micros);
+        return time.getEpochSecond() * SECOND_NANOS + time.getNano();
+    }
+
+    // ---- reading
+
+    /** {@code index}: what the store knows of the files, or null. */
+    Recovered read(SortedMap<Integer, byte[]> files, @Nullable BlockIndex index) {
+        NavigableMap<Long, StoredMessage> messages = new TreeMap<>();
+        List<Long> deleted = new ArrayList<>();
+        long[] last = {0, 0};
+        files.forEach((number, file) -> {
+            BlockIndex.Block indexed = index == null ? null : index.blocks().get(number);
+            for (BlockFile.Entry entry : new BlockFile(stream, number).read(file)) {
+                if (entry.seq() > last[0]) {
+                    last[0] = entry.seq();
+                    last[1] = entry.timeNanos();
+                }
+                if (entry.kind() == BlockFile.Kind.TOMBSTONE) {
+                    deleted.add(entry.seq());
+                } else if (entry.kind() == BlockFile.Kind.MESSAGE
+                        && (indexed == null || indexed.contains(entry.seq()))) {
+                    messages.put(entry.seq(), toMessage(entry));
+                }
+            }
+        });
+        deleted.forEach(messages::remove);
+        List<StoredMessage> remaining = List.copyOf(messages.values());
+        return index == null
+                ? new Recovered(last[0], last[1], remaining)
+                : new Recovered(index.lastSeq(), index.lastTimeNanos(), remaining);
+    }
+
+    private StoredMessage toMessage(BlockFile.Entry entry) {
+        return new StoredMessage(
+                entry.seq(), entry.subject(), entry.headers(), entry.body(), toVirtualMicros(entry.timeNanos()));
+    }
+
+    /** When that was, µs since the epoch of the run. */
+    long toVirtualMicros(long nanos) {
+        Instant time = Instant.EPOCH.plusNanos(nanos).truncatedTo(ChronoUnit.MICROS);
+        return nanos == 0 ? StreamStore.NO_TIME : clock.micros(time);
+    }
+}

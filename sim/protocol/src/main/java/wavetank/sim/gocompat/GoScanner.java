@@ -1,0 +1,231 @@
+package wavetank.sim.gocompat;
+
+/**
+ * Finds where a JSON value ends, or what is wrong with it in the words of Go's scanner ({@code encoding/json}, {@code scanner}).
+ * One scanner goes through a body that may hold several values one after the other.
+ */
+public final class GoScanner {
+    /** Deeper nesting is refused; Go allows 10,000, the parser behind this one does not. */
+    static final int MAX_DEPTH = 400;
+
+    private final byte[] bytes;
+    private int position;
+    private String error = "";
+
+    public GoScanner(byte[] bytes) {
+        this.bytes = bytes;
+    }
+
+    /** Bytes behind which the last value ended or the mistake lies. */
+    public int offset() {
+        return position;
+    }
+
+    /** What is wrong at {@link #offset()}; empty when the body ended too early. */
+    String error() {
+        return error;
+    }
+
+    /** Passes over blanks; true when nothing follows them. */
+    public boolean atEnd() {
+        while (position < bytes.length && isWhitespace(bytes[position])) {
+            position++;
+        }
+        return position == bytes.length;
+    }
+
+    /** Passes over one value; false when it is malformed. */
+    public boolean skipValue() {
+        return scanValue(0);
+    }
+
+    private static boolean isWhitespace(int c) {
+        return c == ' ' || c == '\t' || c == '\r' || c == '\n';
+    }
+
+    private static boolean isDigit(int c) {
+        return c >= '0' && c <= '9';
+    }
+
+    private boolean fail(String context) {
+        if (position < bytes.length) {
+            error = "invalid character " + GoText.quoteByte(bytes[position] & 0xff) + " " + context;
+            position++;
+        }
+        return false;
+    }
+
+    /** The next byte without taking it, 0 at the end: no byte that JSON allows outside of texts. */
+    private int peek() {
+        return position < bytes.length ? bytes[position] : 0;
+    }
+
+    private boolean scanValue(int depth) {
+        atEnd();
+        int c = peek();
+        if (c == '{' || c == '[') {
+            if (depth == MAX_DEPTH) {
+                return fail("exceeded max depth");
+            }
+            position++;
+            return c == '{' ? scanObject(depth + 1) : scanArray(depth + 1);
+        }
+        if (c == '"') {
+            position++;
+            return scanString();
+        }
+        if (c == '-' || isDigit(c)) {
+            return scanNumber();
+        }
+        return scanLiteral(c);
+    }
+
+    private boolean scanLiteral(int first) {
+        return switch (first) {
+            case 't' -> scanKeyword("true");
+            case 'f' -> scanKeyword("false");
+            case 'n' -> scanKeyword("null");
+            default -> fail("looking for beginning of value");
+        };
+    }
+
+    private boolean scanKeyword(String keyword) {
+        position++;
+        for (int i = 1; i < keyword.length(); i++, position++) {
+            if (peek() != keyword.charAt(i)) {
+                return fail("in literal " + keyword + " (expecting '" + keyword.charAt(i) + "')");
+            }
+        }
+        return true;
+    }
+
+    private boolean scanObject(int depth) {
+        atEnd();
+        if (peek() == '}') {
+            position++;
+            return true;
+        }
+        while (true) {
+            atEnd();
+            if (peek() != '"') {
+                return fail("looking for beginning of object key string");
+            }
+            position++;
+            if (!scanString() || !scanColon() || !scanValue(depth)) {
+                return false;
+            }
+            atEnd();
+            int c = peek();
+            if (c != ',' && c != '}') {
+                return fail("after object key:value pair");
+            }
+            position++;
+            if (c == '}') {
+                return true;
+            }
+        }
+    }
+
+    private boolean scanColon() {
+        atEnd();
+        if (peek() != ':') {
+            return fail("after object key");
+        }
+        position++;
+        return true;
+    }
+
+    private boolean scanArray(int depth) {
+        atEnd();
+        if (peek() == ']') {
+            position++;
+            return true;
+        }
+        while (true) {
+            if (!scanValue(depth)) {
+                return false;
+            }
+            atEnd();
+            int c = peek();
+            if (c != ',' && c != ']') {
+                return fail("after array element");
+            }
+            position++;
+            if (c == ']') {
+                return true;
+            }
+        }
+    }
+
+    private boolean scanString() {
+        while (position < bytes.length) {
+            int c = bytes[position];
+            if (c >= 0 && c < ' ') {
+                return fail("in string literal");
+            }
+            position++;
+            if (c == '"') {
+                return true;
+            }
+            if (c == '\\' && !scanEscape()) {
+                return false;
+            }
+        }
+        return false;
+    }
+
+    private boolean scanEscape() {
+        int c = peek();
+        if (c == 0 || "\"\\/bfnrtu".indexOf(c) < 0) {
+            return fail("in string escape code");
+        }
+        position++;
+        for (int i = 0; c == 'u' && i < 4; i++, position++) {
+            if (peek() <= 0 || Character.digit(peek(), 16) < 0) {
+                return fail("in \\u hexadecimal character escape");
+            }
+        }
+        return true;
+    }
+
+    private boolean scanNumber() {
+        if (peek() == '-') {
+            position++;
+        }
+        if (!isDigit(peek())) {
+            return fail("in numeric literal");
+        }
+        if (peek() == '0') {
+            position++;
+        } else {
+            scanDigits();
+        }
+        return scanFraction() && scanExponent();
+    }
+
+    private boolean scanFraction() {
+        if (peek() != '.') {
+            return true;
+        }
+        position++;
+        return isDigit(peek()) ? scanDigits() : fail("after decimal point in numeric literal");
+    }
+
+    private boolean scanExponent() {
+        if (peek() != 'e' && peek() != 'E') {
+            return true;
+        }
+        position++;
+        if (peek() == '+' || peek() == '-') {
+            position++;
+        }
+        return isDigit(peek()) ? scanDigits() : fail("in exponent of numeric literal");
+    }
+
+    private boolean scanDigits() {
+        while (isDigit(peek())) {
+            position++;
+        }
+        return true;
+    }
+}

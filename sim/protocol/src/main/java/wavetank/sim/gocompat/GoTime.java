@@ -1,0 +1,141 @@
+package wavetank.sim.gocompat;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Times as Go writes them: RFC 3339, in UTC, with as many of nine digits as are needed (Go {@code RFC3339Nano}). */
+public final class GoTime {
+    private static final String ZONE = "Z07:00";
+    private static final String LAYOUT = "2006-01-02T15:04:05" + ZONE;
+
+    /** The parts of {@link #LAYOUT} in order: two or four digits, or the sign itself. */
+    private static final List<String> LAYOUT_PARTS =
+            List.of("2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05", ZONE);
+
+    /** A time up to its seconds, and where its fraction begins after the point. */
+    private static final String SECONDS_TEMPLATE = "0000-00-00T00:00:00";
+
+    private static final int FRACTION_START = SECONDS_TEMPLATE.length() + 1;
+
+    private GoTime() {}
+
+    /** Reads any RFC 3339 time; a {@link JsonException} says in Go's words why a text is none. */
+    public static Instant parse(String text) {
+        Instant time = tryParse(text);
+        if (time == null) {
+            throw new JsonException(parseError(text));
+        }
+        return time;
+    }
+
+    /** Null when the text is no time. */
+    static @Nullable Instant tryParse(String text) {
+        try {
+            if (isUtc(text)) {
+                return parseUtc(text);
+            }
+            return text.indexOf('T') == 10 ? OffsetDateTime.parse(text).toInstant() : null;
+        } catch (DateTimeException e) {
+            return null;
+        }
+    }
+
+    /** Whether it has the shape of the times that servers write: whole answers are full of them. */
+    private static boolean isUtc(String text) {
+        int end = text.length() - 1;
+        if (end != SECONDS_TEMPLATE.length()
+                && (end < FRACTION_START || end > FRACTION_START + 9 || text.charAt(FRACTION_START - 1) != '.')) {
+            return false;
+        }
+        for (int i = 0; i < end; i++) {
+            char expected = i < SECONDS_TEMPLATE.length() ? SECONDS_TEMPLATE.charAt(i) : '0';
+            char c = text.charAt(i);
+            if (expected == '0' ? (c < '0' || c > '9') && i != FRACTION_START - 1 : c != expected) {
+                return false;
+            }
+        }
+        return text.charAt(end) == 'Z';
+    }
+
+    private static Instant parseUtc(String text) {
+        LocalDateTime time = LocalDateTime.of(
+                parseDigits(text, 0, 4),
+                parseDigits(text, 5, 7),
+                parseDigits(text, 8, 10),
+                parseDigits(text, 11, 13),
+                parseDigits(text, 14, 16),
+                parseDigits(text, 17, 19));
+        int nanos = 0;
+        for (int i = FRACTION_START; i < FRACTION_START + 9; i++) {
+            nanos = nanos * 10 + (i < text.length() - 1 ? text.charAt(i) - '0' : 0);
+        }
+        return Instant.ofEpochSecond(time.toEpochSecond(ZoneOffset.UTC), nanos);
+    }
+
+    private static int parseDigits(String text, int from, int to) {
+        return Integer.parseInt(text, from, to, 10);
+    }
+
+    /** What Go says of a text that is no time: which part does not fit, or is out of its range (Go {@code time.Parse}). */
+    static String parseError(String text) {
+        String start = "parsing time " + GoText.quote(text);
+        String rest = text;
+        for (String part : LAYOUT_PARTS) {
+            if (!matchesPart(part, rest)) {
+                return start + " as \"" + LAYOUT + "\": cannot parse " + GoText.quote(rest) + " as \"" + part + "\"";
+            }
+            String unit = outOfRangeUnit(part, rest);
+            if (!unit.isEmpty()) {
+                return start + ": " + unit + " out of range";
+            }
+            rest = rest.substring(width(part, rest));
+        }
+        return start + (rest.isEmpty() ? ": day out of range" : ": extra text: " + GoText.quote(rest));
+    }
+
+    private static boolean matchesPart(String part, String rest) {
+        if (part.equals(ZONE)) {
+            return rest.startsWith("Z") || rest.matches("[+-][0-9]{2}:[0-9]{2}.*");
+        }
+        if (!Character.isDigit(part.charAt(0))) {
+            return rest.startsWith(part);
+        }
+        return rest.length() >= part.length()
+                && rest.substring(0, part.length()).chars().allMatch(c -> c >= '0' && c <= '9');
+    }
+
+    /** The unit of a part whose number is too large for it, or empty. */
+    private static String outOfRangeUnit(String part, String rest) {
+        return switch (part) {
+            case "01" -> leadingTwoDigits(rest) < 1 || leadingTwoDigits(rest) > 12 ? "month" : "";
+            case "15" -> leadingTwoDigits(rest) > 23 ? "hour" : "";
+            case "04" -> leadingTwoDigits(rest) > 59 ? "minute" : "";
+            case "05" -> leadingTwoDigits(rest) > 59 ? "second" : "";
+            default -> "";
+        };
+    }
+
+    private static int leadingTwoDigits(String rest) {
+        return Integer.parseInt(rest.substring(0, 2));
+    }
+
+    /** How much of the text a part takes; a fraction belongs to the seconds. */
+    private static int width(String part, String rest) {
+        if (part.equals(ZONE)) {
+            return rest.startsWith("Z") ? 1 : "+00:00".length();
+        }
+        int width = part.length();
+        if (part.equals("05") && rest.startsWith(".", width)) {
+            width++;
+            while (width < rest.length() && Character.isDigit(rest.charAt(width))) {
+                width++;
+            }
+        }
+        return width;
+    }
+}

@@ -1,0 +1,252 @@
+package wavetank.sim.gocompat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonRecyclerPools;
+import wavetank.core.api.common.ApiTime;
+
+/**
+ * A JSON object as it was read. Members that are missing, {@code null} or of another kind than asked for read as Go's zero
+ * value, so an old or a foreign answer still gives a record.
+ *
+ * <p>A member is a {@link String}, a {@link JsonNumber}, a {@link Boolean}, a {@link List}, a {@code JsonObject} or
+ * {@link JsonNull}.
+ */
+public final class JsonObject {
+    /** The one value of {@code null}. */
+    public enum JsonNull {
+        NULL
+    }
+
+    /** A number as it was written. */
+    public record JsonNumber(String literal) {
+        /** The whole number, a large unsigned one wrapped into the negative; parts of a whole are cut off. */
+        long toLong() {
+            try {
+                return Long.parseLong(literal);
+            } catch (NumberFormatException e) {
+                return parseUnsignedOrTruncate();
+            }
+        }
+
+        private long parseUnsignedOrTruncate() {
+            try {
+                return Long.parseUnsignedLong(literal);
+            } catch (NumberFormatException e) {
+                return (long) toDouble();
+            }
+        }
+
+        public double toDouble() {
+            return Double.parseDouble(literal);
+        }
+    }
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .recyclerPool(JsonRecyclerPools.threadLocalPool())
+            .build();
+
+    private static final JsonFactory STRICT = JsonFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    private final Map<String, Object> fields;
+
+    public JsonObject(Map<String, Object> fields) {
+        this.fields = fields;
+    }
+
+    /** Reads one object; of two members of one name the later wins. */
+    public static JsonObject parse(byte[] bytes) {
+        if (parseValue(bytes, 0, bytes.length) instanceof JsonObject object) {
+            return object;
+        }
+        throw new JsonException("not a JSON object");
+    }
+
+    /** Reads one value of any kind. */
+    static Object parseValue(byte[] bytes, int from, int to) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), bytes, from, to - from)) {
+            parser.nextToken();
+            Object value = readValue(parser);
+            if (parser.nextToken() != null) {
+                throw new JsonException("more than one JSON value");
+            }
+            return value;
+        } catch (JacksonException e) {
+            throw new JsonException(JsonException.reason(e));
+        }
+    }
+
+    /** Reads values that stand one after the other, none of which may have two members of one name. Errors say where they are. */
+    public static List<Object> parseAll(byte[] bytes) {
+        List<Object> values = new ArrayList<>();
+        try (JsonParser parser = STRICT.createParser(ObjectReadContext.empty(), bytes)) {
+            while (parser.nextToken() != null) {
+                values.add(readValue(parser));
+            }
+            return values;
+        } catch (JacksonException e) {
+            TokenStreamLocation location = e.getLocation();
+            String where = location == null
+                    ? ""
+                    : "line " + location.getLineNr() + ", column " + location.getColumnNr() + ": ";
+            throw new JsonException(where + JsonException.reason(e));
+        }
+    }
+
+    private static Object readValue(JsonParser parser) {
+        JsonToken token = parser.currentToken();
+        if (token == null) {
+            throw new JsonException("unexpected end of JSON input");
+        }
+        return switch (token) {
+            case START_OBJECT -> object(parser);
+            case START_ARRAY -> readArray(parser);
+            case VALUE_STRING -> parser.getString();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new JsonNumber(parser.getString());
+            case VALUE_TRUE -> true;
+            case VALUE_FALSE -> false;
+            case VALUE_NULL -> JsonNull.NULL;
+            default -> throw new AssertionError(token);
+        };
+    }
+
+    private static JsonObject object(JsonParser parser) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+            parser.nextToken();
+            fields.put(name, readValue(parser));
+        }
+        return new JsonObject(fields);
+    }
+
+    private static List<Object> readArray(JsonParser parser) {
+        List<Object> elements = new ArrayList<>();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            elements.add(readValue(parser));
+        }
+        return elements;
+    }
+
+    /** Members in the order in which they were written. */
+    public Map<String, Object> fields() {
+        return Collections.unmodifiableMap(fields);
+    }
+
+    public boolean has(String name) {
+        return fields.containsKey(name);
+    }
+
+    public String string(String name) {
+        return fields.get(name) instanceof String string ? string : "";
+    }
+
+    public long number(String name) {
+        return fields.get(name) instanceof JsonNumber number ? number.toLong() : 0;
+    }
+
+    public int integer(String name) {
+        return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, number(name)));
+    }
+
+    public double decimal(String name) {
+        return fields.get(name) instanceof JsonNumber number ? number.toDouble() : 0;
+    }
+
+    public boolean bool(String name) {
+        return Boolean.TRUE.equals(fields.get(name));
+    }
+
+    /** {@link ApiTime#ZERO} when missing. */
+    public Instant time(String name) {
+        Instant time = timeOrNull(name);
+        return time == null ? ApiTime.ZERO : time;
+    }
+
+    public @Nullable Instant timeOrNull(String name) {
+        return fields.get(name) instanceof String string ? GoTime.parse(string) : null;
+    }
+
+    public @Nullable JsonObject object(String name) {
+        return fields.get(name) instanceof JsonObject object ? object : null;
+    }
+
+    /** An object without members when missing. */
+    public JsonObject objectOrEmpty(String name) {
+        JsonObject object = object(name);
+        return object == null ? new JsonObject(Map.of()) : object;
+    }
+
+    public List<JsonObject> objects(String name) {
+        return elements(name, JsonObject.class);
+    }
+
+    public List<String> strings(String name) {
+        return elements(name, String.class);
+    }
+
+    public List<Long> numbers(String name) {
+        List<Long> numbers = new ArrayList<>();
+        for (JsonNumber number : elements(name, JsonNumber.class)) {
+            numbers.add(number.toLong());
+        }
+        return numbers;
+    }
+
+    private <T> List<T> elements(String name, Class<T> elementType) {
+        List<T> elements = new ArrayList<>();
+        if (fields.get(name) instanceof List<?> list) {
+            for (Object element : list) {
+                if (elementType.isInstance(element)) {
+                    elements.add(elementType.cast(element));
+                }
+            }
+        }
+        return elements;
+    }
+
+    public SortedMap<String, String> stringMap(String name) {
+        SortedMap<String, String> strings = new TreeMap<>();
+        objectOrEmpty(name).fields.forEach((key, value) -> {
+            if (value instanceof String string) {
+                strings.put(key, string);
+            }
+        });
+        return strings;
+    }
+
+    public SortedMap<String, Long> numberMap(String name) {
+        SortedMap<String, Long> numbers = new TreeMap<>();
+        objectOrEmpty(name).fields.forEach((key, value) -> {
+            if (value instanceof JsonNumber number) {
+                numbers.put(key, number.toLong());
+            }
+        });
+        return numbers;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof JsonObject object && fields.equals(object.fields);
+    }
+
+    @Override
+    public int hashCode() {
+        return fields.hashCode();
+    }
+}

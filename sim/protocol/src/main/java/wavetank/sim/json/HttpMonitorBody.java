@@ -1,0 +1,69 @@
+package wavetank.sim.json;
+
+import java.util.Arrays;
+import java.util.Optional;
+import wavetank.sim.gocompat.GoScanner;
+import wavetank.sim.gocompat.GoText;
+import wavetank.sim.gocompat.JsonObject;
+
+/** What a server's monitoring port says, made of what its system service answers (NATS {@code monitor.go}). */
+public final class HttpMonitorBody {
+    private static final String JSON_NULL = "null";
+
+    private HttpMonitorBody() {}
+
+    /** The data of an answer of a system service, indented by two blanks as over HTTP; nothing when it is a refusal. */
+    public static Optional<String> data(byte[] response) {
+        return rawField(response, "data").map(GoText::indent).filter(data -> !data.equals(JSON_NULL));
+    }
+
+    /** The health of a server, compact, its code left out; nothing when it is a refusal. */
+    public static Optional<String> health(byte[] response) {
+        return rawField(response, "data")
+                .map(WireJson::utf8)
+                .map(text -> text.replaceFirst(",\"status_code\":\\d+", ""));
+    }
+
+    /** The HTTP status of a health: 200, or what the answer says besides. */
+    public static int healthStatus(byte[] response) {
+        JsonObject health = JsonObject.parse(response).objectOrEmpty("data");
+        int code = health.integer("status_code");
+        return health.string("status").equals("ok") ? 200 : code == 0 ? 503 : code;
+    }
+
+    /** Why a service refuses. */
+    public static String errorDescription(byte[] response) {
+        return JsonObject.parse(response).objectOrEmpty("error").string("description");
+    }
+
+    /** The bytes of an object's member. */
+    private static Optional<byte[]> rawField(byte[] object, String name) {
+        GoScanner scanner = new GoScanner(object);
+        if (scanner.atEnd() || !JsonObject.parse(object).has(name)) {
+            return Optional.empty();
+        }
+        int at = 1;
+        while (at < object.length) {
+            int quote = at + 1;
+            while (object[quote] != '"') {
+                quote++;
+            }
+            String key = WireJson.utf8(Arrays.copyOfRange(object, at + 1, quote));
+            int value = quote + 2;
+            int end = value + lengthOfValue(object, value);
+            if (key.equals(name)) {
+                return Optional.of(Arrays.copyOfRange(object, value, end));
+            }
+            at = end + 1;
+        }
+        return Optional.empty();
+    }
+
+    private static int lengthOfValue(byte[] object, int from) {
+        byte[] rest = Arrays.copyOfRange(object, from, object.length);
+        GoScanner scanner = new GoScanner(rest);
+        scanner.atEnd();
+        scanner.skipValue();
+        return scanner.offset();
+    }
+}

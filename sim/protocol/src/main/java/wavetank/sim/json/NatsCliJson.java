@@ -1,0 +1,201 @@
+package wavetank.sim.json;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamInfo;
+import wavetank.core.api.stream.StreamSource;
+import wavetank.core.api.stream.StreamState;
+import wavetank.sim.gocompat.GoJsonWriter;
+import wavetank.sim.gocompat.GoText;
+
+/**
+ * The tool's own JSON: what {@code nats … -j} prints and what its create requests hold. Its member order differs from the
+ * server's. Printed texts are indented by two blanks a level and end without a line end.
+ */
+public final class NatsCliJson {
+    private NatsCliJson() {}
+
+    /** {@code nats stream info -j}. */
+    public static String streamInfo(StreamInfo info) {
+        return GoText.indent(GoJsonWriter.object(out -> writeStreamInfo(out, info)));
+    }
+
+    /** {@code nats consumer info -j}. */
+    public static String consumerInfo(ConsumerInfo info) {
+        return GoText.indent(GoJsonWriter.object(out -> writeConsumerInfo(out, info)));
+    }
+
+    /** {@code nats stream ls -j} and {@code nats consumer ls -j}: names. */
+    public static String names(List<String> names) {
+        return names.isEmpty() ? "null" : GoText.indent(GoJsonWriter.stringArray(names));
+    }
+
+    /** {@code nats stream subjects -j}: messages by subject. */
+    public static String subjects(SortedMap<String, Long> subjects) {
+        return GoText.indent(GoJsonWriter.object(out -> subjects.forEach(out::number)));
+    }
+
+    /** {@code nats stream gaps --json}: lists of numbers. */
+    public static String ranges(List<List<Long>> ranges) {
+        return GoText.indent(ranges.toString().replace(" ", "").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** {@code nats stream get -j}. */
+    public static String storedMessage(ApiResponse.StoredMessage message) {
+        return GoText.indent(GoJsonWriter.object(out -> ResponseWriter.writeMessage(out, message)));
+    }
+
+    /** {@code nats rtt --json}: of one server, measured at {@code time}. */
+    public static String roundTrip(String url, Instant time, long nanos) {
+        byte[] target = GoJsonWriter.object(out -> {
+            out.string("url", url);
+            out.objects("results", List.of(url), (nested, address) -> {
+                nested.time("time", time);
+                nested.string("address", address);
+                nested.number("rtt", nanos);
+                nested.string("url", address);
+            });
+        });
+        return GoText.indent(("[" + new String(target, StandardCharsets.UTF_8) + "]").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void writeStreamInfo(GoJsonWriter out, StreamInfo info) {
+        out.object("config", nested -> writeStreamConfig(nested, info.config()));
+        out.time("created", info.created());
+        out.object("state", nested -> writeState(nested, info.state()));
+        StreamJson.writeInfoTail(out, info);
+    }
+
+    public static void writeState(GoJsonWriter out, StreamState state) {
+        StreamJson.writeStateStart(out, state);
+        StreamJson.writeDeleted(out, state);
+        StreamJson.writeSubjectCount(out, state);
+        StreamJson.writeStateEnd(out, state);
+    }
+
+    private static void writeConsumerInfo(GoJsonWriter out, ConsumerInfo info) {
+        out.string("stream_name", info.streamName());
+        out.string("name", info.name());
+        out.object("config", nested -> writeConsumerConfig(nested, info.config()));
+        out.time("created", info.created());
+        ConsumerJson.writeInfoTail(out, info);
+    }
+
+    public static void writeStreamConfig(GoJsonWriter out, StreamConfig c) {
+        out.string("name", c.name());
+        out.stringUnlessEmpty("description", c.description());
+        out.stringsUnlessEmpty("subjects", c.subjects());
+        out.string("retention", EnumJson.toJson(c.retention()));
+        out.number("max_consumers", c.maxConsumers());
+        out.number("max_msgs_per_subject", c.maxMsgsPerSubject());
+        out.number("max_msgs", c.maxMsgs());
+        out.number("max_bytes", c.maxBytes());
+        out.number("max_age", c.maxAgeNanos());
+        out.numberUnlessZero("max_msg_size", c.maxMsgSize());
+        out.string("storage", EnumJson.toJson(c.storage()));
+        out.string("discard", EnumJson.toJson(c.discard()));
+        out.number("num_replicas", c.numReplicas());
+        out.boolUnlessFalse("no_ack", c.noAck());
+        out.numberUnlessZero("duplicate_window", c.duplicateWindowNanos());
+        out.objectUnlessNull("placement", c.placement(), StreamJson::writePlacement);
+        out.objectUnlessNull("mirror", c.mirror(), NatsCliJson::writeSource);
+        out.objectsUnlessEmpty("sources", c.sources(), NatsCliJson::writeSource);
+        // The tool's zero value of the compression is "none", and it leaves that out.
+        out.stringUnlessEmpty("compression", c.compression().equals("none") ? "" : c.compression());
+        out.objectUnlessNull("subject_transform", c.subjectTransform(), StreamJson::writeTransform);
+        out.objectUnlessNull("republish", c.republish(), StreamJson::writeRepublish);
+        out.bool("sealed", c.sealed());
+        out.bool("deny_delete", c.denyDelete());
+        out.bool("deny_purge", c.denyPurge());
+        out.bool("allow_rollup_hdrs", c.allowRollup());
+        out.bool("allow_direct", c.allowDirect());
+        out.bool("mirror_direct", c.mirrorDirect());
+        out.boolUnlessFalse("discard_new_per_subject", c.discardNewPerSubject());
+        out.numberUnlessZero("first_seq", c.firstSeq());
+        out.stringMapUnlessEmpty("metadata", c.metadata());
+        out.boolUnlessFalse("allow_msg_ttl", c.allowMsgTtl());
+        out.numberUnlessZero("subject_delete_marker_ttl", c.subjectDeleteMarkerTtlNanos());
+        out.object("consumer_limits", nested -> StreamJson.writeLimits(nested, c.consumerLimits()));
+        out.boolUnlessFalse("allow_atomic", c.allowAtomic());
+        out.boolUnlessFalse("allow_msg_counter", c.allowMsgCounter());
+        out.boolUnlessFalse("allow_msg_schedules", c.allowMsgSchedules());
+        out.stringUnlessEmpty("persist_mode", c.persistMode());
+        out.boolUnlessFalse("allow_batched", c.allowBatched());
+    }
+
+    static void writeSource(GoJsonWriter out, StreamSource source) {
+        StreamJson.writeSourceStart(out, source);
+        out.objectUnlessNull("external", source.external(), StreamJson::writeExternal);
+        out.objectsUnlessEmpty("subject_transforms", source.subjectTransforms(), StreamJson::writeTransform);
+    }
+
+    /** {@code nats subscribe --dump}: a message as the client library holds it, in one line. */
+    public static String dumpedMessage(String subject, String reply, Headers headers, Payload body) {
+        SortedMap<String, List<String>> values = new TreeMap<>();
+        headers.fields().forEach(header -> values.computeIfAbsent(header.name(), name -> new ArrayList<>())
+                .add(header.value()));
+        byte[] json = GoJsonWriter.object(out -> {
+            out.string("Subject", subject);
+            out.string("Reply", reply);
+            if (values.isEmpty()) {
+                out.nullValue("Header");
+            } else {
+                out.object("Header", nested -> values.forEach(nested::strings));
+            }
+            out.string("Data", Base64.getEncoder().encodeToString(body.toBytes()));
+            out.nullValue("Sub");
+        });
+        return new String(json, StandardCharsets.UTF_8);
+    }
+
+    static void writeConsumerConfig(GoJsonWriter out, ConsumerConfig c) {
+        out.stringUnlessEmpty("description", c.description());
+        out.string("ack_policy", EnumJson.toJson(c.ackPolicy()));
+        out.numberUnlessZero("ack_wait", c.ackWaitNanos());
+        out.string("deliver_policy", EnumJson.toJson(c.deliverPolicy()));
+        out.stringUnlessEmpty("deliver_subject", c.deliverSubject());
+        out.stringUnlessEmpty("deliver_group", c.deliverGroup());
+        out.stringUnlessEmpty("durable_name", c.durableName());
+        out.stringUnlessEmpty("name", c.name());
+        out.stringUnlessEmpty("filter_subject", c.filterSubject());
+        out.stringsUnlessEmpty("filter_subjects", c.filterSubjects());
+        out.boolUnlessFalse("flow_control", c.flowControl());
+        out.numberUnlessZero("idle_heartbeat", c.idleHeartbeatNanos());
+        out.numberUnlessZero("max_ack_pending", c.maxAckPending());
+        out.numberUnlessZero("max_deliver", c.maxDeliver());
+        out.numbersUnlessEmpty("backoff", c.backoffNanos());
+        out.numberUnlessZero("max_waiting", c.maxWaiting());
+        out.numberUnlessZero("opt_start_seq", c.optStartSeq());
+        out.timeUnlessNull("opt_start_time", c.optStartTime());
+        out.numberUnlessZero("rate_limit_bps", c.rateLimitBps());
+        out.string("replay_policy", EnumJson.toJson(c.replayPolicy()));
+        out.stringUnlessEmpty("sample_freq", c.sampleFrequency());
+        out.boolUnlessFalse("headers_only", c.headersOnly());
+        out.numberUnlessZero("max_batch", c.maxRequestBatch());
+        out.numberUnlessZero("max_expires", c.maxRequestExpiresNanos());
+        out.numberUnlessZero("max_bytes", c.maxRequestMaxBytes());
+        out.numberUnlessZero("inactive_threshold", c.inactiveThresholdNanos());
+        out.number("num_replicas", c.numReplicas());
+        out.boolUnlessFalse("mem_storage", c.memStorage());
+        out.stringMapUnlessEmpty("metadata", c.metadata());
+        // Never left out: the tool holds a time here, not a pointer to one.
+        Instant pauseUntil = c.pauseUntil();
+        out.time("pause_until", pauseUntil == null ? ApiTime.ZERO : pauseUntil);
+        out.stringsUnlessEmpty("priority_groups", c.priorityGroups());
+        out.stringUnlessEmpty("priority_policy", c.priorityPolicy());
+        out.numberUnlessZero("priority_timeout", c.priorityTimeoutNanos());
+        out.boolUnlessFalse("direct", c.direct());
+    }
+}

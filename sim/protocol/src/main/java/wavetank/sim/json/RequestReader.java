@@ -1,0 +1,296 @@
+package wavetank.sim.json;
+
+import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiRequest.Empty;
+import wavetank.core.api.ApiRequest.Malformed;
+import wavetank.core.api.ApiRequest.Unexpected;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.monitor.EventFilter;
+import wavetank.core.api.monitor.JszOptions;
+import wavetank.sim.gocompat.GoDecoder;
+import wavetank.sim.gocompat.GoScanner;
+import wavetank.sim.gocompat.GoType;
+import wavetank.sim.gocompat.JsonObject;
+
+/**
+ * Reads the bodies of requests at the server's border. Which shape a body must have says its subject. Bodies of {@code $JS.API} are read
+ * strictly, as a server does whose JetStream configuration says {@code readStrict}, which is the default (NATS
+ * {@code unmarshalRequest}); those of {@code $SYS.REQ} and of pull requests leniently.
+ */
+public final class RequestReader {
+    private static final String SYSTEM_PREFIX = "$SYS.REQ.";
+
+    private RequestReader() {}
+
+    /**
+     * The body as the call of the subject takes it.
+     *
+     * @return {@link Empty} for no body or an empty object, except for creates and updates, and for bodies that the call
+     *     does not look at;
+     *     {@link Malformed} with Go's text of the mistake; {@link Unexpected} where the call takes no body but got
+     *     one; otherwise the record of the call
+     */
+    public static ApiRequest read(String subject, Payload body) {
+        byte[] bytes = body.toBytes();
+        if (subject.startsWith(SYSTEM_PREFIX)) {
+            return readSystemRequest(subject, bytes);
+        }
+        String endpoint = withoutPrefix(subject);
+        String[] tokens = endpoint.split("\\.", -1);
+        String group = tokens[0];
+        String verb = tokens.length > 1 ? tokens[1] : "";
+        String subVerb = tokens.length > 2 ? tokens[2] : "";
+        return switch (group) {
+            case "STREAM" -> readStreamRequest(verb, subVerb, bytes);
+            case "CONSUMER" -> readConsumerRequest(verb, subVerb, bytes);
+            case "META" -> readOptional(bytes, RequestTypes.STEP_DOWN, RequestReader::readStepDown);
+            case "SERVER" -> readUnlessEmpty(bytes, RequestTypes.SERVER_REMOVE, RequestReader::readServerRemove);
+            case "DIRECT" -> readLenient(bytes, RequestTypes.MESSAGE_GET, RequestReader::readMessageGet);
+            case "ACCOUNT" -> verb.equals("STREAM") && subVerb.equals("MOVE") ? readMove(bytes) : new Empty();
+            case "INFO" -> new Empty();
+            default -> expectNoBody(bytes);
+        };
+    }
+
+    /** The call behind {@code $JS.API.} or {@code $JS.<domain>.API.}. */
+    private static String withoutPrefix(String subject) {
+        int api = subject.indexOf("API.");
+        return subject.startsWith("$JS.") && api > 0 ? subject.substring(api + "API.".length()) : subject;
+    }
+
+    private static ApiRequest readStreamRequest(String verb, String subVerb, byte[] body) {
+        return switch (verb) {
+            case "CREATE" -> readStrict(body, RequestTypes.STREAM, RequestReader::readStreamCreate);
+            case "UPDATE" -> readStrict(body, RequestTypes.STREAM, RequestReader::readStreamUpdate);
+            case "NAMES" -> readOptional(body, RequestTypes.STREAM_NAMES, RequestReader::readStreamPage);
+            case "LIST" -> readOptional(body, RequestTypes.STREAM_LIST, RequestReader::readStreamPage);
+            case "INFO" -> readOptional(body, RequestTypes.STREAM_INFO, RequestReader::readStreamDetails);
+            case "PURGE" -> readOptional(body, RequestTypes.PURGE, RequestReader::readPurge);
+            case "LEADER" -> readOptional(body, RequestTypes.STEP_DOWN, RequestReader::readStepDown);
+            case "PEER" ->
+                readUnlessEmpty(body, RequestTypes.PEER_REMOVE, in -> new ApiRequest.PeerRemove(in.string("peer")));
+            case "MSG" -> readMessageRequest(subVerb, body);
+            case "SNAPSHOT" -> readUnlessEmpty(body, RequestTypes.BACKUP, RequestReader::readBackup);
+            case "RESTORE" ->
+                readUnlessEmpty(
+                        body,
+                        RequestTypes.RESTORE,
+                        in -> new ApiRequest.StreamRestore(StreamJson.readConfig(in.objectOrEmpty("config"))));
+            default -> expectNoBody(body);
+        };
+    }
+
+    private static ApiRequest readMove(byte[] body) {
+        return readStrict(
+                body,
+                RequestTypes.MOVE,
+                in -> new ApiRequest.StreamMove(
+                        in.string("server"), in.string("cluster"), in.string("domain"), in.strings("tags")));
+    }
+
+    private static ApiRequest readMessageRequest(String verb, byte[] body) {
+        return verb.equals("DELETE")
+                ? readUnlessEmpty(body, RequestTypes.MESSAGE_DELETE, RequestReader::readMessageDelete)
+                : readUnlessEmpty(body, RequestTypes.MESSAGE_GET, RequestReader::readMessageGet);
+    }
+
+    private static ApiRequest readConsumerRequest(String verb, String subVerb, byte[] body) {
+        return switch (verb) {
+            case "CREATE" -> readStrict(body, RequestTypes.CONSUMER, RequestReader::readConsumerCreate);
+            case "DURABLE" ->
+                subVerb.equals("CREATE")
+                        ? readStrict(body, RequestTypes.CONSUMER, RequestReader::readConsumerCreate)
+                        : expectNoBody(body);
+            case "NAMES", "LIST" ->
+                readOptional(body, RequestTypes.CONSUMERS, in -> new ApiRequest.ConsumerPage(in.integer("offset")));
+            case "LEADER" -> readOptional(body, RequestTypes.STEP_DOWN, RequestReader::readStepDown);
+            case "MSG" -> readPullRequest(body);
+            case "PAUSE" -> readOptional(body, RequestTypes.PAUSE, in -> new ApiRequest.Pause(in.time("pause_until")));
+            case "RESET" -> readLenient(body, RequestTypes.RESET, in -> new ApiRequest.Reset(in.number("seq")));
+            case "UNPIN" ->
+                toRequest(
+                        GoDecoder.decodeLenient(body, RequestTypes.UNPIN),
+                        in -> new ApiRequest.Unpin(in.string("group")));
+            default -> expectNoBody(body);
+        };
+    }
+
+    /** Calls that take no body. */
+    static ApiRequest expectNoBody(byte[] body) {
+        return isEmpty(body) ? new Empty() : new Unexpected();
+    }
+
+    /** A body that says more about the call, and is not looked at unless it begins like JSON (NATS {@code isJSONObjectOrArray}). */
+    private static ApiRequest readOptional(byte[] body, GoType.Struct type, Function<JsonObject, ApiRequest> mapper) {
+        GoScanner scanner = new GoScanner(body);
+        boolean isJson = !scanner.atEnd() && (body[scanner.offset()] == '{' || body[scanner.offset()] == '[');
+        return isJson ? readUnlessEmpty(body, type, mapper) : new Empty();
+    }
+
+    /** A body that the call cannot do without. */
+    private static ApiRequest readUnlessEmpty(
+            byte[] body, GoType.Struct type, Function<JsonObject, ApiRequest> mapper) {
+        return isEmpty(body) ? new Empty() : readStrict(body, type, mapper);
+    }
+
+    private static ApiRequest readStrict(byte[] body, GoType.Struct type, Function<JsonObject, ApiRequest> mapper) {
+        return toRequest(GoDecoder.decodeStrict(body, type), mapper);
+    }
+
+    static ApiRequest readLenient(byte[] body, GoType.Struct type, Function<JsonObject, ApiRequest> mapper) {
+        return body.length == 0 ? new Empty() : toRequest(GoDecoder.decodeLenient(body, type), mapper);
+    }
+
+    private static ApiRequest toRequest(GoDecoder.Result result, Function<JsonObject, ApiRequest> mapper) {
+        String error = result.error();
+        return error == null ? mapper.apply(result.value()) : new Malformed(error);
+    }
+
+    /** No bytes, or one object without members (NATS {@code isEmptyRequest}). */
+    private static boolean isEmpty(byte[] body) {
+        if (body.length == 0) {
+            return true;
+        }
+        GoScanner scanner = new GoScanner(body);
+        if (scanner.atEnd() || body[scanner.offset()] != '{' || !scanner.skipValue() || !scanner.atEnd()) {
+            return false;
+        }
+        return JsonObject.parse(body).fields().isEmpty();
+    }
+
+    private static ApiRequest readStreamCreate(JsonObject in) {
+        return new ApiRequest.StreamCreate(StreamJson.readConfig(in), in.bool("pedantic"));
+    }
+
+    private static ApiRequest readStreamUpdate(JsonObject in) {
+        return new ApiRequest.StreamUpdate(StreamJson.readConfig(in), in.bool("pedantic"));
+    }
+
+    private static ApiRequest readStreamPage(JsonObject in) {
+        return new ApiRequest.StreamPage(in.integer("offset"), in.string("subject"));
+    }
+
+    private static ApiRequest readStreamDetails(JsonObject in) {
+        return new ApiRequest.StreamDetails(
+                in.integer("offset"), in.bool("deleted_details"), in.string("subjects_filter"));
+    }
+
+    private static ApiRequest readPurge(JsonObject in) {
+        return new ApiRequest.StreamPurge(in.number("seq"), in.string("filter"), in.number("keep"));
+    }
+
+    private static ApiRequest readBackup(JsonObject in) {
+        return new ApiRequest.StreamBackup(
+                in.string("deliver_subject"),
+                in.bool("no_consumers"),
+                in.integer("chunk_size"),
+                in.integer("window_size"));
+    }
+
+    private static ApiRequest readMessageGet(JsonObject in) {
+        return new ApiRequest.MessageGet(
+                in.number("seq"),
+                in.string("last_by_subj"),
+                in.string("next_by_subj"),
+                in.timeOrNull("start_time"),
+                in.bool("no_hdr"),
+                new ApiRequest.MultiGet(
+                        in.integer("batch"),
+                        in.integer("max_bytes"),
+                        in.strings("multi_last"),
+                        in.number("up_to_seq"),
+                        in.timeOrNull("up_to_time")));
+    }
+
+    private static ApiRequest readMessageDelete(JsonObject in) {
+        return new ApiRequest.MessageDelete(in.number("seq"), in.bool("no_erase"));
+    }
+
+    private static ApiRequest readStepDown(JsonObject in) {
+        Placement placement = StreamJson.readPlacement(in.object("placement"));
+        return new ApiRequest.StepDown(placement == null ? Placement.NONE : placement);
+    }
+
+    private static ApiRequest readServerRemove(JsonObject in) {
+        return new ApiRequest.ServerRemove(in.string("peer"), in.string("peer_id"));
+    }
+
+    private static ApiRequest readConsumerCreate(JsonObject in) {
+        return new ApiRequest.ConsumerCreate(
+                in.string("stream_name"),
+                ConsumerJson.readConfig(in.objectOrEmpty("config")),
+                in.string("action"),
+                in.bool("pedantic"));
+    }
+
+    /** Nothing, a number, or an object; anything else counts as one message (NATS {@code nextReqFromMsg}). */
+    private static ApiRequest readPullRequest(byte[] body) {
+        String text = new String(body, StandardCharsets.UTF_8).strip();
+        if (text.startsWith("{")) {
+            byte[] stripped = text.getBytes(StandardCharsets.UTF_8);
+            return toRequest(GoDecoder.decodeLenient(stripped, RequestTypes.NEXT), RequestReader::readPullOptions);
+        }
+        return new ApiRequest.Next(text.matches("[+-]?[0-9]{1,9}") ? Integer.parseInt(text) : 1, 0, false, 0, 0);
+    }
+
+    private static ApiRequest readPullOptions(JsonObject in) {
+        return new ApiRequest.Next(
+                in.integer("batch"),
+                in.number("expires"),
+                in.bool("no_wait"),
+                in.integer("max_bytes"),
+                in.number("idle_heartbeat"),
+                new ApiRequest.Priority(
+                        true,
+                        in.string("group"),
+                        in.number("min_pending"),
+                        in.number("min_ack_pending"),
+                        in.string("id"),
+                        in.integer("priority")));
+    }
+
+    /** {@code $SYS.REQ.SERVER.PING} is STATSZ; other services are named by the last token. */
+    private static ApiRequest readSystemRequest(String subject, byte[] body) {
+        String service = subject.substring(subject.lastIndexOf('.') + 1);
+        return switch (service) {
+            case "PING", "STATSZ" ->
+                body.length == 0
+                        ? new ApiRequest.Statsz(EventFilter.ALL)
+                        : readLenient(body, RequestTypes.STATSZ, in -> new ApiRequest.Statsz(readFilter(in)));
+            case "JSZ" ->
+                body.length == 0
+                        ? new ApiRequest.Jsz(JszOptions.NONE, EventFilter.ALL)
+                        : readLenient(
+                                body, RequestTypes.JSZ, in -> new ApiRequest.Jsz(readJszOptions(in), readFilter(in)));
+            default -> MonitorRequestJson.read(service, body);
+        };
+    }
+
+    static EventFilter readFilter(JsonObject in) {
+        return new EventFilter(
+                in.string("server_name"),
+                in.string("cluster"),
+                in.string("host"),
+                in.bool("exact_match"),
+                in.strings("tags"),
+                in.string("domain"));
+    }
+
+    private static JszOptions readJszOptions(JsonObject in) {
+        return new JszOptions(
+                in.string("account"),
+                in.bool("accounts"),
+                in.bool("streams"),
+                in.bool("consumer"),
+                in.bool("direct_consumer"),
+                in.bool("config"),
+                in.bool("leader_only"),
+                in.integer("offset"),
+                in.integer("limit"),
+                in.bool("raft"),
+                in.bool("stream_leader_only"));
+    }
+}

@@ -1,0 +1,272 @@
+package wavetank.sim.json;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Page;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.monitor.MonitorData;
+import wavetank.sim.gocompat.GoJsonWriter;
+import wavetank.sim.gocompat.GoText;
+
+/** Writes answers as nats-server 2.14 does: its member order, its omissions, compact. */
+public final class ResponseWriter {
+    /** What precedes each name in {@code writeType}. */
+    static final String TYPE_PREFIX = "io.nats.jetstream.api.v1.";
+
+    private static final String PAUSE = "consumer_pause_response";
+
+    private static final String RESTORE = "stream_restore_response";
+    private static final String DELIVER_SUBJECT = "deliver_subject";
+
+    private ResponseWriter() {}
+
+    /** The body of the message that carries the answer. */
+    public static Payload write(ApiResponse response) {
+        if (response instanceof ApiResponse.PubAck ack) {
+            return Payload.of(formatPubAck(ack));
+        }
+        if (response instanceof ApiResponse.AdvisoryEvent event) {
+            return AdvisoryJson.write(event.event());
+        }
+        return Payload.of(GoJsonWriter.object(out -> writeFields(out, response)));
+    }
+
+    private static void writeFields(GoJsonWriter out, ApiResponse response) {
+        if (response instanceof ApiResponse.Jsz jsz) {
+            out.object("server", nested -> MonitorJson.writeServer(nested, jsz.server()));
+            out.object("data", nested -> MonitorJson.writeJetStream(nested, jsz.data()));
+        } else if (response instanceof ApiResponse.Statsz statsz) {
+            out.object("server", nested -> MonitorJson.writeServer(nested, statsz.server()));
+            out.object("statsz", nested -> StatszJson.write(nested, statsz.stats()));
+        } else if (response instanceof ApiResponse.Monitor monitor) {
+            writeMonitor(out, monitor);
+        } else if (response instanceof ApiResponse.SystemError error) {
+            writeSystemError(out, error);
+        } else if (response instanceof ApiResponse.PubFailed failed) {
+            out.object("error", nested -> ClusterJson.writeError(nested, failed.error()));
+            out.string("stream", failed.stream());
+            out.number("seq", 0);
+        } else if (!tryWriteFlowControl(out, response)) {
+            writeTyped(out, response);
+        }
+    }
+
+    /** Writes what clients hear of their fast batches. */
+    private static boolean tryWriteFlowControl(GoJsonWriter out, ApiResponse response) {
+        if (response instanceof ApiResponse.FlowAck ack) {
+            out.string("type", "ack");
+            out.number("seq", ack.seq());
+            out.number("msgs", ack.messages());
+        } else if (response instanceof ApiResponse.FlowGap gap) {
+            out.string("type", "gap");
+            out.number("last_seq", gap.expected());
+            out.number("seq", gap.seq());
+        } else if (response instanceof ApiResponse.FlowError error) {
+            out.string("type", "err");
+            out.number("seq", error.seq());
+            out.object("error", nested -> ClusterJson.writeError(nested, error.error()));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** Data as the monitoring port serves it, compact. */
+    public static Payload write(MonitorData data) {
+        return Payload.of(GoJsonWriter.object(out -> MonitorDataJson.write(out, data)));
+    }
+
+    /** Who a server is comes without an envelope. */
+    private static void writeMonitor(GoJsonWriter out, ApiResponse.Monitor monitor) {
+        if (monitor.data() instanceof MonitorData.Identity identity) {
+            MonitorDataJson.write(out, identity);
+            return;
+        }
+        out.object("server", nested -> MonitorJson.writeServer(nested, monitor.server()));
+        if (!(monitor.data() instanceof MonitorData.NoData)) {
+            out.object("data", nested -> MonitorDataJson.write(nested, monitor.data()));
+        }
+    }
+
+    private static void writeSystemError(GoJsonWriter out, ApiResponse.SystemError error) {
+        out.object("server", nested -> MonitorJson.writeServer(nested, error.server()));
+        if (error.nullData()) {
+            out.nullValue("data");
+        }
+        out.object("error", nested -> {
+            nested.number("code", error.code());
+            nested.stringUnlessEmpty("description", error.description());
+        });
+    }
+
+    /** Answers of {@code $JS.API}: the type comes first. */
+    private static void writeTyped(GoJsonWriter out, ApiResponse response) {
+        if (response instanceof ApiResponse.Failed failed) {
+            writeFailed(out, failed);
+        } else if (response instanceof ApiResponse.Stream stream) {
+            writeType(out, stream.type());
+            Page page = stream.page();
+            if (page != null) {
+                writePage(out, page);
+            }
+            StreamJson.writeInfo(out, stream.info());
+            out.boolUnlessFalse("did_create", stream.didCreate());
+        } else if (response instanceof ApiResponse.Consumer consumer) {
+            writeType(out, consumer.type());
+            ConsumerJson.writeInfo(out, consumer.info());
+        } else if (response instanceof ApiResponse.Success success) {
+            writeType(out, success.type());
+            out.bool("success", true);
+        } else if (response instanceof ApiResponse.Initiated initiated) {
+            writeType(out, initiated.type());
+            out.bool("initiated", true);
+        } else if (response instanceof ApiResponse.Purged purged) {
+            writeType(out, "stream_purge_response");
+            out.bool("success", true);
+            out.number("purged", purged.purged());
+        } else if (response instanceof ApiResponse.Backup backup) {
+            writeType(out, "stream_snapshot_response");
+            out.object("config", nested -> StreamJson.writeConfig(nested, backup.config()));
+            out.object("state", nested -> StreamJson.writeState(nested, backup.state()));
+        } else if (response instanceof ApiResponse.Restore restore) {
+            writeType(out, RESTORE);
+            out.string(DELIVER_SUBJECT, restore.deliverSubject());
+        } else if (response instanceof ApiResponse.StoredMessage message) {
+            writeType(out, "stream_msg_get_response");
+            out.object("message", nested -> writeMessage(nested, message));
+        } else if (response instanceof ApiResponse.ConsumerPause pause) {
+            writeType(out, PAUSE);
+            writePause(out, pause);
+        } else if (response instanceof ApiResponse.ConsumerReset reset) {
+            writeType(out, "consumer_reset_response");
+            ConsumerJson.writeInfo(out, reset.info());
+            out.number("reset_seq", reset.seq());
+        } else if (response instanceof ApiResponse.Unpinned) {
+            writeType(out, "consumer_unpin_response");
+        } else if (response instanceof ApiResponse.Account account) {
+            writeType(out, "account_info_response");
+            MonitorJson.writeAccount(out, account.info());
+        } else {
+            writeList(out, response);
+        }
+    }
+
+    private static void writePause(GoJsonWriter out, ApiResponse.ConsumerPause pause) {
+        out.bool("paused", pause.remainingNanos() > 0);
+        out.time("pause_until", pause.until());
+        out.numberUnlessZero("pause_remaining", pause.remainingNanos());
+    }
+
+    private static void writeList(GoJsonWriter out, ApiResponse response) {
+        if (response instanceof ApiResponse.StreamNames names) {
+            writeType(out, "stream_names_response");
+            writePage(out, names.page());
+            if (names.page().total() == 0) {
+                out.nullValue("streams"); // A slice that nobody made, in Go; of all lists only this one stays so.
+            } else {
+                out.strings("streams", names.streams());
+            }
+        } else if (response instanceof ApiResponse.ConsumerNames names) {
+            writeType(out, "consumer_names_response");
+            writePage(out, names.page());
+            out.strings("consumers", names.consumers());
+        } else if (response instanceof ApiResponse.StreamList list) {
+            writeType(out, "stream_list_response");
+            writePage(out, list.page());
+            out.objects("streams", list.streams(), StreamJson::writeInfo);
+            writeUnavailableAssets(out, list.missing(), list.offline());
+        } else if (response instanceof ApiResponse.ConsumerList list) {
+            writeType(out, "consumer_list_response");
+            writePage(out, list.page());
+            out.objects("consumers", list.consumers(), ConsumerJson::writeInfo);
+            writeUnavailableAssets(out, list.missing(), list.offline());
+        } else {
+            throw new AssertionError(response);
+        }
+    }
+
+    private static void writeUnavailableAssets(
+            GoJsonWriter out, List<String> missing, SortedMap<String, String> offline) {
+        out.stringsUnlessEmpty("missing", missing);
+        out.stringMapUnlessEmpty("offline", offline);
+    }
+
+    /** Paging fields and lists stay beside an error, in the calls that have them (seen in captures). */
+    private static void writeFailed(GoJsonWriter out, ApiResponse.Failed failed) {
+        writeType(out, failed.type());
+        out.object("error", nested -> ClusterJson.writeError(nested, failed.error()));
+        Page reportedPage = failed.page();
+        Page page = reportedPage == null ? Page.NONE : reportedPage;
+        switch (failed.type()) {
+            case "stream_names_response" -> writePaged(out, page, nested -> nested.nullValue("streams"));
+            case "stream_list_response" -> writePaged(out, page, nested -> nested.strings("streams", List.of()));
+            case "consumer_names_response", "consumer_list_response" ->
+                writePaged(out, page, nested -> nested.strings("consumers", List.of()));
+            case "stream_info_response" -> writePage(out, page);
+            case "stream_purge_response" -> out.number("purged", 0);
+            case RESTORE -> out.string(DELIVER_SUBJECT, "");
+            case "consumer_reset_response" -> out.number("reset_seq", 0);
+            case PAUSE -> writePause(out, new ApiResponse.ConsumerPause(ApiTime.ZERO, 0));
+            default -> {
+                // Nothing beside the error.
+            }
+        }
+    }
+
+    private static void writePaged(GoJsonWriter out, Page page, Consumer<GoJsonWriter> list) {
+        writePage(out, page);
+        list.accept(out);
+    }
+
+    private static void writeType(GoJsonWriter out, String type) {
+        out.string("type", TYPE_PREFIX + type);
+    }
+
+    private static void writePage(GoJsonWriter out, Page page) {
+        out.number("total", page.total());
+        out.number("offset", page.offset());
+        out.number("limit", page.limit());
+    }
+
+    static void writeMessage(GoJsonWriter out, ApiResponse.StoredMessage message) {
+        out.string("subject", message.subject());
+        out.number("seq", message.seq());
+        if (!message.headers().isEmpty()) {
+            out.string("hdrs", base64(headerBlock(message.headers())));
+        }
+        if (message.data().size() > 0) {
+            out.string("data", base64(message.data().toBytes()));
+        }
+        out.time("time", message.time());
+    }
+
+    private static String base64(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    private static byte[] headerBlock(Headers headers) {
+        StringBuilder block = new StringBuilder("NATS/1.0\r\n");
+        headers.fields().forEach(field -> block.append(field.name())
+                .append(": ")
+                .append(field.value())
+                .append("\r\n"));
+        return block.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Put together from pieces in the server, which is why a blank stands before {@code true} (NATS {@code processJetStreamMsg}). */
+    private static String formatPubAck(ApiResponse.PubAck ack) {
+        String domain = ack.domain().isEmpty() ? "" : ",\"domain\":" + GoText.quote(ack.domain());
+        String duplicate = ack.duplicate() ? ",\"duplicate\": true" : "";
+        String batch =
+                ack.batch().isEmpty() ? "" : ",\"batch\":" + GoText.quote(ack.batch()) + ",\"count\":" + ack.count();
+        String value = ack.value().isEmpty() ? "" : ",\"val\":" + GoText.quote(ack.value());
+        return "{\"stream\":" + GoText.quote(ack.stream()) + domain + ",\"seq\":" + ack.seq() + value + duplicate
+                + batch + "}";
+    }
+}

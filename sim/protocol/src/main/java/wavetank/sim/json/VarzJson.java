@@ -1,0 +1,233 @@
+package wavetank.sim.json;
+
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.monitor.DataStats;
+import wavetank.core.api.monitor.JetStreamConfig;
+import wavetank.core.api.monitor.ServerVariables;
+import wavetank.sim.gocompat.GoDuration;
+import wavetank.sim.gocompat.GoJsonWriter;
+import wavetank.sim.gocompat.JsonObject;
+
+/** VARZ (NATS {@code Varz}). */
+final class VarzJson {
+    private VarzJson() {}
+
+    static void write(GoJsonWriter out, ServerVariables v) {
+        writeIdentity(out, v);
+        out.object("cluster", nested -> writeCluster(nested, v.cluster()));
+        out.object("gateway", nested -> writeGateway(nested, v.gateway()));
+        for (String unsupported : new String[] {"leaf", "mqtt", "websocket"}) {
+            out.object(unsupported, nested -> {});
+        }
+        out.object("jetstream", nested -> writeJetStream(nested, v));
+        out.decimal("tls_timeout", v.limits().tlsTimeout());
+        out.number("write_deadline", v.limits().writeDeadlineNanos());
+        out.time("start", v.start());
+        out.time("now", v.now());
+        out.string("uptime", GoDuration.formatUptime(v.uptimeNanos()));
+        out.number("mem", v.process().mem());
+        out.number("cores", v.process().cores());
+        out.number("gomaxprocs", v.process().maxProcs());
+        out.decimal("cpu", v.process().cpu());
+        writeCounters(out, v.counters());
+        out.object("http_req_stats", nested -> v.http().requests().forEach(nested::number));
+        out.time("config_load_time", v.configLoadTime());
+        out.string("config_digest", v.configDigest());
+        out.stringsUnlessEmpty("tags", v.tags());
+        out.object("feature_flags", MonitorJson::writeFeatureFlags);
+        out.stringUnlessEmpty("system_account", v.systemAccount());
+        out.object("slow_consumer_stats", VarzJson::writeZeroPerConnectionKind);
+        out.object("stale_connection_stats", VarzJson::writeZeroPerConnectionKind);
+        out.object("disk_io_wait_stats", nested -> {
+            nested.number("waiters", 0);
+            nested.number("waits", 0);
+            nested.number("wait_time", 0);
+            nested.number("max_wait_time", 0);
+        });
+    }
+
+    private static void writeIdentity(GoJsonWriter out, ServerVariables v) {
+        out.string("server_id", v.serverId());
+        out.string("server_name", v.serverName());
+        out.string("version", v.version());
+        out.number("proto", v.proto());
+        out.stringUnlessEmpty("git_commit", v.gitCommit());
+        out.string("go", v.go());
+        out.string("host", v.host());
+        out.number("port", v.port());
+        out.boolUnlessFalse("auth_required", v.authRequired());
+        out.stringsUnlessEmpty("connect_urls", v.connectUrls());
+        out.number("max_connections", v.limits().maxConnections());
+        out.number("ping_interval", v.limits().pingIntervalNanos());
+        out.number("ping_max", v.limits().pingMax());
+        out.string("http_host", v.http().host());
+        out.number("http_port", v.http().port());
+        out.string("http_base_path", "");
+        out.number("https_port", 0);
+        out.decimal("auth_timeout", v.limits().authTimeout());
+        out.number("max_control_line", v.limits().maxControlLine());
+        out.number("max_payload", v.limits().maxPayload());
+        out.number("max_pending", v.limits().maxPending());
+    }
+
+    private static void writeCluster(GoJsonWriter out, ServerVariables.Cluster cluster) {
+        out.stringUnlessEmpty("name", cluster.name());
+        out.stringUnlessEmpty("addr", cluster.host());
+        out.numberUnlessZero("cluster_port", cluster.port());
+        decimalUnlessZero(out, "auth_timeout", cluster.authTimeout());
+        out.stringsUnlessEmpty("urls", cluster.urls());
+        decimalUnlessZero(out, "tls_timeout", cluster.tlsTimeout());
+        out.numberUnlessZero("pool_size", cluster.poolSize());
+    }
+
+    private static void decimalUnlessZero(GoJsonWriter out, String name, double value) {
+        if (value != 0) {
+            out.decimal(name, value);
+        }
+    }
+
+    private static void writeGateway(GoJsonWriter out, ServerVariables.Gateway gateway) {
+        out.stringUnlessEmpty("name", gateway.name());
+        out.stringUnlessEmpty("host", gateway.host());
+        out.numberUnlessZero("port", gateway.port());
+        decimalUnlessZero(out, "auth_timeout", gateway.authTimeout());
+        decimalUnlessZero(out, "tls_timeout", gateway.tlsTimeout());
+        out.objectsUnlessEmpty("gateways", gateway.gateways(), (nested, remote) -> {
+            nested.string("name", remote.name());
+            decimalUnlessZero(nested, "tls_timeout", remote.tlsTimeout());
+            nested.stringsUnlessEmpty("urls", remote.urls());
+        });
+    }
+
+    private static void writeJetStream(GoJsonWriter out, ServerVariables v) {
+        out.objectUnlessNull("config", v.jetStreamConfig(), MonitorJson::writeConfig);
+        out.objectUnlessNull("stats", v.jetStreamStats(), MonitorJson::writeUsage);
+        out.objectUnlessNull("meta", v.meta(), ClusterJson::writeMeta);
+        out.objectUnlessNull("limits", v.jetStreamLimits(), MonitorJson::writeLimits);
+    }
+
+    private static void writeCounters(GoJsonWriter out, ServerVariables.Counters counters) {
+        out.number("connections", counters.connections());
+        out.number("total_connections", counters.totalConnections());
+        out.number("routes", counters.routes());
+        out.number("remotes", counters.remotes());
+        out.number("leafnodes", 0);
+        writeTraffic(out, "in", counters.in());
+        writeTraffic(out, "in_client", counters.inClients());
+        writeTraffic(out, "out", counters.out());
+        writeTraffic(out, "out_client", counters.outClients());
+        out.number("slow_consumers", counters.slowConsumers());
+        out.number("stale_connections", 0);
+        out.number("stalled_clients", 0);
+        out.number("subscriptions", counters.subscriptions());
+    }
+
+    private static void writeTraffic(GoJsonWriter out, String prefix, DataStats data) {
+        out.number(prefix + "_msgs", data.msgs());
+        out.number(prefix + "_bytes", data.bytes());
+    }
+
+    private static void writeZeroPerConnectionKind(GoJsonWriter out) {
+        for (String kind : new String[] {"clients", "routes", "gateways", "leafs"}) {
+            out.number(kind, 0);
+        }
+    }
+
+    // ---- reading
+
+    static ServerVariables read(JsonObject in) {
+        JsonObject jetStream = in.objectOrEmpty("jetstream");
+        JsonObject config = jetStream.object("config");
+        JsonObject stats = jetStream.object("stats");
+        JsonObject limits = jetStream.object("limits");
+        return new ServerVariables(
+                in.string("server_id"),
+                in.string("server_name"),
+                in.string("version"),
+                in.integer("proto"),
+                in.string("git_commit"),
+                in.string("go"),
+                in.string("host"),
+                in.integer("port"),
+                in.bool("auth_required"),
+                in.strings("connect_urls"),
+                readLimits(in),
+                new ServerVariables.Http(
+                        in.string("http_host"), in.integer("http_port"), in.numberMap("http_req_stats")),
+                readCluster(in.objectOrEmpty("cluster")),
+                readGateway(in.objectOrEmpty("gateway")),
+                readConfig(config),
+                stats == null ? null : MonitorJson.readUsage(stats),
+                ClusterJson.readMeta(jetStream.object("meta")),
+                limits == null ? null : MonitorJson.readLimits(limits),
+                in.time("start"),
+                in.time("now"),
+                GoDuration.parse(in.string("uptime")),
+                new ServerVariables.ProcessStats(
+                        in.number("mem"), in.integer("cores"), in.integer("gomaxprocs"), in.decimal("cpu")),
+                readCounters(in),
+                in.time("config_load_time"),
+                in.string("config_digest"),
+                in.strings("tags"),
+                in.string("system_account"));
+    }
+
+    private static @Nullable JetStreamConfig readConfig(@Nullable JsonObject in) {
+        return in == null ? null : MonitorJson.readConfig(in);
+    }
+
+    private static ServerVariables.Limits readLimits(JsonObject in) {
+        return new ServerVariables.Limits(
+                in.integer("max_connections"),
+                in.number("ping_interval"),
+                in.integer("ping_max"),
+                in.decimal("auth_timeout"),
+                in.integer("max_control_line"),
+                in.integer("max_payload"),
+                in.number("max_pending"),
+                in.decimal("tls_timeout"),
+                in.number("write_deadline"));
+    }
+
+    private static ServerVariables.Cluster readCluster(JsonObject in) {
+        return new ServerVariables.Cluster(
+                in.string("name"),
+                in.string("addr"),
+                in.integer("cluster_port"),
+                in.decimal("auth_timeout"),
+                in.strings("urls"),
+                in.decimal("tls_timeout"),
+                in.integer("pool_size"));
+    }
+
+    private static ServerVariables.Gateway readGateway(JsonObject in) {
+        return new ServerVariables.Gateway(
+                in.string("name"),
+                in.string("host"),
+                in.integer("port"),
+                in.decimal("auth_timeout"),
+                in.decimal("tls_timeout"),
+                in.objects("gateways").stream()
+                        .map(json -> new ServerVariables.RemoteGateway(
+                                json.string("name"), json.decimal("tls_timeout"), json.strings("urls")))
+                        .toList());
+    }
+
+    private static ServerVariables.Counters readCounters(JsonObject in) {
+        return new ServerVariables.Counters(
+                in.integer("connections"),
+                in.number("total_connections"),
+                in.integer("routes"),
+                in.integer("remotes"),
+                readTraffic(in, "in"),
+                readTraffic(in, "in_client"),
+                readTraffic(in, "out"),
+                readTraffic(in, "out_client"),
+                in.number("slow_consumers"),
+                in.integer("subscriptions"));
+    }
+
+    private static DataStats readTraffic(JsonObject in, String prefix) {
+        return new DataStats(in.number(prefix + "_msgs"), in.number(prefix + "_bytes"));
+    }
+}

@@ -1,0 +1,140 @@
+package wavetank.sim.json;
+
+import com.google.common.io.BaseEncoding;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.monitor.ServerInfo;
+import wavetank.core.kernel.NameHash;
+import wavetank.sim.gocompat.GoJsonWriter;
+import wavetank.sim.gocompat.JsonException;
+import wavetank.sim.gocompat.JsonObject;
+
+/** The JSON of the client protocol itself: {@code INFO} and {@code CONNECT}. */
+public final class WireJson {
+    /** NATS {@code JSApiLevel}. */
+    private static final int API_LEVEL = 4;
+
+    private static final String GO_VERSION = "go1.26.8";
+
+    private WireJson() {}
+
+    /** The object of {@code INFO}, in the server's order of members. */
+    public static byte[] info(InfoMessage message) {
+        return GoJsonWriter.object(out -> {
+            out.string("server_id", message.serverId());
+            out.string("server_name", message.serverName());
+            out.string("version", message.version());
+            out.number("proto", 1);
+            out.string("go", GO_VERSION);
+            out.string("host", message.host());
+            out.number("port", message.port());
+            out.bool("headers", true);
+            out.bool("auth_required", true);
+            out.number("max_payload", message.maxPayload());
+            out.bool("jetstream", true);
+            out.numberUnlessZero("client_id", message.clientId());
+            out.string("client_ip", "127.0.0.1");
+            out.string("cluster", message.cluster());
+            out.stringsUnlessEmpty("connect_urls", message.connectUrls());
+            out.boolUnlessFalse("ldm", message.lameDuck());
+            if (!message.account().isEmpty()) {
+                out.bool("connect_info", true);
+                out.string("remote_account", message.account());
+                out.boolUnlessFalse("acc_is_sys", message.systemAccount());
+            }
+            out.number("api_lvl", API_LEVEL);
+            out.string("xkey", exchangeKey(message.serverId()));
+        });
+    }
+
+    /** Public key for what clients encrypt for the server: {@code X} and 55 characters; nothing is encrypted here. */
+    private static String exchangeKey(String serverId) {
+        byte[] seed = NameHash.digest(serverId).getBytes(StandardCharsets.US_ASCII);
+        return "X" + BaseEncoding.base32().encode(seed).substring(0, 55);
+    }
+
+    /** What {@code CONNECT} says, or null when it is no object. */
+    public static @Nullable ConnectOptions connect(byte[] body) {
+        JsonObject in;
+        try {
+            in = JsonObject.parse(body);
+            return new ConnectOptions(
+                    boolOrDefault(in, "verbose", true),
+                    boolOrDefault(in, "pedantic", true),
+                    boolOrDefault(in, "echo", true),
+                    boolOrDefault(in, "headers", false),
+                    boolOrDefault(in, "no_responders", false),
+                    in.string("user"),
+                    in.string("pass"),
+                    in.string("account"),
+                    in.bool("new_account"),
+                    in.string("name"),
+                    in.string("lang"),
+                    in.string("version"),
+                    in.integer("protocol"));
+        } catch (JsonException e) {
+            return null;
+        }
+    }
+
+    private static boolean boolOrDefault(JsonObject in, String name, boolean defaultValue) {
+        return in.has(name) ? in.bool(name) : defaultValue;
+    }
+
+    /** The answer of {@code $SYS.REQ.USER.INFO}. */
+    public static byte[] userInfo(ServerInfo server, String user, String account) {
+        return GoJsonWriter.object(out -> {
+            out.object("server", nested -> MonitorJson.writeServer(nested, server));
+            out.object("data", nested -> {
+                nested.string("user", user);
+                nested.string("account", account);
+                nested.string("account_name", account);
+            });
+        });
+    }
+
+    /** An answer of a control request: what went wrong. */
+    public static byte[] error(String text) {
+        return GoJsonWriter.object(out -> out.string("error", text));
+    }
+
+    /** An answer of a control request: its lines. */
+    public static byte[] ok(String text) {
+        return GoJsonWriter.object(out -> out.string("ok", text));
+    }
+
+    /** An answer of a control request, read: what was done, or null when it was refused. */
+    public static @Nullable String readOk(byte[] body) {
+        JsonObject in = JsonObject.parse(body);
+        return in.has("ok") ? in.string("ok") : null;
+    }
+
+    /** An answer of a control request, read: why it was refused. */
+    public static String readError(byte[] body) {
+        return JsonObject.parse(body).string("error");
+    }
+
+    /** What {@code CONNECT} says, as {@link #connect} reads it. */
+    public static byte[] connect(ConnectOptions options) {
+        return GoJsonWriter.object(out -> {
+            out.bool("verbose", options.verbose());
+            out.bool("pedantic", options.pedantic());
+            out.bool("echo", options.echo());
+            out.bool("headers", options.headers());
+            out.bool("no_responders", options.noResponders());
+            out.stringUnlessEmpty("user", options.user());
+            out.stringUnlessEmpty("pass", options.password());
+            out.stringUnlessEmpty("account", options.account());
+            out.boolUnlessFalse("new_account", options.newAccount());
+            out.string("name", options.name());
+            out.string("lang", options.language());
+            out.string("version", options.version());
+            out.number("protocol", options.protocol());
+        });
+    }
+
+    /** A body as text. */
+    public static String utf8(byte[] body) {
+        return new String(body, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,73 @@
+package wavetank.sim.json.capture;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.monitor.ServerInfo;
+import wavetank.core.api.monitor.StreamDetail;
+import wavetank.sim.gocompat.JsonException;
+import wavetank.sim.gocompat.JsonObject;
+import wavetank.sim.json.MonitorDataJson;
+import wavetank.sim.json.MonitorJson;
+
+/** Reads answers out of files: one after the other, a line each or indented, or as elements of a list. */
+public final class CapturedResponseReader {
+    private CapturedResponseReader() {}
+
+    /**
+     * All answers of a file, in its order.
+     *
+     * @throws JsonException when something in it is no JSON, has a member twice, or is no answer known here
+     */
+    public static List<CapturedResponse> read(byte[] bytes) {
+        List<CapturedResponse> responses = new ArrayList<>();
+        for (Object value : JsonObject.parseAll(bytes)) {
+            List<?> elements = value instanceof List<?> list ? list : List.of(value);
+            elements.forEach(element -> responses.add(readResponse(element)));
+        }
+        return responses;
+    }
+
+    private static CapturedResponse readResponse(Object value) {
+        if (!(value instanceof JsonObject in)) {
+            throw new JsonException("a value where an answer of a server is wanted");
+        }
+        JsonObject server = in.object("server");
+        JsonObject data = in.object("data");
+        if (server != null) {
+            return readMonitorResponse(MonitorJson.readServer(server), data == null ? new JsonObject(Map.of()) : data);
+        }
+        if (in.has("config") && in.has("state")) {
+            StreamDetail detail = MonitorJson.readStreamDetail(in);
+            return new CapturedResponse.Stream(detail, unknownSettings(List.of(in)));
+        }
+        if (in.has("server_id")) {
+            return readMonitorResponse(null, in);
+        }
+        throw new JsonException(
+                "a JSON object that is no answer of a server: no 'server', no 'server_id', no 'config' with 'state'");
+    }
+
+    private static CapturedResponse readMonitorResponse(@Nullable ServerInfo sender, JsonObject data) {
+        if (!data.has("server_id") || !data.has("ha_assets")) {
+            return new CapturedResponse.Monitor(sender, MonitorDataJson.read(data));
+        }
+        List<JsonObject> streams = new ArrayList<>();
+        data.objects("account_details").forEach(account -> streams.addAll(account.objects("stream_detail")));
+        return new CapturedResponse.JetStream(sender, MonitorJson.readJetStream(data), unknownSettings(streams));
+    }
+
+    private static List<String> unknownSettings(List<JsonObject> streams) {
+        SortedSet<String> unknown = new TreeSet<>();
+        for (JsonObject stream : streams) {
+            unknown.addAll(ConfigDiff.unknownStreamSettings(stream.objectOrEmpty("config")));
+            stream.objects("consumer_detail")
+                    .forEach(consumer ->
+                            unknown.addAll(ConfigDiff.unknownConsumerSettings(consumer.objectOrEmpty("config"))));
+        }
+        return List.copyOf(unknown);
+    }
+}

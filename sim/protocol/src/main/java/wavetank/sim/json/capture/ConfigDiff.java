@@ -1,0 +1,65 @@
+package wavetank.sim.json.capture;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.sim.gocompat.GoJsonWriter;
+import wavetank.sim.gocompat.JsonObject;
+import wavetank.sim.json.ConsumerJson;
+import wavetank.sim.json.StreamJson;
+
+/** Configurations beside each other, member by member. */
+public final class ConfigDiff {
+    private ConfigDiff() {}
+
+    /** Names of the settings that one configuration has and the other has not, or has otherwise. */
+    public static List<String> differingSettings(ConsumerConfig config, ConsumerConfig other) {
+        return differingSettings(
+                toJson(out -> ConsumerJson.writeConfig(out, config)),
+                toJson(out -> ConsumerJson.writeConfig(out, other)));
+    }
+
+    /** Settings of a stream that {@link StreamConfig} cannot hold. */
+    static List<String> unknownStreamSettings(JsonObject config) {
+        StreamConfig known = StreamJson.readConfig(config);
+        return missingSettings(config, toJson(out -> StreamJson.writeConfig(out, known)));
+    }
+
+    static List<String> unknownConsumerSettings(JsonObject config) {
+        ConsumerConfig known = ConsumerJson.readConfig(config);
+        return missingSettings(config, toJson(out -> ConsumerJson.writeConfig(out, known)));
+    }
+
+    private static JsonObject toJson(Consumer<GoJsonWriter> body) {
+        return JsonObject.parse(GoJsonWriter.object(body));
+    }
+
+    private static List<String> differingSettings(JsonObject config, JsonObject other) {
+        return config.fields().entrySet().stream()
+                .filter(field -> isSet(field.getValue()))
+                .filter(field -> !field.getValue().equals(other.fields().get(field.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static List<String> missingSettings(JsonObject config, JsonObject known) {
+        return config.fields().entrySet().stream()
+                .filter(field -> isSet(field.getValue()) && !known.has(field.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Whether it is more than the zero that Go writes for what nobody has set. */
+    private static boolean isSet(Object value) {
+        return !(value instanceof JsonObject.JsonNull
+                || value.equals(false)
+                || value.equals("")
+                || value.equals("default")
+                || value.equals("none")
+                || value.equals(List.of())
+                || (value instanceof JsonObject object && object.fields().isEmpty())
+                || (value instanceof JsonObject.JsonNumber number && number.toDouble() == 0));
+    }
+}

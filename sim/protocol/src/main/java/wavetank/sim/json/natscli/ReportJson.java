@@ -1,0 +1,141 @@
+package wavetank.sim.json.natscli;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.BiConsumer;
+import wavetank.core.api.monitor.ServerInfo;
+import wavetank.sim.gocompat.GoJsonWriter;
+import wavetank.sim.gocompat.GoText;
+import wavetank.sim.json.ConnzJson;
+import wavetank.sim.json.MonitorJson;
+
+/** What {@code nats server report … --json} prints: the tool's own objects around what servers told. Indented by two blanks a level, no line end. */
+public final class ReportJson {
+    /**
+     * What an account does on all servers together.
+     *
+     * @param servers each once, as they told first
+     */
+    public record Account(
+            String name,
+            List<ServerConnection> connections,
+            long inMessages,
+            long outMessages,
+            long inBytes,
+            long outBytes,
+            int subscriptions,
+            List<ServerInfo> servers) {}
+
+    /**
+     * A stream, or one of its consumers, and the API level that it requires.
+     *
+     * @param stream with a star where it is itself too new
+     * @param consumer empty for a stream
+     */
+    public record Asset(String account, String stream, String consumer, int level) {}
+
+    /**
+     * A number that a check looked at.
+     *
+     * @param warning from where on there is a warning; 0 = never
+     */
+    public record Metric(String name, double value, double warning, double critical, String unit, String help) {}
+
+    /** What {@code server check … --format json} tells. */
+    public record Check(
+            String status,
+            String suite,
+            String name,
+            List<String> warnings,
+            List<String> criticals,
+            List<String> oks,
+            List<Metric> metrics) {}
+
+    private ReportJson() {}
+
+    /** {@code server check}. */
+    public static String formatCheck(Check check) {
+        return GoText.indent(GoJsonWriter.object(out -> {
+            out.string("status", check.status());
+            out.string("check_suite", check.suite());
+            out.string("check_name", check.name());
+            out.stringsUnlessEmpty("warning", check.warnings());
+            out.stringsUnlessEmpty("critical", check.criticals());
+            out.stringsUnlessEmpty("ok", check.oks());
+            out.objects("perf_data", check.metrics(), (nested, metric) -> {
+                nested.string("name", metric.name());
+                nested.decimal("value", metric.value());
+                nested.decimal("warning", metric.warning());
+                nested.decimal("critical", metric.critical());
+                nested.stringUnlessEmpty("unit", metric.unit());
+            });
+        }));
+    }
+
+    /** {@code server report connections}. */
+    public static String formatConnections(List<ServerConnection> connections) {
+        return formatArray(connections, ReportJson::write);
+    }
+
+    private static void write(GoJsonWriter out, ServerConnection item) {
+        ConnzJson.writeEntry(out, item.connection());
+        out.object("server", nested -> MonitorJson.writeServer(nested, item.server()));
+    }
+
+    /** {@code server report accounts}. */
+    public static String formatAccounts(List<Account> accounts) {
+        return formatArray(accounts, ReportJson::write);
+    }
+
+    /** {@code server report accounts NAME}. */
+    public static String formatAccount(Account account) {
+        return GoText.indent(GoJsonWriter.object(out -> write(out, account)));
+    }
+
+    private static void write(GoJsonWriter out, Account account) {
+        out.string("account", account.name());
+        out.number("connections", account.connections().size());
+        out.objects("connection_info", account.connections(), ReportJson::write);
+        out.number("in_msgs", account.inMessages());
+        out.number("out_msgs", account.outMessages());
+        out.number("in_bytes", account.inBytes());
+        out.number("out_bytes", account.outBytes());
+        out.number("subscriptions", account.subscriptions());
+        out.objects("server", account.servers(), MonitorJson::writeServer);
+    }
+
+    /** {@code server report downgrade}. */
+    public static String formatAssets(List<Asset> streams, List<Asset> consumers) {
+        return GoText.indent(GoJsonWriter.object(out -> {
+            out.objectsUnlessEmpty("streams", streams, (nested, item) -> {
+                nested.string("account", item.account());
+                nested.string("name", item.stream());
+                nested.number("api_level", item.level());
+            });
+            out.objectsUnlessEmpty("consumers", consumers, (nested, item) -> {
+                nested.string("account", item.account());
+                nested.string("name", item.consumer());
+                nested.string("stream", item.stream());
+                nested.number("api_level", item.level());
+            });
+        }));
+    }
+
+    /** {@code server report cpu} and {@code mem}: a number for each server. */
+    public static String formatNumbers(SortedMap<String, Double> numbers) {
+        return GoText.indent(GoJsonWriter.object(out -> numbers.forEach(out::decimal)));
+    }
+
+    private static <T> String formatArray(List<T> elements, BiConsumer<GoJsonWriter, T> writer) {
+        if (elements.isEmpty()) {
+            return "null";
+        }
+        List<String> objects = new ArrayList<>();
+        for (T item : elements) {
+            objects.add(new String(GoJsonWriter.object(out -> writer.accept(out, item)), StandardCharsets.UTF_8));
+        }
+        return GoText.indent(("[" + String.join(",", objects) + "]").getBytes(StandardCharsets.UTF_8));
+    }
+}

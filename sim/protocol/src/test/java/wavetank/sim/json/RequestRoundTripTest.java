@@ -1,0 +1,58 @@
+package wavetank.sim.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.common.Payload;
+
+/** Every request that the tool was seen to send, read by the server's side and written by the tool's, is the same. */
+class RequestRoundTripTest {
+    @Test
+    void roundTripsEveryCapturedRequest() {
+        JsonTreeComparison comparison = new JsonTreeComparison();
+        Map<String, Integer> kinds = new TreeMap<>();
+        int requests = 0;
+        int same = 0;
+        for (RecordedExchanges.Exchange exchange : RecordedExchanges.exchanges()) {
+            JsonNode captured = exchange.request();
+            if (captured == null || !isSupported(exchange) || isFromOlderCli(exchange.file())) {
+                continue;
+            }
+            int before = comparison.differences().size();
+            ApiRequest request = RequestReader.read(exchange.subject(), Payload.of(captured.toString()));
+            String location = exchange.file() + " " + exchange.subject();
+            assertThat(request).as(location).isNotInstanceOf(ApiRequest.Malformed.class);
+            comparison.compare(location, captured, serialize(request));
+            kinds.merge(request.getClass().getSimpleName(), 1, Integer::sum);
+            requests++;
+            same += comparison.differences().size() == before ? 1 : 0;
+        }
+        System.out.printf(
+                "requests: %d of %d equal, fields: %d of %d equal, %s%n",
+                same, requests, comparison.equal(), comparison.compared(), kinds);
+        assertThat(comparison.differences()).isEmpty();
+        assertThat(requests).isGreaterThan(40);
+    }
+
+    /** An empty object reads as no body; the tool sends one where it has nothing to say. */
+    private static JsonNode serialize(ApiRequest request) {
+        return request instanceof ApiRequest.Empty
+                ? RecordedExchanges.JSON.createObjectNode()
+                : RecordedExchanges.JSON.readTree(RequestWriter.write(request).toBytes());
+    }
+
+    private static boolean isSupported(RecordedExchanges.Exchange exchange) {
+        String subject = exchange.subject();
+        boolean isStatsz = subject.equals("$SYS.REQ.SERVER.PING");
+        return subject.startsWith("$JS.API.") || isStatsz || subject.endsWith(".JSZ");
+    }
+
+    /** Create requests of the older tools lack members that today's tool always sends. */
+    private static boolean isFromOlderCli(String file) {
+        return file.endsWith(".classic.json") || file.endsWith(".ascii.json");
+    }
+}

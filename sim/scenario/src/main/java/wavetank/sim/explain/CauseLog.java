@@ -1,0 +1,148 @@
+package wavetank.sim.explain;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.raft.Message;
+import wavetank.core.raft.RaftView;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.host.ServerState;
+
+/** Notes what happens in groups and what led to it: a message to its sending, a sending to what its sender had just taken. */
+final class CauseLog implements ClusterObserver {
+    /** As many events of a member as are kept to be found again. */
+    private static final int MAX_EVENTS_PER_MEMBER = 64;
+
+    /** As long as a chain gets; what went before is cut off. */
+    private static final int MAX_CHAIN_LENGTH = 40;
+
+    /** One event of a member of a group. {@code server}: who took it, −1 = nobody in particular. */
+    static final class Cause {
+        final long step;
+        final long time;
+        final int server;
+        final String description;
+        final int depth;
+        final @Nullable Cause predecessor;
+
+        Cause(long step, long time, int server, String description, @Nullable Cause predecessor) {
+            this.step = step;
+            this.time = time;
+            this.server = server;
+            this.description = description;
+            this.predecessor = predecessor != null && predecessor.depth < MAX_CHAIN_LENGTH ? predecessor : null;
+            this.depth = this.predecessor == null ? 0 : this.predecessor.depth + 1;
+        }
+
+        /** From the first cause to this one. */
+        List<Cause> chain() {
+            List<Cause> chain = new ArrayList<>();
+            for (Cause cause = this; cause != null; cause = cause.predecessor) {
+                chain.add(cause);
+            }
+            Collections.reverse(chain);
+            return chain;
+        }
+    }
+
+    private final long targetStep;
+    private final LongSupplier steps;
+    private final SortedMap<String, Deque<Cause>> eventsByMember = new TreeMap<>();
+    private @Nullable Cause lastExternal;
+    private @Nullable Cause last;
+    private @Nullable Cause found;
+
+    /** Looks out for the step {@code targetStep}; {@code steps} gives the number of the present one. */
+    CauseLog(long targetStep, LongSupplier steps) {
+        this.targetStep = targetStep;
+        this.steps = steps;
+    }
+
+    /** What happened in the step that is wanted, or null: nothing that shows. */
+    @Nullable
+    Cause found() {
+        return found;
+    }
+
+    /** What happened last. */
+    @Nullable
+    Cause last() {
+        return last;
+    }
+
+    private Cause record(long now, int server, String description, @Nullable Cause predecessor) {
+        Cause cause = new Cause(steps.getAsLong(), now, server, description, predecessor);
+        last = cause;
+        if (cause.step == targetStep) {
+            found = cause;
+        }
+        return cause;
+    }
+
+    private Deque<Cause> recentEvents(String group, int server) {
+        return eventsByMember.computeIfAbsent(group + " " + server, key -> new ArrayDeque<>());
+    }
+
+    private void remember(String group, int server, Cause cause) {
+        Deque<Cause> events = recentEvents(group, server);
+        events.addLast(cause);
+        if (events.size() > MAX_EVENTS_PER_MEMBER) {
+            events.removeFirst();
+        }
+    }
+
+    @Override
+    public void onRaftMessage(long now, String group, Message m) {
+        Cause predecessor = null;
+        for (Cause candidate : recentEvents(group, m.from)) {
+            predecessor = candidate.time == m.scheduledAt() ? candidate : predecessor;
+        }
+        if (predecessor == null && lastExternal != null && lastExternal.time == m.scheduledAt()) {
+            predecessor = lastExternal;
+        }
+        remember(group, m.to, record(now, m.to, group + ": takes of #" + m.from + " " + m.toMessage(), predecessor));
+    }
+
+    /** What a member does without a message is its timer's doing, or that of somebody outside. */
+    @Override
+    public void afterStep(long now, String group, RaftView view) {
+        Cause newest = recentEvents(group, view.self()).peekLast();
+        if (newest == null || newest.step != steps.getAsLong()) {
+            boolean isRequested = lastExternal != null && lastExternal.time == now;
+            String description = isRequested ? "does what it was asked" : "a timer runs out";
+            remember(
+                    group,
+                    view.self(),
+                    record(now, view.self(), group + ": " + description, isRequested ? lastExternal : null));
+        }
+    }
+
+    @Override
+    public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
+        String description = leader ? "is told that it leads, term " : "is told that it does not lead, term ";
+        remember(
+                group,
+                server,
+                record(
+                        now,
+                        server,
+                        group + ": " + description + term,
+                        recentEvents(group, server).peekLast()));
+    }
+
+    @Override
+    public void onClientSend(long now, String user, String subject) {
+        lastExternal = record(now, -1, "client: " + user + " -> " + subject, null);
+    }
+
+    @Override
+    public void onServerStateChange(long now, int server, ServerState state) {
+        lastExternal = record(now, server, "becomes " + state, null);
+    }
+}

@@ -1,0 +1,193 @@
+package wavetank.sim.explain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.raft.Message;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.Role;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.host.ServerState;
+
+/** Remembers of each group how its leader came to lead, and what has happened since it lost the one before. Changes nothing. */
+public final class ElectionRecorder implements ClusterObserver {
+    private static final int NO_SERVER = RaftView.NO_PEER;
+
+    /** What happened at an instant. {@code server}: whom it happened to. */
+    public record ElectionStep(long time, int server, String description) {}
+
+    /**
+     * An election.
+     *
+     * @param previousLeader who led before, or {@link RaftView#NO_PEER}
+     * @param lostAt when that one was lost, −1 = there was none
+     * @param leader who leads, or NOBODY while it is not over
+     * @param wonAt when a candidate had the votes
+     * @param announcedAt when the layer above heard of it
+     */
+    public record Election(
+            int previousLeader,
+            long lostAt,
+            int leader,
+            long term,
+            long wonAt,
+            long announcedAt,
+            List<ElectionStep> steps) {
+        public Election {
+            steps = List.copyOf(steps);
+        }
+    }
+
+    private static final class GroupState {
+        int leader = NO_SERVER;
+        int previousLeader = NO_SERVER;
+        long lostAt = -1;
+        long wonAt = -1;
+        List<ElectionStep> steps = new ArrayList<>();
+        final SortedMap<Integer, RaftView> views = new TreeMap<>();
+        final SortedMap<Integer, Long> campaignTerms = new TreeMap<>();
+
+        @Nullable
+        Election last;
+    }
+
+    private final SortedMap<String, GroupState> groups = new TreeMap<>();
+    private final SortedMap<Integer, Long> stateChangeTimes = new TreeMap<>();
+
+    /** When that server changed its state last, −1 = never. */
+    public long changedAt(int server) {
+        return stateChangeTimes.getOrDefault(server, -1L);
+    }
+
+    /** The last election of a group that is over. */
+    Optional<Election> lastElection(String group) {
+        GroupState state = groups.get(group);
+        return state == null ? Optional.empty() : Optional.ofNullable(state.last);
+    }
+
+    /** The one that is not over, if there is any. */
+    Optional<Election> ongoingElection(String group) {
+        GroupState state = groups.get(group);
+        return state == null || state.leader != NO_SERVER
+                ? Optional.empty()
+                : Optional.of(new Election(state.previousLeader, state.lostAt, NO_SERVER, 0, -1, -1, state.steps));
+    }
+
+    private GroupState stateOf(String group) {
+        return groups.computeIfAbsent(group, g -> new GroupState());
+    }
+
+    @Override
+    public boolean observesHeartbeats() {
+        return false;
+    }
+
+    @Override
+    public void onServerStateChange(long now, int server, ServerState state) {
+        stateChangeTimes.put(server, now);
+        boolean isDown = state == ServerState.KILLED || state == ServerState.DOWN || state == ServerState.POWER_OFF;
+        for (GroupState groupState : groups.values()) {
+            if (groupState.leader == server && isDown) {
+                recordLeaderLoss(
+                        groupState,
+                        now,
+                        server,
+                        "is " + state.name().toLowerCase(java.util.Locale.ROOT).replace('_', ' '));
+            } else if (groupState.leader == server && state == ServerState.PAUSED) {
+                groupState.steps.add(new ElectionStep(now, server, "is paused"));
+            }
+        }
+    }
+
+    private static void recordLeaderLoss(GroupState group, long now, int server, String description) {
+        group.previousLeader = server;
+        group.leader = NO_SERVER;
+        group.lostAt = now;
+        group.steps.add(new ElectionStep(now, server, description + describeLastContact(group, server)));
+    }
+
+    /** Who heard that leader when; known while it is lost, and no longer when somebody stands. */
+    private static String describeLastContact(GroupState group, int leader) {
+        List<String> contacts = new ArrayList<>();
+        group.views.forEach((peer, view) -> {
+            if (peer != leader && view.lastContact(leader) >= 0) {
+                contacts.add(peer + "@" + view.lastContact(leader));
+            }
+        });
+        return contacts.isEmpty() ? "" : "|" + String.join(" ", contacts);
+    }
+
+    @Override
+    public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
+        GroupState state = stateOf(group);
+        if (leader) {
+            state.last = new Election(state.previousLeader, state.lostAt, server, term, state.wonAt, now, state.steps);
+            state.leader = server;
+            state.steps = new ArrayList<>();
+            state.wonAt = -1;
+            state.campaignTerms.clear();
+        } else if (state.leader == server) {
+            recordLeaderLoss(state, now, server, "steps down");
+        }
+    }
+
+    @Override
+    public void afterStep(long now, String group, RaftView view) {
+        GroupState state = stateOf(group);
+        state.views.put(view.self(), view);
+        boolean isCandidate = view.role() == Role.CANDIDATE;
+        boolean won = view.role() == Role.LEADER && state.leader != view.self();
+        if (!isCandidate && !won) {
+            return;
+        }
+        Long campaignTerm = state.campaignTerms.get(view.self());
+        if (campaignTerm == null || campaignTerm < view.term()) {
+            state.campaignTerms.put(view.self(), view.term());
+            state.steps.add(new ElectionStep(
+                    now,
+                    view.self(),
+                    "stands as candidate in term " + view.term() + ", log " + view.lastTerm() + ":"
+                            + (won ? view.lastIndex() - 1 : view.lastIndex())));
+        }
+        if (won && state.wonAt < 0) {
+            state.wonAt = now;
+            state.steps.add(new ElectionStep(
+                    now,
+                    view.self(),
+                    "has " + Long.bitCount(view.voters() | 1L << view.self()) + " of " + view.clusterSize()
+                            + " votes, leads in term " + view.term() + "; its first entry is " + view.term() + ":"
+                            + view.lastIndex()));
+        }
+    }
+
+    @Override
+    public void onRaftMessage(long now, String group, Message m) {
+        if (m.kind != Message.VOTE_REQUEST) {
+            return;
+        }
+        GroupState state = stateOf(group);
+        RaftView voter = state.views.get((int) m.to);
+        state.steps.add(
+                new ElectionStep(now, m.to, "votes " + (voter == null ? "" : describeVote(voter, m)) + "|" + m.from));
+    }
+
+    /** What it will answer, and why (NATS {@code processVoteRequest}; Raft §5.4.1). */
+    private static String describeVote(RaftView voter, Message m) {
+        String log = voter.lastTerm() + ":" + voter.lastIndex();
+        if (m.term < voter.term()) {
+            return "no: it is in term " + voter.term() + " already";
+        }
+        boolean sameTerm = m.term == voter.term();
+        if (sameTerm && voter.votedFor() != NO_SERVER && voter.votedFor() != m.from) {
+            return "no: in term " + m.term + " it voted for #" + voter.votedFor();
+        }
+        boolean newer =
+                voter.lastTerm() > m.prevTerm || (voter.lastTerm() == m.prevTerm && voter.lastIndex() > m.prevIndex);
+        return newer
+                ? "no: its own log " + log + " is newer than " + m.prevTerm + ":" + m.prevIndex
+                : "yes: no vote in term " + m.term + ", own log " + log + " is not newer";
+    }
+}

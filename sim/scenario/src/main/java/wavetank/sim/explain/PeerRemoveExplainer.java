@@ -1,0 +1,450 @@
+package wavetank.sim.explain;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.Micros;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.natscli.format.Humanize;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.text.DurationFormat;
+
+/** What a peer-remove would do: it is done on a copy, and what changes there is told. */
+final class PeerRemoveExplainer {
+    /** As many streams as are named unless all are asked for. */
+    private static final int MAX_LISTED = 4;
+
+    /** By then the removed assets are re-placed; copying may take longer. */
+    private static final long ASSIGNED_WITHIN = 30 * Micros.SECOND;
+
+    private static final long CAUGHT_UP_WITHIN = 10 * Micros.MINUTE;
+    private static final long MIN_POLL_INTERVAL = 5 * Micros.MILLISECOND;
+    private static final Pattern ERROR = Pattern.compile("\"err_code\":(\\d+),\"description\":\"([^\"]*)\"");
+
+    /** A stream and its consumers, as assigned. */
+    private record Asset(StreamAssignment stream, SortedMap<String, ConsumerAssignment> consumers) {}
+
+    private final ExplainContext context;
+    private final Explainer explainer;
+    private final List<String> lines = new ArrayList<>();
+    private final Map<String, Object> facts = new LinkedHashMap<>();
+    private final SortedSet<String> lostQuorumDuringMove = new TreeSet<>();
+    private final SortedSet<String> atRiskDuringMove = new TreeSet<>();
+    private final SortedSet<String> atRiskBefore = new TreeSet<>();
+    private boolean listAll;
+
+    PeerRemoveExplainer(ExplainContext context, Explainer explainer) {
+        this.context = context;
+        this.explainer = explainer;
+    }
+
+    Explanation explain(List<String> arguments) {
+        List<String> words = new ArrayList<>(arguments);
+        listAll = words.remove("--all");
+        facts.put("question", "peer-remove");
+        if (words.size() == 1) {
+            explainServerRemoval(explainer.resolveServer(words.get(0)));
+        } else if (words.size() == 3 && words.get(0).equals("stream")) {
+            explainStreamPeerRemoval(explainer.resolveStream(words.get(1)), explainer.resolveServer(words.get(2)));
+        } else {
+            throw new InvalidQuestionException("'peer-remove' needs a server, or: peer-remove stream STREAM SERVER");
+        }
+        lines.add("Nothing has been changed.");
+        return new Explanation(lines, facts);
+    }
+
+    // ---- the whole server
+
+    private void explainServerRemoval(SimServer removed) {
+        facts.put("server", removed.name());
+        ExplainContext.Fork fork = context.fork();
+        SortedMap<String, Asset> before = assets(fork);
+        RaftView meta = fork.leader(new GroupRef.Meta())
+                .map(leader -> fork.view(leader, new GroupRef.Meta()))
+                .orElse(null);
+        int peersBefore = meta == null ? 0 : Long.bitCount(meta.peers());
+        SortedSet<String> hadQuorum = groupsWithQuorum(fork);
+        long start = fork.cluster().now();
+        String response = fork.request("$JS.API.SERVER.REMOVE", "{\"peer\":\"" + removed.name() + "\"}", "admin");
+        if (reportIfRejected("Removing " + removed.name() + " from " + removed.cluster(), response)) {
+            return;
+        }
+        settle(fork, hadQuorum, () -> isEvacuated(fork, removed, before));
+        RemovalEffects effects = computeEffects(fork, before, assets(fork), removed);
+        lines.add("Removing " + removed.name() + " from " + removed.cluster() + " would");
+        int peersAfter = fork.leader(new GroupRef.Meta())
+                .map(leader -> fork.view(leader, new GroupRef.Meta()))
+                .map(view -> Long.bitCount(view.peers()))
+                .orElse(peersBefore - 1);
+        addMetaGroupChange(peersBefore, peersAfter);
+        effects.report(fork.cluster().now() - start);
+        addWarnings(removed);
+    }
+
+    private void addMetaGroupChange(int before, int after) {
+        int quorum = after / 2 + 1;
+        facts.put("meta_peers_before", before);
+        facts.put("meta_peers_after", after);
+        facts.put("meta_quorum_after", quorum);
+        lines.add("  shrink the meta group from " + before + " to " + TextLayout.plural(after, "peer") + " (quorum "
+                + quorum + ", tolerates " + TextLayout.plural(after - quorum, "failure") + ", before: "
+                + (before - (before / 2 + 1)) + ")");
+    }
+
+    private void addWarnings(SimServer removed) {
+        List<String> warnings = new ArrayList<>();
+        ServerInspector leader = context.leader(new GroupRef.Meta())
+                .map(SimServer::insightOrNull)
+                .orElse(null);
+        if (leader != null && !leader.considersOffline(removed.index()) && removed.isRunning()) {
+            warnings.add(removed.name()
+                    + " is online: its JetStream is switched off, and it stays so until a restart adds it" + " again");
+        }
+        warnings.add("a server of the same name that comes later is the same peer to the others");
+        facts.put("warnings", warnings);
+        for (String warning : warnings) {
+            lines.addAll(TextLayout.wrap("  warning: " + warning, 4));
+        }
+    }
+
+    // ---- one stream
+
+    private void explainStreamPeerRemoval(StreamAssignment stream, SimServer removed) {
+        facts.put("server", removed.name());
+        facts.put("stream", stream.name());
+        if (!stream.group().isMember(removed.index())) {
+            throw new InvalidQuestionException(removed.name() + " is no peer of " + stream.name() + " (its peers: "
+                    + names(stream.group().peers()) + ")");
+        }
+        ExplainContext.Fork fork = context.fork();
+        SortedMap<String, Asset> before = assets(fork);
+        before.keySet().retainAll(List.of(stream.name()));
+        SortedSet<String> hadQuorum = groupsWithQuorum(fork);
+        long start = fork.cluster().now();
+        String response = fork.request(
+                "$JS.API.STREAM.PEER.REMOVE." + stream.name(), "{\"peer\":\"" + removed.name() + "\"}", "app");
+        String heading = "Removing " + removed.name() + " from the peers of " + stream.name();
+        if (reportIfRejected(heading, response)) {
+            return;
+        }
+        settle(fork, hadQuorum, () -> isEvacuated(fork, removed, before));
+        SortedMap<String, Asset> after = assets(fork);
+        after.keySet().retainAll(List.of(stream.name()));
+        lines.add(heading + " would");
+        computeEffects(fork, before, after, removed).report(fork.cluster().now() - start);
+    }
+
+    // ---- the copy
+
+    /** Says what the servers refuse; 10075 is no refusal: the peer is removed all the same. */
+    private boolean reportIfRejected(String operation, String response) {
+        Matcher error = ERROR.matcher(response);
+        if (error.find()) {
+            facts.put("err_code", Integer.parseInt(error.group(1)));
+            facts.put("error", error.group(2));
+            if (!error.group(1).equals("10075")) {
+                lines.addAll(
+                        TextLayout.wrap(operation + " is refused: " + error.group(2) + " (" + error.group(1) + ")", 2));
+                return true;
+            }
+            lines.addAll(TextLayout.wrap(
+                    "The answer would be an error, " + error.group(2)
+                            + " (10075), and the peer is removed all the same.",
+                    2));
+            return false;
+        }
+        if (!response.contains("\"success\":true")) {
+            facts.put("error", response.strip());
+            lines.addAll(TextLayout.wrap(operation + " is not answered: " + response.strip(), 2));
+            return true;
+        }
+        return false;
+    }
+
+    private SortedSet<String> groupsWithQuorum(ExplainContext fork) {
+        SortedSet<String> groups = new TreeSet<>();
+        for (GroupRef group : fork.allGroups()) {
+            QuorumExplainer.QuorumStatus status = QuorumExplainer.statusOf(fork, group);
+            if (!status.isLost()) {
+                groups.add(group.text());
+            }
+            if (status.tolerableFailures() <= 0) {
+                atRiskBefore.add(group.text());
+            }
+        }
+        return groups;
+    }
+
+    /** Until nothing is assigned to it any more, then until the new replicas are current. */
+    private void settle(ExplainContext.Fork fork, SortedSet<String> hadQuorum, BooleanSupplier isReassigned) {
+        boolean replaced = await(fork, isReassigned, ASSIGNED_WITHIN);
+        recordQuorumRisks(fork, hadQuorum);
+        if (!replaced) {
+            facts.put("settled", false);
+        }
+        boolean caughtUp = await(
+                fork, () -> fork.allGroups().stream().allMatch(g -> isCaughtUp(fork, g, hadQuorum)), CAUGHT_UP_WITHIN);
+        facts.put("copied", caughtUp);
+    }
+
+    /** Lets time pass until it is so, looking now and then, the less often the longer it takes. */
+    private static boolean await(ExplainContext.Fork fork, BooleanSupplier done, long timeout) {
+        long start = fork.cluster().now();
+        while (!done.getAsBoolean()) {
+            long elapsed = fork.cluster().now() - start;
+            if (elapsed >= timeout) {
+                return false;
+            }
+            fork.advance(Math.max(MIN_POLL_INTERVAL, elapsed / 16));
+        }
+        return true;
+    }
+
+    private void recordQuorumRisks(ExplainContext fork, SortedSet<String> hadQuorum) {
+        for (GroupRef group : fork.allGroups()) {
+            if (!hadQuorum.contains(group.text()) || fork.peers(group).size() < 2) {
+                continue;
+            }
+            QuorumExplainer.QuorumStatus status = QuorumExplainer.statusOf(fork, group);
+            long ready = status.connected().stream()
+                    .filter(s -> isCurrent(fork, group, s))
+                    .count();
+            if (ready < status.quorum()) {
+                lostQuorumDuringMove.add(group.text());
+            } else if (ready == status.quorum() && !atRiskBefore.contains(group.text())) {
+                atRiskDuringMove.add(group.text());
+            }
+        }
+    }
+
+    /** Whether a replica has what its leader has committed. */
+    private static boolean isCurrent(ExplainContext fork, GroupRef group, SimServer peer) {
+        SimServer leader = fork.leader(group).orElse(null);
+        RaftView leaderView = leader == null ? null : fork.view(leader, group);
+        return leaderView == null
+                || leader == peer
+                || leaderView.isPeerCurrent(peer.index(), fork.cluster().now());
+    }
+
+    private static boolean isCaughtUp(ExplainContext fork, GroupRef group, SortedSet<String> hadQuorum) {
+        if (!hadQuorum.contains(group.text())) {
+            return true;
+        }
+        for (SimServer peer : fork.peers(group)) {
+            if (peer.isRunning() && !peer.isPaused() && !isCurrent(fork, group, peer)) {
+                return false;
+            }
+            StreamNode node = node(fork, group, fork.leader(group).orElse(null));
+            if (node != null && node.catchupLag(peer.index()) > 0) {
+                return false;
+            }
+        }
+        return fork.leader(group).isPresent();
+    }
+
+    private static @Nullable StreamNode node(ExplainContext fork, GroupRef group, @Nullable SimServer server) {
+        ServerInspector insight = server == null ? null : server.insightOrNull();
+        return insight == null || !(group instanceof GroupRef.Stream stream)
+                ? null
+                : insight.stream(fork.account(stream.name()), stream.name());
+    }
+
+    /** Whether no asset that can be moved is assigned to it; those that cannot stay where they are. */
+    private static boolean isEvacuated(ExplainContext fork, SimServer removed, SortedMap<String, Asset> before) {
+        SortedMap<String, Asset> now = assets(fork);
+        for (Map.Entry<String, Asset> entry : before.entrySet()) {
+            Asset asset = now.get(entry.getKey());
+            boolean wasMember = entry.getValue().stream().group().isMember(removed.index());
+            if (wasMember && asset != null && asset.stream().equals(entry.getValue().stream())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static SortedMap<String, Asset> assets(ExplainContext context) {
+        SortedMap<String, Asset> assets = new TreeMap<>();
+        MetaState meta = context.assignments().orElse(null);
+        if (meta != null) {
+            for (StreamAssignment stream : context.streams()) {
+                SortedMap<String, ConsumerAssignment> consumers = new TreeMap<>();
+                meta.consumers(stream.account(), stream.name()).forEach(c -> consumers.put(c.name(), c));
+                assets.put(stream.name(), new Asset(stream, consumers));
+            }
+        }
+        return assets;
+    }
+
+    // ---- what has changed
+
+    private final class RemovalEffects {
+        final List<Object> moved = new ArrayList<>();
+        final List<String> moveDescriptions = new ArrayList<>();
+        final List<String> underReplicatedDescriptions = new ArrayList<>();
+        final List<String> underReplicatedNames = new ArrayList<>();
+        final List<String> lost = new ArrayList<>();
+        final List<String> stuck = new ArrayList<>();
+        final List<String> stillAssigned = new ArrayList<>();
+        final List<String> dropped = new ArrayList<>();
+        final String stillAssignedReason;
+        int movedConsumers;
+        long bytes;
+
+        RemovalEffects(SimServer removed) {
+            boolean wasMetaLeader =
+                    context.leader(new GroupRef.Meta()).filter(removed::equals).isPresent();
+            stillAssignedReason =
+                    wasMetaLeader ? " (it leads the meta group, and re-places nothing once it is removed)" : "";
+        }
+
+        void report(long elapsed) {
+            facts.put("moved", moved);
+            facts.put("short", underReplicatedNames);
+            facts.put("lost_data", lost);
+            facts.put("stuck", stuck);
+            facts.put("left", stillAssigned);
+            facts.put("dropped_consumers", dropped);
+            facts.put("moved_consumers", movedConsumers);
+            facts.put("bytes", bytes);
+            facts.put("took_us", elapsed);
+            facts.put("quorum_lost", List.copyOf(lostQuorumDuringMove));
+            facts.put("quorum_close", List.copyOf(atRiskDuringMove));
+            if (moveDescriptions.isEmpty()
+                    && underReplicatedDescriptions.isEmpty()
+                    && stuck.isEmpty()
+                    && stillAssigned.isEmpty()) {
+                addLine("move nothing: no stream is there");
+            }
+            if (!moveDescriptions.isEmpty()) {
+                addLine("move " + TextLayout.plural(moved.size(), "stream") + ": " + abbreviate(moveDescriptions) + "; "
+                        + Humanize.bytes(bytes) + " in all, about " + DurationFormat.formatSeconds(elapsed));
+            }
+            if (!underReplicatedDescriptions.isEmpty()) {
+                addLine("leave " + TextLayout.plural(underReplicatedDescriptions.size(), "stream") + " short: "
+                        + abbreviate(underReplicatedDescriptions));
+            }
+            if (!lost.isEmpty()) {
+                addLine("lose data of " + TextLayout.plural(lost.size(), "stream") + ": " + abbreviate(lost)
+                        + " (R1: the only copy is there)");
+            }
+            if (!stuck.isEmpty()) {
+                addLine("leave " + TextLayout.plural(stuck.size(), "stream") + " where it cannot be reached: "
+                        + abbreviate(stuck) + " (R1, and no other server fits)");
+            }
+            if (!stillAssigned.isEmpty()) {
+                addLine("leave " + TextLayout.plural(stillAssigned.size(), "stream") + " assigned to it: "
+                        + abbreviate(stillAssigned) + stillAssignedReason);
+            }
+            if (!dropped.isEmpty() || movedConsumers > 0) {
+                addLine("drop " + TextLayout.plural(dropped.size(), "ephemeral consumer") + ", move " + movedConsumers
+                        + " durable");
+            }
+            if (!lostQuorumDuringMove.isEmpty()) {
+                addLine("leave without a quorum of current replicas on the way: "
+                        + abbreviate(List.copyOf(lostQuorumDuringMove)));
+            }
+            if (!atRiskDuringMove.isEmpty()) {
+                addLine("leave one failure from losing quorum on the way: "
+                        + abbreviate(List.copyOf(atRiskDuringMove)));
+            }
+        }
+
+        private void addLine(String text) {
+            lines.addAll(TextLayout.wrap("  " + text, 4));
+        }
+
+        private String abbreviate(List<String> items) {
+            return listAll || items.size() <= MAX_LISTED
+                    ? String.join(", ", items)
+                    : String.join(", ", items.subList(0, MAX_LISTED)) + ", … (--all lists them)";
+        }
+    }
+
+    private RemovalEffects computeEffects(
+            ExplainContext fork, SortedMap<String, Asset> before, SortedMap<String, Asset> after, SimServer removed) {
+        RemovalEffects effects = new RemovalEffects(removed);
+        before.forEach((name, oldAsset) -> {
+            Asset newAsset = after.get(name);
+            if (newAsset != null && oldAsset.stream().group().isMember(removed.index())) {
+                addStreamEffects(fork, effects, oldAsset, newAsset, removed);
+                addConsumerEffects(effects, oldAsset, newAsset);
+            }
+        });
+        return effects;
+    }
+
+    private void addStreamEffects(
+            ExplainContext fork, RemovalEffects effects, Asset oldAsset, Asset newAsset, SimServer removed) {
+        String name = oldAsset.stream().name();
+        List<Integer> added = new ArrayList<>(newAsset.stream().group().peers());
+        added.removeAll(oldAsset.stream().group().peers());
+        boolean wasOnlyReplica = oldAsset.stream().group().peers().size() == 1;
+        if (!added.isEmpty()) {
+            long size = wasOnlyReplica ? 0 : Math.max(0, streamBytes(fork, name));
+            effects.bytes += size;
+            Map<String, Object> move = new LinkedHashMap<>();
+            move.put("stream", name);
+            move.put("to", added.stream().map(this::name).toList());
+            move.put("bytes", size);
+            effects.moved.add(move);
+            effects.moveDescriptions.add(name + " -> " + names(added) + " (" + Humanize.bytes(size) + ")");
+        } else if (wasOnlyReplica) {
+            effects.stuck.add(name);
+        } else if (newAsset.stream().group().peers().size()
+                < oldAsset.stream().group().peers().size()) {
+            effects.underReplicatedNames.add(name);
+            effects.underReplicatedDescriptions.add(name + " (R"
+                    + oldAsset.stream().config().numReplicas() + ") goes on with "
+                    + TextLayout.plural(newAsset.stream().group().peers().size(), "peer") + ": no server left in "
+                    + oldAsset.stream().group().cluster());
+        } else if (newAsset.stream().group().isMember(removed.index())) {
+            effects.stillAssigned.add(name);
+        }
+        if (wasOnlyReplica && streamBytes(context, name) != 0) {
+            effects.lost.add(name);
+        }
+    }
+
+    private void addConsumerEffects(RemovalEffects effects, Asset oldAsset, Asset newAsset) {
+        oldAsset.consumers().forEach((name, consumer) -> {
+            ConsumerAssignment now = newAsset.consumers().get(name);
+            if (now == null) {
+                effects.dropped.add(oldAsset.stream().name() + " > " + name);
+            } else if (!now.group().peers().equals(consumer.group().peers())) {
+                effects.movedConsumers++;
+            }
+        });
+    }
+
+    /** Bytes of a stream where it is led; −1 = nobody leads, so nobody knows. */
+    private static long streamBytes(ExplainContext context, String stream) {
+        StreamNode node = node(
+                context,
+                new GroupRef.Stream(stream),
+                context.leader(new GroupRef.Stream(stream)).orElse(null));
+        return node == null ? -1 : node.store().bytes();
+    }
+
+    private String names(List<Integer> peers) {
+        return String.join(", ", peers.stream().map(this::name).toList());
+    }
+
+    private String name(int peer) {
+        return context.cluster().servers().get(peer).name();
+    }
+}

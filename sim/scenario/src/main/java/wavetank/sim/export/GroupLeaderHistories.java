@@ -1,0 +1,79 @@
+package wavetank.sim.export;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.ServerState;
+import wavetank.sim.export.HtmlReportExporter.Leader;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.scenario.GroupRef;
+
+/** Who led the groups of a run that is over, at times since t0, by what people call them; those that nobody knows any more are left out. */
+final class GroupLeaderHistories {
+    /** Groups that are drawn; those whose leaders changed most come first. */
+    private static final int MAX_GROUPS = 40;
+
+    private static final String META = new GroupRef.Meta().text();
+
+    private final HtmlReportExporter recorded;
+    private final ScenarioRun run;
+    private final long end;
+    private final SortedMap<String, StateHistory<Leader>> groups = new TreeMap<>();
+
+    /** {@code end} of the run, µs since t0. */
+    GroupLeaderHistories(HtmlReportExporter recorded, ScenarioRun run, long end) {
+        this.recorded = recorded;
+        this.run = run;
+        this.end = end;
+        recorded.leaders().forEach((raftGroup, history) -> run.groupOf(raftGroup)
+                .ifPresent(group -> groups.put(group.text(), history.mapTimes(run::toRunTime))));
+        for (GroupRef group : run.inspector().allGroups()) {
+            List<SimServer> peers = run.inspector().peers(group);
+            if (peers.size() == 1 && !groups.containsKey(group.text())) {
+                groups.put(group.text(), singleReplicaHistory(peers.get(0).name()));
+            }
+        }
+    }
+
+    /** Without replicas nobody is elected: who has it leads while it runs. */
+    private StateHistory<Leader> singleReplicaHistory(String server) {
+        StateHistory<Leader> history = new StateHistory<>();
+        for (StateHistory.Span<ServerState> span : recorded.servers()
+                .getOrDefault(server, new StateHistory<>())
+                .mapTimes(run::toRunTime)
+                .spansBetween(0, end)) {
+            history.set(
+                    span.from(),
+                    HtmlReportExporter.canLead(span.state()) ? new Leader(Optional.of(server), 0) : Leader.NONE);
+        }
+        return history;
+    }
+
+    /** Who led that group. */
+    StateHistory<Leader> leaders(String group) {
+        return groups.getOrDefault(group, new StateHistory<>());
+    }
+
+    /** The groups to draw: the meta group first, the others by name. */
+    List<String> shownGroups() {
+        List<String> names = new ArrayList<>(groups.keySet());
+        names.sort(Comparator.comparingInt(name -> -changeCount(name)));
+        List<String> shown = new ArrayList<>(names.subList(0, Math.min(MAX_GROUPS, names.size())));
+        shown.sort(Comparator.comparing((String name) -> !name.equals(META)).thenComparing(Comparator.naturalOrder()));
+        return shown;
+    }
+
+    /** How many are not among them. */
+    int omittedCount() {
+        return Math.max(0, groups.size() - MAX_GROUPS);
+    }
+
+    private int changeCount(String name) {
+        return leaders(name).spansBetween(0, Micros.NEVER).size();
+    }
+}

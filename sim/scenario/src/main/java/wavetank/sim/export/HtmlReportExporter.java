@@ -1,0 +1,190 @@
+package wavetank.sim.export;
+
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.host.ServerState;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.run.output.Anomaly;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.run.output.ViolationReport;
+
+/** Follows a run from its beginning, and draws it when it is over. */
+public final class HtmlReportExporter extends NoOpOutput implements RunExporter, ClusterObserver {
+    /** A fault. {@code to} empty: it lasted to the end, or left something that does not end. */
+    static final class FaultPeriod {
+        final String id;
+        final String kind;
+        final List<String> servers;
+        final long from;
+        OptionalLong to = OptionalLong.empty();
+
+        FaultPeriod(String id, String kind, List<String> servers, long from) {
+            this.id = id;
+            this.kind = kind;
+            this.servers = servers;
+            this.from = from;
+        }
+    }
+
+    /** A line of what happened; {@code details}: what a command printed. Times are µs since t0. */
+    record LoggedEvent(long at, String kind, String text, String details) {}
+
+    /** Who leads a group: a server's name, or nobody. */
+    record Leader(Optional<String> name, long term) {
+        static final Leader NONE = new Leader(Optional.empty(), 0);
+    }
+
+    private final Consumer<String> sink;
+    private final SortedMap<String, StateHistory<ServerState>> servers = new TreeMap<>();
+    private final SortedMap<String, StateHistory<Leader>> leaders = new TreeMap<>();
+    private final SortedMap<String, LongList> acknowledged = new TreeMap<>();
+    private final List<FaultPeriod> faults = new ArrayList<>();
+    private final List<LoggedEvent> events = new ArrayList<>();
+    private @Nullable ScenarioRun run;
+
+    /** {@code sink}: takes the page, HTML, when the run is over. */
+    public HtmlReportExporter(Consumer<String> sink) {
+        this.sink = sink;
+    }
+
+    @Override
+    public void attach(ScenarioRun scenarioRun) {
+        run = scenarioRun;
+        scenarioRun.addObserver(this);
+    }
+
+    private ScenarioRun run() {
+        ScenarioRun current = run;
+        assert current != null : "no run is followed";
+        return current;
+    }
+
+    /** States by server, at the cluster's times. */
+    SortedMap<String, StateHistory<ServerState>> servers() {
+        return servers;
+    }
+
+    /** By RAFT group, at the cluster's times. */
+    SortedMap<String, StateHistory<Leader>> leaders() {
+        return leaders;
+    }
+
+    /** By stream, at the cluster's times. */
+    SortedMap<String, LongList> acknowledged() {
+        return acknowledged;
+    }
+
+    List<FaultPeriod> faults() {
+        return faults;
+    }
+
+    List<LoggedEvent> events() {
+        return events;
+    }
+
+    // ---- the cluster, at its own times
+
+    @Override
+    public boolean observesHeartbeats() {
+        return false;
+    }
+
+    @Override
+    public void onServerStateChange(long now, int server, ServerState state) {
+        String name = run().cluster().servers().get(server).name();
+        servers.computeIfAbsent(name, n -> new StateHistory<>()).set(now, state);
+        if (!canLead(state)) {
+            leaders.values()
+                    .forEach(history ->
+                            history.replaceIf(now, leader -> leader.name().equals(Optional.of(name)), Leader.NONE));
+        }
+    }
+
+    static boolean canLead(ServerState state) {
+        return state == ServerState.UP || state == ServerState.PAUSED || state == ServerState.LAME_DUCK;
+    }
+
+    @Override
+    public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
+        String name = run().cluster().servers().get(server).name();
+        StateHistory<Leader> history = leaders.computeIfAbsent(group, g -> new StateHistory<>());
+        if (leader) {
+            history.set(now, new Leader(Optional.of(name), term));
+        } else {
+            history.replaceIf(
+                    now, current -> current.name().equals(Optional.of(name)) && current.term() <= term, Leader.NONE);
+        }
+    }
+
+    @Override
+    public void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
+        acknowledged.computeIfAbsent(ack.stream(), s -> new LongArrayList()).add(now);
+    }
+
+    // ---- what the run tells, at times since t0
+
+    @Override
+    public void onEntry(long time, String line) {
+        events.add(new LoggedEvent(time, "entry", line, ""));
+    }
+
+    @Override
+    public void onCommandFinished(long time, String line, int exit, String stdout, String stderr) {
+        for (int i = events.size() - 1; i >= 0; i--) {
+            LoggedEvent started = events.get(i);
+            if (started.text().equals(line) && started.details().isEmpty()) {
+                events.set(i, new LoggedEvent(started.at(), exit == 0 ? "command" : "failed", line, stdout + stderr));
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void onClusterEvent(long time, String line) {
+        events.add(new LoggedEvent(time, "story", line, ""));
+    }
+
+    @Override
+    public void onFault(long time, String id, String kind, List<String> affectedServers, boolean undone) {
+        if (undone) {
+            events.add(new LoggedEvent(time, "entry", kind + " undone (" + id + ")", ""));
+            faults.stream().filter(fault -> fault.id.equals(id)).forEach(fault -> fault.to = OptionalLong.of(time));
+        } else {
+            faults.add(new FaultPeriod(id, kind, affectedServers, time));
+        }
+    }
+
+    @Override
+    public void onViolation(ViolationReport report) {
+        events.add(new LoggedEvent(report.at(), "wrong", String.join("\n", report.lines()), ""));
+    }
+
+    @Override
+    public void onAnomaly(Anomaly anomaly) {
+        String text = anomaly.invariant() + " " + anomaly.invariant().title() + ": " + anomaly.count()
+                + (anomaly.allowed() ? ", allowed" : ", not allowed");
+        events.add(new LoggedEvent(anomaly.firstAt(), anomaly.allowed() ? "story" : "wrong", text, ""));
+    }
+
+    @Override
+    public void onExpectationFailed(long time, RunResult.Outcome outcome) {
+        events.add(new LoggedEvent(time, "wrong", "unmet: " + outcome.text() + ": " + outcome.description(), ""));
+    }
+
+    @Override
+    public void onRunFinished(RunResult result) {
+        sink.accept(new HtmlReportPage(this, run(), result).render());
+    }
+}

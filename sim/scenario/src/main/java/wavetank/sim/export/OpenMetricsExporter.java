@@ -1,0 +1,267 @@
+package wavetank.sim.export;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
+import wavetank.core.api.monitor.JetStreamConfig;
+import wavetank.core.api.monitor.JetStreamUsage;
+import wavetank.core.api.monitor.ServerVariables;
+import wavetank.core.consumer.ConsumerNode;
+import wavetank.core.consumer.ConsumerState;
+import wavetank.core.kernel.Micros;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.JetStreamServer;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.core.stream.store.StreamStore;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.scenario.GroupRef;
+
+/**
+ * What Prometheus would have measured in a run, had it asked all servers each second of virtual time; as OpenMetrics, with the times that the cluster's clocks
+ * showed. Labels say what something is, not how it is just then: where a leader changes, no series ends.
+ */
+public final class OpenMetricsExporter extends NoOpOutput implements RunExporter, ClusterObserver {
+    /** {@code labels}: as they are written. */
+    private record Series(MetricFamily family, String labels) implements Comparable<Series> {
+        private static final Comparator<Series> ORDER =
+                Comparator.comparing(Series::family).thenComparing(Series::labels);
+
+        @Override
+        public int compareTo(Series other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    /** Some 40 MB of text. */
+    private static final int MAX_SAMPLES = 400_000;
+
+    private final Consumer<String> sink;
+    private final TimeSeriesSampler<Series> sampler = new TimeSeriesSampler<>(Micros.SECOND, MAX_SAMPLES);
+    private final SortedMap<String, Integer> elections = new TreeMap<>();
+    private final SortedMap<String, Integer> acknowledged = new TreeMap<>();
+    private int faults;
+    private @Nullable ScenarioRun run;
+
+    /** {@code sink}: takes the measurements when the run is over. */
+    public OpenMetricsExporter(Consumer<String> sink) {
+        this.sink = sink;
+    }
+
+    @Override
+    public void attach(ScenarioRun scenarioRun) {
+        run = scenarioRun;
+        scenarioRun.addObserver(this);
+        scenarioRun.afterEach(() -> {
+            if (sampler.isDue(scenarioRun.time())) {
+                sample(scenarioRun);
+            }
+        });
+    }
+
+    // ---- what is counted
+
+    @Override
+    public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
+        if (leader) {
+            elections.merge(group, 1, Integer::sum);
+        }
+    }
+
+    @Override
+    public void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
+        acknowledged.merge(labels("account", account, "stream_name", ack.stream()), 1, Integer::sum);
+    }
+
+    @Override
+    public void onFault(long time, String id, String kind, List<String> servers, boolean undone) {
+        faults += undone ? -1 : 1;
+    }
+
+    // ---- what is looked at
+
+    private void sample(ScenarioRun scenarioRun) {
+        for (SimServer server : scenarioRun.cluster().servers()) {
+            String labels =
+                    labels("server_id", server.name(), "server_name", server.name(), "cluster", server.cluster());
+            put(MetricFamily.SERVER_UP, labels, server.isRunning() ? 1 : 0);
+            JetStreamServer process = server.serverOrNull();
+            ServerInspector insight = server.insightOrNull();
+            if (process != null && insight != null) {
+                sample(process.monitor().variables(), labels);
+                sample(insight, labels);
+            }
+        }
+        scenarioRun.inspector().allGroups().forEach(group -> sample(scenarioRun, group));
+        acknowledged.forEach((labels, count) -> put(MetricFamily.ACKNOWLEDGED, labels, count));
+        put(MetricFamily.FAULTS, "", faults);
+    }
+
+    private void put(MetricFamily family, String labels, long value) {
+        sampler.put(new Series(family, labels), value);
+    }
+
+    private void sample(ServerVariables server, String labels) {
+        ServerVariables.Counters counters = server.counters();
+        put(MetricFamily.CONNECTIONS, labels, counters.connections());
+        put(MetricFamily.SUBSCRIPTIONS, labels, counters.subscriptions());
+        put(MetricFamily.IN_MSGS, labels, counters.in().msgs());
+        put(MetricFamily.IN_BYTES, labels, counters.in().bytes());
+        put(MetricFamily.OUT_MSGS, labels, counters.out().msgs());
+        put(MetricFamily.OUT_BYTES, labels, counters.out().bytes());
+        put(MetricFamily.SLOW_CONSUMERS, labels, counters.slowConsumers());
+        JetStreamConfig config = server.jetStreamConfig();
+        JetStreamUsage usage = server.jetStreamStats();
+        if (config != null && usage != null) {
+            put(MetricFamily.VARZ_MAX_MEMORY, labels, config.maxMemory());
+            put(MetricFamily.VARZ_MAX_STORAGE, labels, config.maxStorage());
+            put(MetricFamily.SERVER_MAX_MEMORY, labels, config.maxMemory());
+            put(MetricFamily.SERVER_MAX_STORAGE, labels, config.maxStorage());
+            put(MetricFamily.VARZ_MEMORY, labels, usage.memory());
+            put(MetricFamily.VARZ_STORAGE, labels, usage.storage());
+        }
+    }
+
+    private void sample(ServerInspector server, String labels) {
+        long messages = 0;
+        long bytes = 0;
+        int consumers = 0;
+        for (StreamNode stream : server.streams()) {
+            StreamStore store = stream.store();
+            messages += store.messages();
+            bytes += store.bytes();
+            String streamLabels = labels + "," + labels("account", stream.account(), "stream_name", stream.name());
+            int streamConsumers = sampleConsumers(server, stream, streamLabels);
+            consumers += streamConsumers;
+            put(MetricFamily.STREAM_MESSAGES, streamLabels, store.messages());
+            put(MetricFamily.STREAM_BYTES, streamLabels, store.bytes());
+            put(MetricFamily.STREAM_FIRST_SEQ, streamLabels, store.firstSeq());
+            put(MetricFamily.STREAM_LAST_SEQ, streamLabels, store.lastSeq());
+            put(MetricFamily.STREAM_CONSUMERS, streamLabels, streamConsumers);
+        }
+        put(MetricFamily.SERVER_STREAMS, labels, server.streams().size());
+        put(MetricFamily.SERVER_CONSUMERS, labels, consumers);
+        put(MetricFamily.SERVER_MESSAGES, labels, messages);
+        put(MetricFamily.SERVER_BYTES, labels, bytes);
+    }
+
+    /** Looks at the consumers that a server has of a stream, and counts them. */
+    private int sampleConsumers(ServerInspector server, StreamNode stream, String labels) {
+        int count = 0;
+        for (ConsumerAssignment assignment : server.assignments().consumers(stream.account(), stream.name())) {
+            ConsumerNode consumer = server.consumer(stream.account(), stream.name(), assignment.name());
+            if (consumer != null) {
+                sample(consumer, stream.store(), labels + "," + labels("consumer_name", consumer.name()));
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /** What the group has agreed on: a leader's own books, which it puts right when it is asked, are left alone. */
+    private void sample(ConsumerNode consumer, StreamStore store, String labels) {
+        ConsumerState state = consumer.state();
+        put(MetricFamily.DELIVERED_CONSUMER_SEQ, labels, state.deliveredConsumer());
+        put(MetricFamily.DELIVERED_STREAM_SEQ, labels, state.deliveredStream());
+        put(MetricFamily.ACK_FLOOR_CONSUMER_SEQ, labels, state.floorConsumer());
+        put(MetricFamily.ACK_FLOOR_STREAM_SEQ, labels, state.floorStream());
+        put(MetricFamily.NUM_ACK_PENDING, labels, state.pending().size());
+        put(MetricFamily.NUM_REDELIVERED, labels, state.redelivered().size());
+        put(
+                MetricFamily.NUM_PENDING,
+                labels,
+                store.pending(state.deliveredStream() + 1, consumer.config().filters()));
+    }
+
+    private void sample(ScenarioRun scenarioRun, GroupRef group) {
+        RaftView leader = scenarioRun.inspector().leaderView(group);
+        String leaderName =
+                scenarioRun.inspector().leader(group).map(SimServer::name).orElse("");
+        for (SimServer server : scenarioRun.inspector().peers(group)) {
+            String labels = labels("group", group.text(), "server_name", server.name());
+            put(MetricFamily.REPLICA_LEADS, labels, leaderName.equals(server.name()) ? 1 : 0);
+            RaftView view = scenarioRun.inspector().view(server, group);
+            if (view != null) {
+                put(MetricFamily.REPLICA_TERM, labels, view.term());
+                put(MetricFamily.REPLICA_COMMIT, labels, view.commit());
+            }
+            if (leader != null) {
+                put(MetricFamily.REPLICA_LAG, labels, leader.lag(server.index()));
+            }
+        }
+        int elected = elections.getOrDefault(scenarioRun.inspector().raftGroup(group), 0);
+        put(MetricFamily.ELECTIONS, labels("group", group.text()), elected);
+    }
+
+    // ---- the file
+
+    /** {@code namesAndValues}: in turn. */
+    static String labels(String... namesAndValues) {
+        StringBuilder labels = new StringBuilder();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            labels.append(i == 0 ? "" : ",").append(namesAndValues[i]).append("=\"");
+            labels.append(namesAndValues[i + 1]
+                            .replace("\\", "\\\\")
+                            .replace("\"", "\\\"")
+                            .replace("\n", "\\n"))
+                    .append('"');
+        }
+        return labels.toString();
+    }
+
+    @Override
+    public void onRunFinished(RunResult result) {
+        ScenarioRun finishedRun = run;
+        assert finishedRun != null : "no run is followed";
+        long t0 = finishedRun.cluster().now() - finishedRun.time();
+        StringBuilder text = new StringBuilder();
+        MetricFamily last = null;
+        for (var entry : sampler.all().entrySet()) {
+            MetricFamily family = entry.getKey().family();
+            if (family != last) {
+                appendFamilyHeader(text, family);
+            }
+            last = family;
+            String labels = entry.getKey().labels();
+            String series = family.metricName
+                    + (family.isCounter ? "_total" : "")
+                    + (labels.isEmpty() ? "" : "{" + labels + "}");
+            TimeSeriesSampler.Samples samples = entry.getValue();
+            for (int i = 0; i < samples.times.size() && samples.times.getLong(i) <= result.virtualMicros(); i++) {
+                Instant at = finishedRun.cluster().spec().wallClockAt(t0 + samples.times.getLong(i));
+                text.append(series)
+                        .append(' ')
+                        .append(samples.values.getLong(i))
+                        .append(' ');
+                text.append(formatTimestamp(at)).append('\n');
+            }
+        }
+        sink.accept(text.append("# EOF\n").toString());
+    }
+
+    private static void appendFamilyHeader(StringBuilder text, MetricFamily family) {
+        text.append("# TYPE ").append(family.metricName).append(family.isCounter ? " counter\n" : " gauge\n");
+        text.append("# HELP ")
+                .append(family.metricName)
+                .append(' ')
+                .append(family.help)
+                .append('\n');
+    }
+
+    /** Since 1970; Prometheus knows milliseconds. */
+    private static String formatTimestamp(Instant at) {
+        return String.format(Locale.ROOT, "%d.%03d", at.getEpochSecond(), at.getNano() / 1_000_000);
+    }
+}

@@ -1,0 +1,277 @@
+package wavetank.sim.export;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.Micros;
+import wavetank.core.raft.Message;
+import wavetank.core.raft.RaftView;
+import wavetank.core.raft.Role;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.ServerState;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.scenario.GroupRef;
+
+/**
+ * A run as tracks for https://ui.perfetto.dev: a process for each server, with a track for what the server was and one for each group that says which role it
+ * had there; votes as arrows; terms, commits and lags as curves; what happened as marks. Times are virtual µs since t0.
+ */
+public final class PerfettoExporter extends NoOpOutput implements RunExporter, ClusterObserver {
+    /** What a server was in a group. */
+    private record RoleState(Role role, long term) {
+        static final RoleState ABSENT = new RoleState(Role.CLOSED, 0);
+    }
+
+    private record Vote(String group, int from, int to, long sent, long received, String label) {}
+
+    private record CounterKey(int server, String group, String name) implements Comparable<CounterKey> {
+        private static final Comparator<CounterKey> ORDER = Comparator.comparing(CounterKey::server)
+                .thenComparing(CounterKey::group)
+                .thenComparing(CounterKey::name);
+
+        @Override
+        public int compareTo(CounterKey other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    private static final long PERIOD = 100 * Micros.MILLISECOND;
+    private static final int MAX_SAMPLES = 50_000;
+
+    /** Those of a cluster that does nothing but elect; others have some hundred. */
+    private static final int MAX_VOTES = 5_000;
+
+    private static final int MAX_INSTANTS = 10_000;
+
+    private final HtmlReportExporter recorded;
+    private final Consumer<String> sink;
+    private final SortedMap<String, SortedMap<Integer, StateHistory<RoleState>>> roles = new TreeMap<>();
+    private final List<Vote> votes = new ArrayList<>();
+    private final TimeSeriesSampler<CounterKey> counters = new TimeSeriesSampler<>(PERIOD, MAX_SAMPLES);
+    private @Nullable ScenarioRun run;
+
+    /** {@code recorded}: follows the same run; {@code sink}: takes the trace, JSON, when the run is over. */
+    public PerfettoExporter(HtmlReportExporter recorded, Consumer<String> sink) {
+        this.recorded = recorded;
+        this.sink = sink;
+    }
+
+    @Override
+    public void attach(ScenarioRun scenarioRun) {
+        run = scenarioRun;
+        scenarioRun.addObserver(this);
+        scenarioRun.afterEach(() -> sample(scenarioRun));
+    }
+
+    // ---- the cluster, at its own times
+
+    @Override
+    public void afterStep(long now, String group, RaftView view) {
+        roleHistory(group, view.self()).set(now, new RoleState(view.role(), view.term()));
+    }
+
+    private StateHistory<RoleState> roleHistory(String group, int server) {
+        return roles.computeIfAbsent(group, g -> new TreeMap<>()).computeIfAbsent(server, s -> new StateHistory<>());
+    }
+
+    @Override
+    public void onStorageDeleted(String group, int server) {
+        if (run != null) {
+            roleHistory(group, server).set(run.cluster().now(), RoleState.ABSENT);
+        }
+    }
+
+    @Override
+    public void onServerStateChange(long now, int server, ServerState state) {
+        if (!HtmlReportExporter.canLead(state)) {
+            roles.values().forEach(byServer -> byServer.getOrDefault(server, new StateHistory<>())
+                    .replaceIf(now, roleState -> roleState.role() != Role.CLOSED, RoleState.ABSENT));
+        }
+    }
+
+    @Override
+    public void onRaftMessage(long now, String group, Message m) {
+        boolean isRequest = m.kind == Message.VOTE_REQUEST;
+        if ((isRequest || m.kind == Message.VOTE_RESPONSE) && votes.size() < MAX_VOTES) {
+            String label = isRequest ? "asks for a vote" : m.success ? "votes" : "refuses to vote";
+            votes.add(new Vote(group, m.from, m.to, m.scheduledAt(), now, label));
+        }
+    }
+
+    private void sample(ScenarioRun scenarioRun) {
+        if (!counters.isDue(scenarioRun.time())) {
+            return;
+        }
+        for (GroupRef group : scenarioRun.inspector().allGroups()) {
+            RaftView leader = scenarioRun.inspector().leaderView(group);
+            for (SimServer server : scenarioRun.inspector().peers(group)) {
+                RaftView view = scenarioRun.inspector().view(server, group);
+                if (view != null) {
+                    counters.put(new CounterKey(server.index(), group.text(), "commit"), view.commit());
+                    counters.put(new CounterKey(server.index(), group.text(), "term"), view.term());
+                }
+                if (leader != null) {
+                    counters.put(new CounterKey(server.index(), group.text(), "lag"), leader.lag(server.index()));
+                }
+            }
+        }
+    }
+
+    // ---- the file
+
+    @Override
+    public void onRunFinished(RunResult result) {
+        ScenarioRun finishedRun = run;
+        assert finishedRun != null : "no run is followed";
+        sink.accept(new TraceBuilder(finishedRun, result).build());
+    }
+
+    /** Writes what has been seen. */
+    private final class TraceBuilder {
+        /** The run's own process, above the servers'. */
+        private static final int RUN = 1;
+
+        /** Its tracks for what the scenario does, and for what comes of it. Numbers of processes are no tracks': readers take such a one for the main thread. */
+        private static final int ENTRIES = 101;
+
+        private static final int CLUSTER_EVENTS = 102;
+
+        /** A server's own track; those of groups follow. */
+        private static final int SERVER = 101;
+
+        private final ScenarioRun finishedRun;
+        private final long end;
+        private final GroupLeaderHistories leaderHistories;
+        private final List<String> groups;
+
+        /** By what people call the group. */
+        private final SortedMap<String, SortedMap<Integer, StateHistory<RoleState>>> rolesByGroup = new TreeMap<>();
+
+        private final ChromeTraceWriter json = new ChromeTraceWriter();
+
+        TraceBuilder(ScenarioRun finishedRun, RunResult result) {
+            this.finishedRun = finishedRun;
+            this.end = result.virtualMicros();
+            this.leaderHistories = new GroupLeaderHistories(recorded, finishedRun, end);
+            this.groups = leaderHistories.shownGroups();
+            roles.forEach((raftGroup, histories) ->
+                    finishedRun.groupOf(raftGroup).ifPresent(group -> rolesByGroup.put(group.text(), histories)));
+        }
+
+        private static int process(int server) {
+            return RUN + 1 + server;
+        }
+
+        private int track(String group) {
+            return SERVER + 1 + groups.indexOf(group);
+        }
+
+        private boolean isWithinRun(long time) {
+            return time >= 0 && time <= end;
+        }
+
+        String build() {
+            json.nameProcess(RUN, finishedRun.scenario().file());
+            json.nameTrack(RUN, ENTRIES, "scenario");
+            json.nameTrack(RUN, CLUSTER_EVENTS, "what came of it");
+            recorded.events().stream()
+                    .filter(line -> isWithinRun(line.at()))
+                    .limit(MAX_INSTANTS)
+                    .forEach(line -> json.instant(
+                            RUN, line.kind().equals("story") ? CLUSTER_EVENTS : ENTRIES, line.at(), line.text()));
+            finishedRun.cluster().servers().forEach(this::writeServer);
+            for (int i = 0; i < votes.size(); i++) {
+                writeVoteFlow(i + 1, votes.get(i));
+            }
+            return json.finish();
+        }
+
+        private void writeServer(SimServer server) {
+            int process = process(server.index());
+            json.nameProcess(process, server.name());
+            json.nameTrack(process, SERVER, "server");
+            recorded.servers()
+                    .getOrDefault(server.name(), new StateHistory<>())
+                    .mapTimes(finishedRun::toRunTime)
+                    .spansBetween(0, end)
+                    .forEach(span -> json.slice(process, SERVER, displayName(span.state()), span, 0));
+            recorded.faults().stream()
+                    .filter(fault -> fault.servers.contains(server.name()) && isWithinRun(fault.from))
+                    .limit(MAX_INSTANTS)
+                    .forEach(fault -> json.instant(process, SERVER, fault.from, fault.id + " " + fault.kind));
+            groups.forEach(group -> writeGroup(server, group));
+            counters.all().forEach((key, samples) -> {
+                if (key.server() == server.index() && groups.contains(key.group())) {
+                    writeCounter(key, samples);
+                }
+            });
+        }
+
+        private static String displayName(Enum<?> constant) {
+            return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+
+        private void writeGroup(SimServer server, String group) {
+            List<StateHistory.Span<RoleState>> spans = rolesByGroup.containsKey(group)
+                    ? rolesByGroup(group, server.index())
+                    : singleReplicaSpans(group, server);
+            if (spans.isEmpty()) {
+                return;
+            }
+            int process = process(server.index());
+            json.nameTrack(process, track(group), group);
+            for (StateHistory.Span<RoleState> span : spans) {
+                RoleState roleState = span.state();
+                if (roleState.role() != Role.CLOSED) {
+                    json.slice(process, track(group), displayName(roleState.role()), span, roleState.term());
+                }
+            }
+        }
+
+        private List<StateHistory.Span<RoleState>> rolesByGroup(String group, int server) {
+            return rolesByGroup
+                    .getOrDefault(group, new TreeMap<>())
+                    .getOrDefault(server, new StateHistory<>())
+                    .mapTimes(finishedRun::toRunTime)
+                    .spansBetween(0, end);
+        }
+
+        /** Without replicas there are no roles, but somebody leads. */
+        private List<StateHistory.Span<RoleState>> singleReplicaSpans(String group, SimServer server) {
+            return leaderHistories.leaders(group).spansBetween(0, end).stream()
+                    .filter(span -> span.state().name().equals(Optional.of(server.name())))
+                    .map(span -> new StateHistory.Span<>(span.from(), span.to(), new RoleState(Role.LEADER, 0)))
+                    .toList();
+        }
+
+        private void writeCounter(CounterKey key, TimeSeriesSampler.Samples samples) {
+            long last = -1;
+            for (int i = 0; i < samples.times.size() && samples.times.getLong(i) <= end; i++) {
+                long value = samples.values.getLong(i);
+                if (value != last) {
+                    json.counter(process(key.server()), key.group(), key.name(), samples.times.getLong(i), value);
+                }
+                last = value;
+            }
+        }
+
+        private void writeVoteFlow(int id, Vote vote) {
+            String group = finishedRun.groupOf(vote.group()).map(GroupRef::text).orElse("");
+            long sent = finishedRun.toRunTime(vote.sent());
+            long received = finishedRun.toRunTime(vote.received());
+            if (groups.contains(group) && isWithinRun(sent) && isWithinRun(received)) {
+                json.flow(false, id, vote.label(), process(vote.from()), track(group), sent);
+                json.flow(true, id, vote.label(), process(vote.to()), track(group), received);
+            }
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package wavetank.sim.importer;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import wavetank.core.api.common.Payload;
+import wavetank.sim.gocompat.JsonException;
+import wavetank.sim.json.capture.AuditManifest;
+
+/** The archive of {@code nats audit gather}: a ZIP whose manifest says what each file in it is; their paths mean nothing. */
+final class AuditArchive {
+    /** {@code readTags}: by label, such as {@code cluster}, {@code server}, {@code account}. */
+    record Artifact(String path, SortedMap<String, String> readTags, Payload json) {}
+
+    private static final String MANIFEST = "capture/misc/manifest.json";
+
+    /** Beyond that it is no capture of a cluster that can be simulated. */
+    private static final int MAX_ARTIFACT_BYTES = 1 << 28;
+
+    private AuditArchive() {}
+
+    static boolean isZip(byte[] bytes) {
+        return bytes.length >= 4 && bytes[0] == 'P' && bytes[1] == 'K' && bytes[2] == 3 && bytes[3] == 4;
+    }
+
+    /**
+     * The pages of some kinds, by path.
+     *
+     * @throws CaptureException with a message that lacks the file's name
+     */
+    static List<Artifact> artifacts(byte[] zip, Predicate<String> kinds) {
+        Payload manifest = readEntries(zip, MANIFEST::equals).get(MANIFEST);
+        if (manifest == null) {
+            throw new CaptureException(
+                    "a ZIP without " + MANIFEST + ": it is cut off, or no archive of 'nats audit gather'");
+        }
+        SortedMap<String, SortedMap<String, String>> tags = readTags(manifest);
+        tags.values().removeIf(artifactTags -> !kinds.test(artifactTags.getOrDefault("artifact_type", "")));
+        SortedMap<String, Payload> contents = readEntries(zip, tags.keySet()::contains);
+        List<Artifact> artifacts = new ArrayList<>();
+        tags.forEach((path, artifactTags) -> {
+            Payload json = contents.get(path);
+            if (json == null) {
+                throw new CaptureException(path + " is missing in the archive, though its manifest lists it");
+            }
+            artifacts.add(new Artifact(path, artifactTags, json));
+        });
+        return artifacts;
+    }
+
+    private static SortedMap<String, SortedMap<String, String>> readTags(Payload manifest) {
+        try {
+            return AuditManifest.read(manifest.toBytes());
+        } catch (JsonException e) {
+            throw new CaptureException(MANIFEST + ": " + e.getMessage());
+        }
+    }
+
+    private static SortedMap<String, Payload> readEntries(byte[] zip, Predicate<String> wanted) {
+        SortedMap<String, Payload> entries = new TreeMap<>();
+        try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip))) {
+            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                if (wanted.test(entry.getName())) {
+                    entries.put(entry.getName(), readEntry(in, entry.getName()));
+                }
+            }
+            return entries;
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CaptureException("a broken ZIP (" + e.getMessage() + "): copy it again");
+        }
+    }
+
+    private static Payload readEntry(ZipInputStream in, String path) throws IOException {
+        byte[] content = in.readNBytes(MAX_ARTIFACT_BYTES);
+        if (content.length == MAX_ARTIFACT_BYTES) {
+            throw new CaptureException(path + " is larger than 256 MiB: no such capture is known");
+        }
+        return Payload.of(content);
+    }
+}

@@ -1,0 +1,132 @@
+package wavetank.sim.importer;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.monitor.GatewayList;
+import wavetank.core.api.monitor.JetStreamInfo;
+import wavetank.core.api.monitor.RouteList;
+import wavetank.core.api.monitor.ServerInfo;
+import wavetank.core.api.monitor.ServerVariables;
+import wavetank.core.api.monitor.StreamDetail;
+import wavetank.sim.json.capture.CapturedResponse;
+
+/** All that servers said, in whatever files it was. */
+final class CapturedResponses {
+    /** Who an answer is of, as far as the file says it around the answer; empty where it does not. */
+    record Origin(String account, String server, String cluster) {}
+
+    /** What a server said of its JetStream. */
+    record ServerReport(ServerInfo server, JetStreamInfo info) {}
+
+    /** A stream that was captured alone. */
+    record StandaloneStream(Origin origin, StreamDetail detail) {}
+
+    private record JszResponse(Origin origin, @Nullable ServerInfo sender, JetStreamInfo info) {}
+
+    private final List<JszResponse> jszResponses = new ArrayList<>();
+    private final SortedMap<String, ServerVariables> variables = new TreeMap<>();
+    private final List<RouteList> routes = new ArrayList<>();
+    private final List<GatewayList> gateways = new ArrayList<>();
+    private final List<StandaloneStream> streams = new ArrayList<>();
+    private final SortedSet<String> unknownSettings = new TreeSet<>();
+
+    void add(CapturedResponse captured, Origin origin) {
+        if (captured instanceof CapturedResponse.JetStream jsz) {
+            jszResponses.add(new JszResponse(origin, jsz.sender(), jsz.info()));
+            unknownSettings.addAll(jsz.unknownSettings());
+        } else if (captured instanceof CapturedResponse.Stream stream) {
+            streams.add(new StandaloneStream(origin, stream.detail()));
+            unknownSettings.addAll(stream.unknownSettings());
+        } else if (captured instanceof CapturedResponse.Monitor other) {
+            if (other.data() instanceof ServerVariables varz) {
+                variables.put(varz.serverId(), varz);
+            } else if (other.data() instanceof RouteList list) {
+                routes.add(list);
+            } else if (other.data() instanceof GatewayList list) {
+                gateways.add(list);
+            }
+        }
+    }
+
+    /** What servers said of their JetStream, the oldest first. */
+    List<ServerReport> serverReports() {
+        return jszResponses.stream()
+                .filter(response -> !response.info().disabled())
+                .map(response -> new ServerReport(sender(response), response.info()))
+                .distinct()
+                .sorted(Comparator.comparing(
+                                (ServerReport report) -> report.info().now())
+                        .thenComparing(report -> report.server().name()))
+                .toList();
+    }
+
+    private ServerInfo sender(JszResponse response) {
+        if (response.sender() != null) {
+            return response.sender();
+        }
+        ServerVariables varz = variables.get(response.info().serverId());
+        if (varz != null) {
+            return toServerInfo(response, varz.serverName(), varz.cluster().name(), varz.version(), varz.tags());
+        }
+        Origin origin = response.origin();
+        if (origin.server().isEmpty()) {
+            throw new CaptureException("/jsz does not say which server it is of: give the same server's /varz, too");
+        }
+        return toServerInfo(response, origin.server(), origin.cluster(), "", List.of());
+    }
+
+    private static ServerInfo toServerInfo(
+            JszResponse response, String name, String cluster, String version, List<String> tags) {
+        return new ServerInfo(
+                name,
+                "",
+                response.info().serverId(),
+                cluster,
+                "",
+                version,
+                tags,
+                true,
+                0,
+                0,
+                response.info().now());
+    }
+
+    /** Pings between a server and its clients, ns; 0: not told. */
+    long pingInterval(String serverId) {
+        ServerVariables varz = variables.get(serverId);
+        return varz == null ? 0 : varz.limits().pingIntervalNanos();
+    }
+
+    List<RouteList> routes() {
+        return routes;
+    }
+
+    List<GatewayList> gateways() {
+        return gateways;
+    }
+
+    List<StandaloneStream> streams() {
+        return streams;
+    }
+
+    /** Names of settings that nothing here holds. */
+    SortedSet<String> unknownSettings() {
+        return unknownSettings;
+    }
+
+    /** When the last answer was given. */
+    Instant latestTime() {
+        return jszResponses.stream()
+                .map(response -> response.info().now())
+                .max(Comparator.naturalOrder())
+                .orElse(ApiTime.ZERO);
+    }
+}

@@ -1,0 +1,254 @@
+package wavetank.sim.importer;
+
+import com.google.common.math.LongMath;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import wavetank.core.api.AccountLimits;
+import wavetank.core.api.common.ClusterInfo;
+import wavetank.core.api.common.PeerInfo;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.monitor.AccountDetail;
+import wavetank.core.api.monitor.JetStreamConfig;
+import wavetank.core.api.monitor.JetStreamInfo;
+import wavetank.core.api.monitor.JetStreamLimits;
+import wavetank.core.api.monitor.JetStreamUsage;
+import wavetank.core.api.monitor.MetaClusterInfo;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.importer.CapturedCluster.ConfigOrigin;
+import wavetank.sim.importer.CapturedCluster.Server;
+import wavetank.sim.importer.CapturedResponses.ServerReport;
+import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.scenario.topology.Topology;
+
+/** Makes one cluster of what its servers said, each of itself and of the others. */
+final class ClusterReconstructor {
+    /** A peer that is not heard for so long is down: the leader hears each one every second. */
+    private static final long DOWN_AFTER_NANOS = 5_000_000_000L;
+
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final String DEFAULT_CLUSTER = "C1";
+    private static final int MIN_SERVERS = 3;
+
+    private final CapturedResponses responses;
+    private final ImportNotes notes;
+    private final List<ServerReport> reports;
+
+    /** The last answer of each server. */
+    private final SortedMap<String, ServerReport> latest = new TreeMap<>();
+
+    ClusterReconstructor(CapturedResponses responses, ImportNotes notes) {
+        this.responses = responses;
+        this.notes = notes;
+        this.reports = inLargestDomain(responses.serverReports());
+        reports.forEach(report -> latest.put(report.server().name(), report));
+    }
+
+    /** Servers of other domains have a meta group of their own. */
+    private List<ServerReport> inLargestDomain(List<ServerReport> all) {
+        SortedMap<String, Set<String>> domains = new TreeMap<>();
+        all.forEach(report -> domains.computeIfAbsent(report.server().domain(), domain -> new LinkedHashSet<>())
+                .add(report.server().name()));
+        if (domains.size() <= 1) {
+            return all;
+        }
+        String largest = domains.entrySet().stream()
+                .max(Comparator.comparingInt(domain -> domain.getValue().size()))
+                .orElseThrow()
+                .getKey();
+        notes.add("clusters", "servers of other JetStream domains are left out");
+        return all.stream()
+                .filter(report -> report.server().domain().equals(largest))
+                .toList();
+    }
+
+    CapturedCluster reconstruct() {
+        List<CapturedCluster.Stream> streams = new StreamReconstructor(reports, latest, responses.streams()).streams();
+        if (reports.isEmpty() && streams.isEmpty()) {
+            throw new CaptureException("nothing about JetStream in it: " + CaptureFile.EXPECTED_INPUT);
+        }
+        if (streams.isEmpty()
+                && reports.stream().anyMatch(report -> report.info().streams() > 0)) {
+            throw new CaptureException(
+                    "it says how many streams there are, but not which: capture with 'nats server request jetstream --all'");
+        }
+        List<Server> servers = servers(streams);
+        return new CapturedCluster(
+                responses.latestTime(),
+                servers,
+                metaLeader(),
+                accounts(streams),
+                streams,
+                new LatencyEstimator(responses, reports).latencies());
+    }
+
+    // ---- servers
+
+    private List<Server> servers(List<CapturedCluster.Stream> streams) {
+        List<Server> servers = new ArrayList<>();
+        latest.values().forEach(report -> servers.add(server(report)));
+        SortedSet<String> missing = new TreeSet<>();
+        metaPeers().forEach(peer -> missing.add(peer.name()));
+        streams.forEach(stream -> missing.addAll(stream.servers()));
+        missing.removeAll(latest.keySet());
+        for (String name : missing) {
+            servers.add(new MissingServerEstimator(servers, streams, totalBytes(streams))
+                    .estimate(name, clusterOf(name), isDown(name)));
+        }
+        for (int i = 1; servers.size() < requiredServers(streams) && latest.isEmpty(); i++) {
+            servers.add(MissingServerEstimator.defaultServer("n" + i, placementCluster(streams), totalBytes(streams)));
+        }
+        servers.sort(Comparator.comparing(Server::cluster).thenComparing(Server::name, NaturalOrder.COMPARATOR));
+        return servers;
+    }
+
+    private Server server(ServerReport report) {
+        JetStreamInfo info = report.info();
+        String cluster = report.server().cluster();
+        return new Server(
+                report.server().name(),
+                cluster.isEmpty() ? DEFAULT_CLUSTER : cluster,
+                report.server().version(),
+                report.server().tags(),
+                limitOrDefault(info.config().maxMemory(), Topology.DEFAULT_MAX_MEMORY),
+                limitOrDefault(info.config().maxStorage(), Topology.DEFAULT_MAX_FILE),
+                new CapturedCluster.Usage(
+                        info.usage().storage(),
+                        info.usage().reservedStorage(),
+                        info.usage().haAssets()),
+                config(info.config(), info.limits(), responses.pingInterval(info.serverId())),
+                ConfigOrigin.REPORTED,
+                isDown(report.server().name()));
+    }
+
+    private static int requiredServers(List<CapturedCluster.Stream> streams) {
+        return streams.stream()
+                .mapToInt(stream -> stream.config().numReplicas())
+                .reduce(MIN_SERVERS, Math::max);
+    }
+
+    private static long totalBytes(List<CapturedCluster.Stream> streams) {
+        return streams.stream().mapToLong(stream -> Math.max(0, stream.bytes())).reduce(0, LongMath::saturatedAdd);
+    }
+
+    private static String placementCluster(List<CapturedCluster.Stream> streams) {
+        return streams.stream()
+                .flatMap(stream -> Stream.ofNullable(stream.config().placement()))
+                .map(Placement::cluster)
+                .filter(cluster -> !cluster.isEmpty())
+                .findFirst()
+                .orElse(DEFAULT_CLUSTER);
+    }
+
+    private static long limitOrDefault(long bytes, long defaultLimit) {
+        return bytes < 0 ? defaultLimit : bytes;
+    }
+
+    private static ServerConfig config(JetStreamConfig config, JetStreamLimits limits, long pingNanos) {
+        Optional<ServerConfig.Sync> sync = config.syncIntervalNanos() >= Micros.MILLISECOND * NANOS_PER_MICRO
+                ? Optional.of(new ServerConfig.Sync(false, config.syncIntervalNanos() / NANOS_PER_MICRO))
+                : Optional.empty();
+        return new ServerConfig(
+                config.syncAlways() ? Optional.of(ServerConfig.Sync.ALWAYS) : sync,
+                pingNanos >= NANOS_PER_MICRO ? OptionalLong.of(pingNanos / NANOS_PER_MICRO) : OptionalLong.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                limits.maxHaAssets() > 0 ? OptionalInt.of(limits.maxHaAssets()) : OptionalInt.empty(),
+                config.uniqueTag().isEmpty() ? Optional.empty() : Optional.of(config.uniqueTag()),
+                OptionalLong.empty(),
+                OptionalLong.empty());
+    }
+
+    /** The cluster that streams on it are in, empty when nobody says it. */
+    private String clusterOf(String server) {
+        return Stream.concat(
+                        latest.values().stream()
+                                .flatMap(report -> report.info().accountDetails().stream())
+                                .flatMap(account -> Stream.ofNullable(account.streams()))
+                                .flatMap(List::stream),
+                        responses.streams().stream().map(CapturedResponses.StandaloneStream::detail))
+                .map(stream -> stream.cluster())
+                .filter(Objects::nonNull)
+                .filter(group -> group.leader().equals(server)
+                        || group.replicas().stream()
+                                .anyMatch(peer -> peer.name().equals(server)))
+                .map(ClusterInfo::name)
+                .findFirst()
+                .orElse("");
+    }
+
+    // ---- the meta group
+
+    /** Its other members, as its leader knows them: nobody else does. */
+    private List<PeerInfo> metaPeers() {
+        return metaGroups()
+                .map(MetaClusterInfo::replicas)
+                .filter(Objects::nonNull)
+                .reduce((earlier, later) -> later)
+                .orElse(List.of());
+    }
+
+    private Optional<String> metaLeader() {
+        return metaGroups()
+                .map(MetaClusterInfo::leader)
+                .filter(leader -> !leader.isEmpty())
+                .reduce((earlier, later) -> later);
+    }
+
+    private Stream<MetaClusterInfo> metaGroups() {
+        return reports.stream().map(report -> report.info().meta()).filter(Objects::nonNull);
+    }
+
+    private boolean isDown(String server) {
+        return metaPeers().stream()
+                .filter(peer -> peer.name().equals(server))
+                .anyMatch(peer -> peer.offline() || (!peer.current() && peer.activeNanos() > DOWN_AFTER_NANOS));
+    }
+
+    // ---- accounts
+
+    private List<CapturedCluster.Account> accounts(List<CapturedCluster.Stream> streams) {
+        SortedMap<String, AccountLimits> limits = new TreeMap<>();
+        streams.forEach(stream -> limits.put(stream.account(), AccountLimits.UNLIMITED));
+        latest.values().stream()
+                .flatMap(report -> report.info().accountDetails().stream())
+                .forEach(account -> limits.put(account.name(), limits(account)));
+        return limits.entrySet().stream()
+                .map(account -> new CapturedCluster.Account(account.getKey(), account.getValue()))
+                .sorted(Comparator.comparingLong((CapturedCluster.Account account) -> -streams.stream()
+                                .filter(stream -> stream.account().equals(account.name()))
+                                .count())
+                        .thenComparing(CapturedCluster.Account::name))
+                .toList();
+    }
+
+    /** What an account has reserved is what it may use. */
+    private static AccountLimits limits(AccountDetail account) {
+        JetStreamUsage usage = account.usage();
+        return new AccountLimits(
+                limit(usage.reservedMemory(), usage.memory()),
+                limit(usage.reservedStorage(), usage.storage()),
+                -1,
+                -1,
+                -1,
+                -1,
+                -1,
+                false);
+    }
+
+    /** All ones, read as −1: as much as there is. Less than is in use: limits by number of replicas, which are not told. */
+    private static long limit(long reserved, long used) {
+        return reserved < used ? -1 : reserved;
+    }
+}

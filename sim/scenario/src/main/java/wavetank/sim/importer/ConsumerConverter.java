@@ -1,0 +1,55 @@
+package wavetank.sim.importer;
+
+import java.util.List;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.sim.json.capture.ConfigDiff;
+
+/** A real consumer, and what of it a scenario can say. */
+final class ConsumerConverter {
+    /** What servers fill in where nothing is said (NATS {@code setConsumerConfigDefaults}). */
+    private static final long ACK_WAIT_NANOS = 30_000_000_000L;
+
+    private static final int MAX_ACK_PENDING = 1_000;
+    private static final int MAX_WAITING = 512;
+
+    private static final List<String> IRRELEVANT_SETTINGS =
+            List.of("description", "metadata", "deliver_subject", "name");
+
+    private final ConsumerConfig real;
+    private final ConsumerConfig config;
+
+    ConsumerConverter(ConsumerConfig real) {
+        this.real = real;
+        ConsumerConfig.Builder builder = ConsumerConfig.builder();
+        builder.name = real.name();
+        builder.durableName = real.name();
+        builder.ackPolicy = real.ackPolicy();
+        builder.numReplicas = real.numReplicas();
+        builder.deliverSubject = real.isPull() ? "" : "deliver." + real.name();
+        builder.filterSubject = real.filterSubject();
+        builder.filterSubjects = real.filterSubjects();
+        builder.ackWaitNanos =
+                real.ackWaitNanos() == ACK_WAIT_NANOS || !real.backoffNanos().isEmpty() ? 0 : real.ackWaitNanos();
+        builder.backoffNanos = real.backoffNanos();
+        builder.maxDeliver = real.maxDeliver();
+        builder.maxAckPending = real.maxAckPending() == MAX_ACK_PENDING ? 0 : real.maxAckPending();
+        this.config = builder.build();
+    }
+
+    ConsumerConfig config() {
+        return config;
+    }
+
+    /** Names of settings that the real one has and the scenario's has not. */
+    List<String> omittedSettings() {
+        ConsumerConfig.Builder withDefaults = config.toBuilder();
+        withDefaults.ackWaitNanos = real.ackWaitNanos();
+        withDefaults.maxAckPending = real.maxAckPending();
+        withDefaults.maxWaiting = real.isPull() ? MAX_WAITING : 0;
+        withDefaults.pauseUntil = ApiTime.ZERO;
+        return ConfigDiff.differingSettings(real, withDefaults.build()).stream()
+                .filter(setting -> !IRRELEVANT_SETTINGS.contains(setting))
+                .toList();
+    }
+}

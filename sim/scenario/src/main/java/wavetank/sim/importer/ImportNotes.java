@@ -1,0 +1,68 @@
+package wavetank.sim.importer;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import wavetank.sim.scenario.file.CommentSource;
+
+/** What was assumed or left out: each thing said once with a few examples, and in the file beside all that it is true of. */
+final class ImportNotes implements CommentSource {
+    private record Note(String section, String text) {}
+
+    private static final int MAX_EXAMPLES = 3;
+
+    private final Map<Note, Set<String>> notes = new LinkedHashMap<>();
+    private final SortedMap<String, List<String>> inlineComments = new TreeMap<>();
+
+    /** {@code section}: the key of the scenario that it is about. */
+    void add(String section, String text) {
+        notes.computeIfAbsent(new Note(section, text), note -> new LinkedHashSet<>());
+    }
+
+    /** {@code name}: one more that it is true of. */
+    void add(String section, String text, String name) {
+        notes.computeIfAbsent(new Note(section, text), note -> new LinkedHashSet<>())
+                .add(name);
+    }
+
+    /** {@code key}: as {@link CommentSource#inline} has it. */
+    void addInline(String key, String text) {
+        inlineComments.computeIfAbsent(key, unused -> new ArrayList<>()).add(text);
+    }
+
+    @Override
+    public List<String> above(String section) {
+        List<String> lines = new ArrayList<>();
+        notes.forEach((note, names) -> {
+            if (note.section().equals(section)) {
+                lines.add(line(note, names));
+            }
+        });
+        return lines;
+    }
+
+    @Override
+    public String inline(String key) {
+        return String.join("; ", inlineComments.getOrDefault(key, List.of()));
+    }
+
+    List<String> all() {
+        List<String> lines = new ArrayList<>();
+        notes.forEach((note, names) -> lines.add(line(note, names)));
+        return lines;
+    }
+
+    private static String line(Note note, Set<String> names) {
+        if (names.isEmpty()) {
+            return note.text();
+        }
+        String examples = String.join(", ", names.stream().limit(MAX_EXAMPLES).toList());
+        int others = names.size() - MAX_EXAMPLES;
+        return note.text() + ": " + examples + (others > 0 ? " and " + others + " more" : "");
+    }
+}

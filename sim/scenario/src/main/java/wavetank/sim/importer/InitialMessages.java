@@ -1,0 +1,108 @@
+package wavetank.sim.importer;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.scenario.text.SizeFormat;
+
+/** The messages that streams have at the beginning: as many bytes as in reality, in fewer and larger messages where there are very many. */
+final class InitialMessages {
+    /** For all streams together: storing them takes some seconds. */
+    private static final long MAX_TOTAL_MESSAGES = 50_000;
+
+    private static final int MAX_PAYLOAD_BYTES = 1 << 20;
+    private static final int DEFAULT_PAYLOAD_BYTES = 256;
+
+    /** Bytes that servers count for a message besides its subject and payload, by storage. */
+    private static final long FILE_OVERHEAD_BYTES = 30;
+
+    private static final long MEMORY_OVERHEAD_BYTES = 16;
+
+    private final long maxPerStream;
+    private final ImportNotes notes;
+
+    InitialMessages(List<CapturedCluster.Stream> streams, ImportNotes notes) {
+        this.maxPerStream = fairShare(streams.stream()
+                .map(CapturedCluster.Stream::messages)
+                .filter(messages -> messages > 0)
+                .sorted()
+                .toList());
+        this.notes = notes;
+    }
+
+    /** The most that each may have if those with less leave the rest to the others. {@code counts}: ascending. */
+    private static long fairShare(List<Long> counts) {
+        long remaining = MAX_TOTAL_MESSAGES;
+        for (int i = 0; i < counts.size(); i++) {
+            long share = Math.max(1, remaining / (counts.size() - i));
+            if (counts.get(i) > share) {
+                return share;
+            }
+            remaining -= counts.get(i);
+        }
+        return Long.MAX_VALUE;
+    }
+
+    Optional<StreamSpec.Preload> forStream(CapturedCluster.Stream stream, StreamConfig config) {
+        boolean isMirrorOrSource = config.mirror() != null || !config.sources().isEmpty();
+        if (stream.messages() <= 0 || isMirrorOrSource) {
+            return Optional.empty();
+        }
+        if (!acceptsPlainPublishes(config)) {
+            notes.add("streams", "empty, for their messages are counters or are not acknowledged", config.name());
+            return Optional.empty();
+        }
+        long perSubject = config.maxMsgsPerSubject() > 0 ? config.maxMsgsPerSubject() : Long.MAX_VALUE;
+        long count = Math.min(stream.messages(), Math.min(maxPerStream, perSubject));
+        long size = meanPayloadBytes(stream, config, count);
+        int maxPayload = maxPayloadBytes(config);
+        if (size > maxPayload) {
+            addNote(stream, config, "fewer messages and bytes than in reality, to be quick");
+        } else if (count == perSubject && count < stream.messages()) {
+            addNote(stream, config, "fewer and larger messages than in reality, for here all are of one subject");
+        } else if (count < stream.messages()) {
+            addNote(stream, config, "fewer and larger messages than in reality, to be quick");
+        }
+        return Optional.of(new StreamSpec.Preload(count, (int) Math.min(size, maxPayload)));
+    }
+
+    private void addNote(CapturedCluster.Stream stream, StreamConfig config, String note) {
+        notes.add("streams", note, config.name());
+        String count = String.format(Locale.ROOT, "%,d", stream.messages());
+        notes.addInline(
+                "messages of " + config.name(),
+                "in reality " + count + ", " + SizeFormat.formatRounded(stream.bytes()));
+    }
+
+    /** Counters refuse what is no number, and who hears no acknowledgment sends again. */
+    static boolean acceptsPlainPublishes(StreamConfig config) {
+        return !config.allowMsgCounter() && !config.noAck();
+    }
+
+    /** The mean size of a payload as it really is, or what a scenario takes for one. */
+    static int meanPayloadBytes(CapturedCluster.Stream stream, StreamConfig config) {
+        return stream.messages() <= 0
+                ? DEFAULT_PAYLOAD_BYTES
+                : (int) Math.min(meanPayloadBytes(stream, config, stream.messages()), maxPayloadBytes(config));
+    }
+
+    private static long meanPayloadBytes(CapturedCluster.Stream stream, StreamConfig config, long count) {
+        long overhead = publishSubject(config).length()
+                + (config.storage() == Storage.FILE ? FILE_OVERHEAD_BYTES : MEMORY_OVERHEAD_BYTES);
+        return Math.max(0, stream.bytes() / count - overhead);
+    }
+
+    private static int maxPayloadBytes(StreamConfig config) {
+        return config.maxMsgSize() > 0 ? Math.min(MAX_PAYLOAD_BYTES, config.maxMsgSize()) : MAX_PAYLOAD_BYTES;
+    }
+
+    /** Where the scenario's messages go. */
+    static String publishSubject(StreamConfig config) {
+        String first =
+                config.subjects().isEmpty() ? config.name() : config.subjects().get(0);
+        return first.replace(">", "new").replace("*", "new");
+    }
+}

@@ -1,0 +1,60 @@
+package wavetank.sim.importer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import wavetank.core.api.monitor.GatewayList;
+import wavetank.core.api.monitor.RouteList;
+import wavetank.sim.importer.CapturedCluster.LinkLatency;
+
+/** How long messages take between servers and between clusters: half of the shortest round trip that either side measured. */
+final class LatencyEstimator {
+    private record Pair(String from, String to, boolean betweenClusters) implements Comparable<Pair> {
+        /** The same for both directions. */
+        static Pair of(String report, String other, boolean betweenClusters) {
+            return report.compareTo(other) < 0
+                    ? new Pair(report, other, betweenClusters)
+                    : new Pair(other, report, betweenClusters);
+        }
+
+        @Override
+        public int compareTo(Pair other) {
+            int byKind = Boolean.compare(betweenClusters, other.betweenClusters);
+            int byFrom = byKind != 0 ? byKind : from.compareTo(other.from);
+            return byFrom != 0 ? byFrom : to.compareTo(other.to);
+        }
+    }
+
+    private static final long ROUND_TRIP_NANOS_PER_MICRO = 2_000;
+
+    private final SortedMap<Pair, Long> roundTrips = new TreeMap<>();
+
+    LatencyEstimator(CapturedResponses responses, List<CapturedResponses.ServerReport> servers) {
+        SortedMap<String, String> names = new TreeMap<>();
+        servers.forEach(
+                report -> names.put(report.server().id(), report.server().name()));
+        for (RouteList list : responses.routes()) {
+            String from = names.getOrDefault(list.serverId(), list.serverName());
+            list.routes().forEach(route -> record(from, route.remoteName(), false, route.rttNanos()));
+        }
+        for (GatewayList list : responses.gateways()) {
+            list.outbound()
+                    .forEach((cluster, remote) -> record(
+                            list.name(), cluster, true, remote.connection().rttNanos()));
+        }
+    }
+
+    private void record(String from, String to, boolean betweenClusters, long nanos) {
+        if (nanos > 0 && !from.isEmpty() && !to.isEmpty() && !from.equals(to)) {
+            roundTrips.merge(Pair.of(from, to, betweenClusters), nanos, Math::min);
+        }
+    }
+
+    List<LinkLatency> latencies() {
+        List<LinkLatency> latencies = new ArrayList<>();
+        roundTrips.forEach((pair, nanos) -> latencies.add(new LinkLatency(
+                pair.from(), pair.to(), pair.betweenClusters(), Math.max(1, nanos / ROUND_TRIP_NANOS_PER_MICRO))));
+        return latencies;
+    }
+}

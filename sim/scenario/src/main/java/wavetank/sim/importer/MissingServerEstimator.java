@@ -1,0 +1,107 @@
+package wavetank.sim.importer;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import wavetank.sim.importer.CapturedCluster.ConfigOrigin;
+import wavetank.sim.importer.CapturedCluster.Server;
+import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.scenario.topology.Topology;
+
+/** Servers of which only their name is known: they are taken to be as the others of their cluster. */
+final class MissingServerEstimator {
+    /** A quarter of the most that a scenario can say. */
+    private static final long MAX_BYTES = 1L << 58;
+
+    private final List<Server> known;
+    private final List<CapturedCluster.Stream> streams;
+    private final long bytes;
+
+    MissingServerEstimator(List<Server> known, List<CapturedCluster.Stream> streams, long bytes) {
+        this.known = known;
+        this.streams = streams;
+        this.bytes = bytes;
+    }
+
+    /** {@code cluster}: empty when nobody says it. */
+    Server estimate(String name, String cluster, boolean isDown) {
+        String clusterName = cluster.isEmpty() ? smallestCluster() : cluster;
+        boolean isGuessed = cluster.isEmpty()
+                && known.stream().map(Server::cluster).distinct().count() > 1;
+        List<Server> peers = known.stream()
+                .filter(server -> server.cluster().equals(clusterName))
+                .toList();
+        if (peers.isEmpty() || peers.get(0).origin() == ConfigOrigin.DEFAULTS) {
+            return defaultServer(name, clusterName, bytes);
+        }
+        Server peer = peers.get(0);
+        return new Server(
+                name,
+                clusterName,
+                peer.version(),
+                estimateTags(name, peers),
+                peer.maxMemory(),
+                peer.maxFile(),
+                CapturedCluster.Usage.NONE,
+                peer.config(),
+                isGuessed ? ConfigOrigin.GUESSED_PEERS : ConfigOrigin.PEERS,
+                isDown);
+    }
+
+    /** One with the options that servers have by themselves, and with room for so many bytes twice. */
+    static Server defaultServer(String name, String cluster, long bytes) {
+        return new Server(
+                name,
+                cluster,
+                "",
+                List.of(),
+                Topology.DEFAULT_MAX_MEMORY,
+                Math.max(Topology.DEFAULT_MAX_FILE, Long.highestOneBit(Math.min(bytes, MAX_BYTES)) * 4),
+                CapturedCluster.Usage.NONE,
+                ServerConfig.NONE,
+                ConfigOrigin.DEFAULTS,
+                false);
+    }
+
+    private String smallestCluster() {
+        Map<String, Long> sizes =
+                known.stream().collect(Collectors.groupingBy(Server::cluster, TreeMap::new, Collectors.counting()));
+        return sizes.entrySet().stream()
+                .min(Comparator.comparingLong(Map.Entry::getValue))
+                .map(Map.Entry::getKey)
+                .orElse("C1");
+    }
+
+    /** What all neighbours have, and a failure zone in which no other replica of its streams is. */
+    private List<String> estimateTags(String name, List<Server> peers) {
+        List<String> tags = new ArrayList<>(peers.get(0).tags());
+        peers.forEach(peer -> tags.retainAll(peer.tags()));
+        Optional<String> prefix = peers.get(0).config().uniqueTag();
+        prefix.map(zone -> unusedZone(name, peers, zone)).ifPresent(zone -> {
+            tags.removeIf(tag -> tag.startsWith(prefix.get()));
+            tags.add(zone);
+        });
+        return tags;
+    }
+
+    private String unusedZone(String name, List<Server> peers, String prefix) {
+        Function<Server, Optional<String>> zoneOf = peer ->
+                peer.tags().stream().filter(tag -> tag.startsWith(prefix)).findFirst();
+        Set<String> usedZones = new LinkedHashSet<>();
+        streams.stream().filter(stream -> stream.servers().contains(name)).forEach(stream -> peers.stream()
+                .filter(peer -> stream.servers().contains(peer.name()))
+                .forEach(peer -> zoneOf.apply(peer).ifPresent(usedZones::add)));
+        return peers.stream()
+                .flatMap(peer -> zoneOf.apply(peer).stream())
+                .filter(zone -> !usedZones.contains(zone))
+                .findFirst()
+                .orElse(prefix + name);
+    }
+}

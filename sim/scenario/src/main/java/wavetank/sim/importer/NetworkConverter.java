@@ -1,0 +1,81 @@
+package wavetank.sim.importer;
+
+import java.util.ArrayList;
+import java.util.List;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.importer.CapturedCluster.LinkLatency;
+import wavetank.sim.importer.CapturedCluster.Server;
+import wavetank.sim.scenario.topology.LatencySpec;
+import wavetank.sim.scenario.topology.LinkRule;
+import wavetank.sim.scenario.topology.NetworkSpec;
+import wavetank.sim.scenario.topology.NetworkSpec.PairRule;
+
+/** Links: one rule for all of a kind, and rules of their own for those that are much longer or shorter. */
+final class NetworkConverter {
+    /** Of the 99th percentile to the median, as in {@link NetworkSpec#DEFAULT}. */
+    private static final int ROUTE_SPREAD = 4;
+
+    private static final double GATEWAY_SPREAD = 1.75;
+
+    /** Shorter differences are chance. */
+    private static final long MIN_OUTLIER_MICROS = Micros.MILLISECOND;
+
+    private final CapturedCluster live;
+    private final ImportNotes notes;
+    private final List<PairRule> pairs = new ArrayList<>();
+
+    NetworkConverter(CapturedCluster live, ImportNotes notes) {
+        this.live = live;
+        this.notes = notes;
+    }
+
+    NetworkSpec network() {
+        if (live.latencies().isEmpty()) {
+            return NetworkSpec.DEFAULT;
+        }
+        notes.add(
+                "network", "latencies are half of the round trips that servers had measured; their spread is assumed");
+        LinkRule route = rule(false, ROUTE_SPREAD, NetworkSpec.DEFAULT_ROUTE);
+        LinkRule gateway = rule(true, GATEWAY_SPREAD, NetworkSpec.DEFAULT_GATEWAY);
+        return new NetworkSpec(NetworkSpec.Transport.TCP, route, gateway, NetworkSpec.DEFAULT_CLIENT, pairs);
+    }
+
+    private LinkRule rule(boolean betweenClusters, double spread, LinkRule defaultRule) {
+        List<LinkLatency> latencies = live.latencies().stream()
+                .filter(link -> link.betweenClusters() == betweenClusters)
+                .toList();
+        if (latencies.isEmpty()) {
+            return defaultRule;
+        }
+        List<Long> sorted = latencies.stream().map(LinkLatency::micros).sorted().toList();
+        long median = sorted.get(sorted.size() / 2);
+        for (LinkLatency link : latencies) {
+            long longer = Math.max(link.micros(), median);
+            long shorter = Math.min(link.micros(), median);
+            if (longer > 2 * shorter && longer - shorter > MIN_OUTLIER_MICROS) {
+                addPairRules(link, latency(link.micros(), spread));
+            }
+        }
+        return latency(median, spread);
+    }
+
+    private void addPairRules(LinkLatency link, LinkRule rule) {
+        for (String from : serverNames(link.from(), link.betweenClusters())) {
+            for (String to : serverNames(link.to(), link.betweenClusters())) {
+                pairs.add(new PairRule(from, to, rule));
+                pairs.add(new PairRule(to, from, rule));
+            }
+        }
+    }
+
+    private List<String> serverNames(String name, boolean isCluster) {
+        return live.servers().stream()
+                .filter(server -> (isCluster ? server.cluster() : server.name()).equals(name))
+                .map(Server::name)
+                .toList();
+    }
+
+    private static LinkRule latency(long median, double spread) {
+        return LinkRule.ofLatency(new LatencySpec.Lognormal(median, Math.round(median * spread)));
+    }
+}

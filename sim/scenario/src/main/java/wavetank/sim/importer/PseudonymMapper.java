@@ -1,0 +1,144 @@
+package wavetank.sim.importer;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Names that tell nothing, numbered as they come: {@code n1}, {@code S2}. A list of them, kept from one capture to the next, lets the same
+ * things have the same names again. Wildcards, and tokens of subjects that begin with a {@code $}, stay as they are.
+ */
+final class PseudonymMapper implements NameMapper {
+    private static final String SEPARATOR = " = ";
+
+    private static final Pattern TAG_SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}]");
+
+    private static final Map<String, String> PREFIXES = prefixes();
+
+    private final Map<String, String> names = new LinkedHashMap<>();
+    private final SortedMap<String, Integer> counts = new TreeMap<>();
+
+    private static Map<String, String> prefixes() {
+        Map<String, String> prefixes = new LinkedHashMap<>();
+        prefixes.put("cluster", "c");
+        prefixes.put("server", "n");
+        prefixes.put("account", "A");
+        prefixes.put("stream", "S");
+        prefixes.put("consumer", "W");
+        prefixes.put("token", "t");
+        prefixes.put("zone", "z");
+        prefixes.put("tag", "tag");
+        return prefixes;
+    }
+
+    /** {@code known}: what {@link #toLines} gave for an earlier capture, or nothing. */
+    PseudonymMapper(List<String> known) {
+        for (String line : known) {
+            int space = line.indexOf(' ');
+            int equals = line.indexOf(SEPARATOR);
+            String prefix = space < 0 ? null : PREFIXES.get(line.substring(0, space));
+            if (prefix == null
+                    || equals <= space
+                    || !line.substring(space + 1, equals).matches(prefix + "\\d{1,8}")) {
+                throw new CaptureException(
+                        "not a list of names: '" + line + "' (KIND NAME = REAL NAME, such as server n1 = nats-0)");
+            }
+            String kind = line.substring(0, space);
+            names.put(
+                    kind + " " + unescape(line.substring(equals + SEPARATOR.length())),
+                    line.substring(space + 1, equals));
+            counts.merge(kind, Integer.parseInt(line.substring(space + 1 + prefix.length(), equals)), Math::max);
+        }
+    }
+
+    /** A line for each, {@code KIND NAME = REAL NAME}. */
+    List<String> toLines() {
+        List<String> lines = new ArrayList<>();
+        names.forEach((real, name) -> {
+            int space = real.indexOf(' ');
+            lines.add(real.substring(0, space + 1) + name + SEPARATOR + escape(real.substring(space + 1)));
+        });
+        return lines;
+    }
+
+    private static String escape(String name) {
+        return name.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
+    }
+
+    private static String unescape(String name) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if (c == '\\' && i + 1 < name.length()) {
+                i++;
+                c = name.charAt(i) == 'n' ? '\n' : name.charAt(i) == 'r' ? '\r' : name.charAt(i);
+            }
+            text.append(c);
+        }
+        return text.toString();
+    }
+
+    private String pseudonym(String kind, String real) {
+        return names.computeIfAbsent(
+                kind + " " + real, key -> PREFIXES.get(kind) + counts.merge(kind, 1, Integer::sum));
+    }
+
+    @Override
+    public String server(String name) {
+        return pseudonym("server", name);
+    }
+
+    @Override
+    public String cluster(String name) {
+        return pseudonym("cluster", name);
+    }
+
+    @Override
+    public String account(String name) {
+        return pseudonym("account", name);
+    }
+
+    @Override
+    public String stream(String account, String name) {
+        return pseudonym("stream", account + " > " + name);
+    }
+
+    @Override
+    public String consumer(String name) {
+        return pseudonym("consumer", name);
+    }
+
+    @Override
+    public String subject(String pattern) {
+        List<String> tokens = new ArrayList<>();
+        for (String token : pattern.split("\\.", -1)) {
+            boolean isPlain =
+                    !token.isEmpty() && "*>".indexOf(token) < 0 && !token.startsWith("$") && !token.startsWith("{{");
+            tokens.add(isPlain ? pseudonym("token", token) : token);
+        }
+        return String.join(".", tokens);
+    }
+
+    /** What stands before the first sign, as in {@code az:a}, is the same wherever it stands: zones are told apart by their beginning. */
+    @Override
+    public String tag(String tag) {
+        Matcher separator = TAG_SEPARATOR.matcher(tag);
+        if (!separator.find()) {
+            return pseudonym("tag", tag);
+        }
+        String value = tag.substring(separator.end());
+        return pseudonym("tag", tag.substring(0, separator.start()))
+                + separator.group()
+                + (value.isEmpty() ? "" : pseudonym("zone", value));
+    }
+
+    @Override
+    public boolean keepsFreeText() {
+        return false;
+    }
+}

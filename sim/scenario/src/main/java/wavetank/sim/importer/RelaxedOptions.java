@@ -1,0 +1,72 @@
+package wavetank.sim.importer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+import wavetank.sim.importer.CapturedCluster.Server;
+import wavetank.sim.scenario.topology.ServerConfig;
+
+/** Options of servers that streams are older than: with them, nobody could make these streams again where they are. */
+final class RelaxedOptions {
+    private static final String SECTION = "config";
+
+    private final CapturedCluster live;
+    private final ImportNotes notes;
+
+    RelaxedOptions(CapturedCluster live, ImportNotes notes) {
+        this.live = live;
+        this.notes = notes;
+    }
+
+    /** The cluster without such options. */
+    CapturedCluster apply() {
+        boolean keepUniqueTag = live.streams().stream().noneMatch(this::hasReplicasInSameZone);
+        boolean keepMaxHaAssets = live.servers().stream().noneMatch(RelaxedOptions::exceedsMaxHaAssets);
+        if (!keepUniqueTag) {
+            notes.add(SECTION, "unique_tag is left out: there are streams with two replicas in one zone");
+        }
+        if (!keepMaxHaAssets) {
+            notes.add(SECTION, "max_ha_assets is left out: there are servers with more");
+        }
+        List<Server> changed = new ArrayList<>();
+        live.servers()
+                .forEach(server ->
+                        changed.add(server.withConfig(relax(server.config(), keepUniqueTag, keepMaxHaAssets))));
+        return new CapturedCluster(
+                live.time(), changed, live.metaLeader(), live.accounts(), live.streams(), live.latencies());
+    }
+
+    private static ServerConfig relax(ServerConfig config, boolean keepUniqueTag, boolean keepMaxHaAssets) {
+        return new ServerConfig(
+                config.sync(),
+                config.pingIntervalMicros(),
+                config.lameDuckDurationMicros(),
+                config.lameDuckGracePeriodMicros(),
+                keepMaxHaAssets ? config.maxHaAssets() : OptionalInt.empty(),
+                keepUniqueTag ? config.uniqueTag() : Optional.empty(),
+                config.metaCompact(),
+                config.metaCompactSize());
+    }
+
+    private boolean hasReplicasInSameZone(CapturedCluster.Stream stream) {
+        List<String> zones = new ArrayList<>();
+        live.servers().stream()
+                .filter(server -> stream.servers().contains(server.name()))
+                .forEach(server -> server.config().uniqueTag().ifPresent(prefix -> zones.add(zone(server, prefix))));
+        return zones.size() > 1 && (zones.contains("") || new TreeSet<>(zones).size() < zones.size());
+    }
+
+    private static String zone(Server server, String prefix) {
+        return server.tags().stream()
+                .filter(tag -> tag.startsWith(prefix))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The last one may have been made when it was just full. */
+    private static boolean exceedsMaxHaAssets(Server server) {
+        return server.usage().haAssets() - 1L > server.config().maxHaAssets().orElse(Integer.MAX_VALUE);
+    }
+}

@@ -1,0 +1,100 @@
+package wavetank.sim.importer;
+
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import wavetank.sim.scenario.topology.AccountSpec;
+
+/** Real names, changed only where a scenario could not have them. */
+final class SanitizingNameMapper implements NameMapper {
+    /** The account of servers that were given none. */
+    private static final String GLOBAL = "$G";
+
+    private final Map<String, String> names = new LinkedHashMap<>();
+    private final Set<String> taken = new TreeSet<>();
+    private final ImportNotes notes;
+
+    SanitizingNameMapper(ImportNotes notes) {
+        this.notes = notes;
+        taken.add("account admin");
+    }
+
+    @Override
+    public String server(String name) {
+        return uniqueName("server", "clusters", name, name);
+    }
+
+    @Override
+    public String cluster(String name) {
+        return uniqueName("cluster", "clusters", name, name);
+    }
+
+    @Override
+    public String account(String name) {
+        return uniqueName("account", "clusters", name, name.equals(GLOBAL) ? AccountSpec.APP : name);
+    }
+
+    @Override
+    public String stream(String account, String name) {
+        boolean isMapped = names.containsKey(key("stream", account + " > " + name));
+        boolean isTaken = !isMapped && taken.contains(key("stream", sanitizeAssetName(name)));
+        return uniqueName(
+                "stream", "streams", account + " > " + name, sanitizeAssetName(isTaken ? name + "_" + account : name));
+    }
+
+    /** They share their name with nobody but the other consumers of their stream, which the real cluster saw to. */
+    @Override
+    public String consumer(String name) {
+        return sanitizeAssetName(name);
+    }
+
+    @Override
+    public String subject(String pattern) {
+        return pattern;
+    }
+
+    @Override
+    public String tag(String tag) {
+        return tag;
+    }
+
+    @Override
+    public boolean keepsFreeText() {
+        return true;
+    }
+
+    private String uniqueName(String kind, String section, String real, String preferred) {
+        return names.computeIfAbsent(key(kind, real), key -> {
+            String sanitized = kind.equals("stream") ? preferred : sanitizeWord(preferred);
+            String candidate = sanitized;
+            for (int i = 2;
+                    !taken.add(key(kind, kind.equals("account") ? candidate.toLowerCase(Locale.ROOT) : candidate));
+                    i++) {
+                candidate = sanitized + "_" + i;
+            }
+            if (!real.endsWith(candidate)) {
+                notes.add(section, "renamed, for a scenario could not have them", real + " = " + candidate);
+                if (kind.equals("stream")) {
+                    notes.addInline(candidate, "in reality " + real);
+                }
+            }
+            return candidate;
+        });
+    }
+
+    private static String key(String kind, String name) {
+        return kind + " " + name;
+    }
+
+    private static String sanitizeWord(String name) {
+        String word = name.replaceAll("[^\\p{L}\\p{N}_.-]", "_").replaceFirst("^[.-]", "_");
+        return word.isEmpty() ? "_" : word;
+    }
+
+    private static String sanitizeAssetName(String name) {
+        String asset = name.replaceAll("[\\s.*>/\\\\:,\\[\\]{}]", "_");
+        return asset.isEmpty() ? "_" : asset;
+    }
+}

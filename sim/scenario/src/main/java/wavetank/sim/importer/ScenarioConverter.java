@@ -1,0 +1,135 @@
+package wavetank.sim.importer;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.importer.CapturedCluster.ConfigOrigin;
+import wavetank.sim.importer.CapturedCluster.Server;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.scenario.phrase.TopologySpecParser;
+import wavetank.sim.scenario.topology.AccountSpec;
+import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.scenario.topology.ServerProfile;
+import wavetank.sim.scenario.topology.Topology;
+
+/** The scenario of a live cluster. */
+final class ScenarioConverter {
+    private static final String NEWER_PROFILE_VERSION = "2.14";
+
+    /** What servers do that nobody told otherwise. */
+    private static final ServerConfig DEFAULT_CONFIG = new ServerConfig(
+            Optional.of(new ServerConfig.Sync(false, 2 * Micros.MINUTE)),
+            OptionalLong.of(2 * Micros.MINUTE),
+            OptionalLong.empty(),
+            OptionalLong.empty(),
+            OptionalInt.empty(),
+            Optional.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty());
+
+    private static final Map<ConfigOrigin, String> ORIGIN_NOTES = new EnumMap<>(Map.of(
+            ConfigOrigin.PEERS, "servers that did not answer, with tags, limits and options of their neighbours",
+            ConfigOrigin.GUESSED_PEERS,
+                    "servers that did not answer, in a cluster by guess, with what their neighbours have",
+            ConfigOrigin.DEFAULTS, "servers as they are when nobody sets anything, for none has answered"));
+
+    private static final String CLUSTERS = "clusters";
+
+    private final CapturedCluster live;
+    private final ImportNotes notes;
+
+    ScenarioConverter(CapturedCluster live, ImportNotes notes) {
+        this.live = live;
+        this.notes = notes;
+    }
+
+    Scenario convert(String title) {
+        noteEstimatedServers();
+        ServerConfig common = commonConfig();
+        List<StreamSpec> streams = new StreamConverter(live, notes).streams();
+        Scenario.Builder builder = Scenario.builder(title, topology(common, new StorageLimitScaler(streams, notes)));
+        TopologySpecParser.checkSize(builder.topology).ifPresent(problem -> {
+            throw new CaptureException(problem + " can be simulated");
+        });
+        builder.profile = profile();
+        builder.metaLeader = live.metaLeader().filter(leader -> live.servers().stream()
+                .anyMatch(server -> server.name().equals(leader)));
+        builder.accounts = live.accounts().isEmpty()
+                ? builder.accounts
+                : live.accounts().stream().map(account -> account(account)).toList();
+        builder.user = AccountSpec.defaultUser(builder.accounts);
+        builder.config = common.difference(DEFAULT_CONFIG);
+        builder.network = new NetworkConverter(live, notes).network();
+        builder.streams = streams;
+        builder.workloads = new WorkloadConverter(live, streams, notes).workloads();
+        return builder.build();
+    }
+
+    private static AccountSpec account(CapturedCluster.Account account) {
+        AccountSpec defaults = AccountSpec.named(account.name());
+        return new AccountSpec(defaults.name(), defaults.users(), true, account.limits());
+    }
+
+    // ---- servers
+
+    private void noteEstimatedServers() {
+        for (Server server : live.servers()) {
+            String note = ORIGIN_NOTES.get(server.origin());
+            if (note != null) {
+                notes.add(CLUSTERS, note, server.name());
+            }
+        }
+    }
+
+    private Topology topology(ServerConfig common, StorageLimitScaler capacity) {
+        LinkedHashMap<String, List<Topology.Server>> clusters = new LinkedHashMap<>();
+        live.clusters().forEach(name -> clusters.put(name, new ArrayList<>()));
+        for (Server server : live.servers()) {
+            clusters.computeIfAbsent(server.cluster(), name -> new ArrayList<>())
+                    .add(new Topology.Server(
+                            server.name(),
+                            server.tags(),
+                            server.maxMemory(),
+                            capacity.maxFile(server),
+                            server.config().difference(common),
+                            Topology.Ports.NONE));
+        }
+        return new Topology(clusters.entrySet().stream()
+                .map(cluster -> new Topology.Cluster(cluster.getKey(), cluster.getValue()))
+                .toList());
+    }
+
+    /** What most servers are set to. */
+    private ServerConfig commonConfig() {
+        LinkedHashMap<ServerConfig, Integer> counts = new LinkedHashMap<>();
+        live.servers().forEach(server -> counts.merge(server.config(), 1, Integer::sum));
+        return counts.entrySet().stream()
+                .reduce((best, other) -> other.getValue() > best.getValue() ? other : best)
+                .map(Map.Entry::getKey)
+                .orElse(ServerConfig.NONE);
+    }
+
+    private ServerProfile profile() {
+        SortedSet<String> versions = new TreeSet<>();
+        live.servers().stream()
+                .filter(server -> !server.version().isEmpty())
+                .forEach(server -> versions.add(server.version()));
+        boolean isOlder = !versions.isEmpty()
+                && versions.stream()
+                        .allMatch(version -> NaturalOrder.COMPARATOR.compare(version, NEWER_PROFILE_VERSION) < 0);
+        ServerProfile profile = isOlder ? ServerProfile.V2_12_1 : ServerProfile.V2_14_5;
+        versions.remove(profile.keyword());
+        versions.forEach(version ->
+                notes.add("server", "simulated as " + profile.keyword() + ", though there are servers of", version));
+        return profile;
+    }
+}

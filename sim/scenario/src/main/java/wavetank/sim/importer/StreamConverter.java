@@ -1,0 +1,183 @@
+package wavetank.sim.importer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamSource;
+import wavetank.core.api.subject.Subjects;
+import wavetank.sim.scenario.ConsumerSpec;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.StreamSpec;
+
+/** Streams, with what a scenario can say of them. */
+final class StreamConverter {
+    private static final String SECTION = "streams";
+    private static final String OMITTED_NOTE = "settings that a scenario does not have, left out";
+
+    /** Servers set metadata of that kind themselves. */
+    private static final String SERVER_METADATA_PREFIX = "_nats.";
+
+    private static final long MAX_MESSAGE_BYTES = 1 << 20;
+
+    private final CapturedCluster live;
+    private final ImportNotes notes;
+    private final InitialMessages initialMessages;
+    private final Set<String> streams = new TreeSet<>();
+
+    StreamConverter(CapturedCluster live, ImportNotes notes) {
+        this.live = live;
+        this.notes = notes;
+        this.initialMessages = new InitialMessages(live.streams(), notes);
+        live.streams().forEach(stream -> streams.add(stream.config().name()));
+    }
+
+    List<StreamSpec> streams() {
+        return live.streams().stream().map(this::stream).toList();
+    }
+
+    private StreamSpec stream(CapturedCluster.Stream stream) {
+        StreamConfig config = config(stream);
+        boolean isPlaced = stream.servers().size() == config.numReplicas();
+        if (!isPlaced && !stream.servers().isEmpty()) {
+            notes.add(SECTION, "placed by chance, for they had more or fewer members than replicas", config.name());
+            notes.addInline(config.name(), "on " + String.join(", ", stream.servers()));
+        }
+        Optional<StreamSpec.Preload> messages = initialMessages.forStream(stream, config);
+        return new StreamSpec(
+                SourceLocation.UNKNOWN,
+                stream.account(),
+                config,
+                messages,
+                isPlaced ? stream.servers() : List.of(),
+                stream.leader().filter(leader -> isPlaced && config.numReplicas() > 1),
+                consumers(stream, messages, isPlaced));
+    }
+
+    private StreamConfig config(CapturedCluster.Stream stream) {
+        StreamConfig real = stream.config();
+        StreamConfig.Builder builder = real.toBuilder();
+        builder.numReplicas = Math.max(1, real.numReplicas());
+        builder.mirror = convertSource(real.name(), real.mirror());
+        builder.sources = real.sources().stream()
+                .map(source -> convertSource(real.name(), source))
+                .filter(Objects::nonNull)
+                .toList();
+        builder.placement = placement(stream);
+        if (real.maxMsgSize() > MAX_MESSAGE_BYTES) {
+            noteOmitted(real.name(), "max_msg_size");
+            builder.maxMsgSize = -1;
+        }
+        if (real.sealed()) {
+            noteOmitted(real.name(), "sealed");
+            builder.sealed = false;
+        }
+        builder.metadata = new TreeMap<>(real.metadata());
+        builder.metadata.keySet().removeIf(key -> key.startsWith(SERVER_METADATA_PREFIX));
+        return builder.build();
+    }
+
+    /** Only what is true of the servers that it is on: it may have been changed since. */
+    private @Nullable Placement placement(CapturedCluster.Stream stream) {
+        Placement requested = stream.config().placement();
+        if (requested == null) {
+            return null;
+        }
+        List<CapturedCluster.Server> hosts = live.servers().stream()
+                .filter(server -> stream.servers().isEmpty() || stream.servers().contains(server.name()))
+                .toList();
+        boolean clusterMatches =
+                hosts.stream().anyMatch(server -> server.cluster().equals(requested.cluster()));
+        List<String> tags = requested.tags().stream()
+                .filter(tag -> hosts.stream().allMatch(server -> matchesTag(server, tag)))
+                .toList();
+        Placement kept = new Placement(clusterMatches ? requested.cluster() : "", tags, "");
+        if (!kept.tags().equals(requested.tags()) || !kept.cluster().equals(requested.cluster())) {
+            noteOmitted(stream.config().name(), "placement that its servers do not meet");
+        }
+        return kept;
+    }
+
+    private static boolean matchesTag(CapturedCluster.Server server, String tag) {
+        boolean isNegated = tag.startsWith("!");
+        String name = isNegated ? tag.substring(1) : tag;
+        return server.tags().stream().anyMatch(name::equalsIgnoreCase) != isNegated;
+    }
+
+    /** Null for one that is not to be had here. */
+    private @Nullable StreamSource convertSource(String stream, @Nullable StreamSource source) {
+        if (source == null) {
+            return null;
+        }
+        if (source.external() != null || !streams.contains(source.name())) {
+            notes.add(SECTION, "copies from elsewhere, left out", stream + " from " + source.name());
+            notes.addInline(stream, "without its copy of " + source.name());
+            return null;
+        }
+        if (!source.startTime().equals(ApiTime.ZERO)) {
+            noteOmitted(stream, "opt_start_time of " + source.name());
+        }
+        return new StreamSource(
+                source.name(),
+                source.startSeq(),
+                ApiTime.ZERO,
+                source.filterSubject(),
+                source.subjectTransforms(),
+                null);
+    }
+
+    private void noteOmitted(String owner, String setting) {
+        notes.add(SECTION, OMITTED_NOTE, owner + " (" + setting + ")");
+        notes.addInline(owner, "without " + setting);
+    }
+
+    // ---- consumers
+
+    private List<ConsumerSpec> consumers(
+            CapturedCluster.Stream stream, Optional<StreamSpec.Preload> messages, boolean isPlaced) {
+        List<ConsumerSpec> consumers = new ArrayList<>();
+        for (CapturedCluster.Consumer consumer : stream.consumers()) {
+            String name = stream.config().name() + " > " + consumer.config().name();
+            if (!consumer.config().isDurable()) {
+                notes.add(SECTION, "ephemeral consumers, which live as long as their clients, left out", name);
+                notes.addInline(
+                        stream.config().name(), "without " + consumer.config().name());
+                continue;
+            }
+            ConsumerConverter converter = new ConsumerConverter(consumer.config());
+            if (!converter.omittedSettings().isEmpty()) {
+                noteOmitted(name, String.join(", ", converter.omittedSettings()));
+            }
+            Optional<String> leader = consumer.leader()
+                    .filter(server -> isPlaced && stream.servers().contains(server))
+                    .filter(server -> stream.servers().size() > 1);
+            consumers.add(new ConsumerSpec(
+                    SourceLocation.UNKNOWN,
+                    converter.config().name(),
+                    converter.config(),
+                    leader,
+                    messages.flatMap(fill -> unprocessed(stream, consumer, fill.count()))));
+        }
+        return consumers;
+    }
+
+    /** The same share of the stream's messages as in reality, of {@code count}; empty: all that are for it. */
+    private static Optional<Long> unprocessed(
+            CapturedCluster.Stream stream, CapturedCluster.Consumer consumer, long count) {
+        boolean matchesFilter =
+                Subjects.matchesAny(consumer.config().filters(), InitialMessages.publishSubject(stream.config()));
+        return stream.config().retention() == Retention.LIMITS && matchesFilter
+                ? consumer.unprocessed()
+                        .map(real -> (long) Math.ceil((double) real * count / stream.messages()))
+                        .filter(remaining -> remaining < count)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,223 @@
+package wavetank.sim.importer;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.ClusterInfo;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.monitor.AccountDetail;
+import wavetank.core.api.monitor.StreamDetail;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.sim.importer.CapturedCluster.PublishRate;
+import wavetank.sim.importer.CapturedResponses.ServerReport;
+import wavetank.sim.importer.CapturedResponses.StandaloneStream;
+import wavetank.sim.scenario.topology.AccountSpec;
+
+/** Streams, each from what all its replicas say: its leader knows most, but a consumer without replicas only its own server. */
+final class StreamReconstructor {
+    private record Key(String account, String name) implements Comparable<Key> {
+        @Override
+        public int compareTo(Key other) {
+            int first = account.compareTo(other.account);
+            return first != 0 ? first : name.compareTo(other.name);
+        }
+    }
+
+    /** {@code server}: who says it; empty when the file does not tell. */
+    private record Replica(String server, Instant time, StreamDetail detail) {
+        boolean isLeader() {
+            ClusterInfo group = detail.cluster();
+            return group != null
+                    && (group.leader().equals(server) || !group.leaderSince().equals(ApiTime.ZERO));
+        }
+    }
+
+    private static final Comparator<Replica> BY_AUTHORITY =
+            Comparator.comparing(Replica::isLeader).thenComparing(Replica::time).thenComparing(Replica::server);
+
+    /** Between two answers of a server that shall tell a rate. */
+    private static final Duration MIN_RATE_INTERVAL = Duration.ofSeconds(1);
+
+    /** A mean over less says more about a test than about a stream. */
+    private static final Duration MIN_LIFETIME = Duration.ofMinutes(10);
+
+    /** A stream that has been silent for so much of its life is not written to any more. */
+    private static final int MAX_IDLE_DIVISOR = 10;
+
+    private final SortedMap<Key, List<Replica>> latestReplicas = new TreeMap<>();
+    private final SortedMap<Key, List<Replica>> allReplicas = new TreeMap<>();
+
+    StreamReconstructor(
+            List<ServerReport> reports, SortedMap<String, ServerReport> latest, List<StandaloneStream> standalone) {
+        reports.forEach(report -> collect(report, allReplicas));
+        latest.values().forEach(report -> collect(report, latestReplicas));
+        SortedSet<Key> reported = new TreeSet<>(latestReplicas.keySet());
+        for (StandaloneStream stream : standalone) {
+            Key key = new Key(accountOf(stream), stream.detail().name());
+            if (!reported.contains(key)) {
+                latestReplicas
+                        .computeIfAbsent(key, unused -> new ArrayList<>())
+                        .add(new Replica(stream.origin().server(), Instant.EPOCH, stream.detail()));
+            }
+        }
+    }
+
+    /** Where nothing says it, the one that has a stream of that name. */
+    private String accountOf(StandaloneStream stream) {
+        String account = stream.origin().account();
+        return !account.isEmpty()
+                ? account
+                : latestReplicas.keySet().stream()
+                        .filter(key -> key.name().equals(stream.detail().name()))
+                        .map(Key::account)
+                        .findFirst()
+                        .orElse(AccountSpec.APP);
+    }
+
+    private static void collect(ServerReport report, SortedMap<Key, List<Replica>> replicas) {
+        for (AccountDetail account : report.info().accountDetails()) {
+            List<StreamDetail> streams = account.streams();
+            for (StreamDetail stream : streams == null ? List.<StreamDetail>of() : streams) {
+                replicas.computeIfAbsent(new Key(account.name(), stream.name()), key -> new ArrayList<>())
+                        .add(new Replica(report.server().name(), report.info().now(), stream));
+            }
+        }
+    }
+
+    /** The oldest first. */
+    List<CapturedCluster.Stream> streams() {
+        List<CapturedCluster.Stream> streams = new ArrayList<>();
+        latestReplicas.entrySet().stream()
+                .sorted(Comparator.comparing(stream -> created(stream.getValue())))
+                .forEach(stream -> streams.add(stream(stream.getKey(), stream.getValue())));
+        return streams;
+    }
+
+    private static Instant created(List<Replica> replicas) {
+        return replicas.stream()
+                .map(replica -> replica.detail().created())
+                .min(Comparator.naturalOrder())
+                .orElse(ApiTime.ZERO);
+    }
+
+    private CapturedCluster.Stream stream(Key key, List<Replica> replicas) {
+        Replica best = Collections.max(replicas, BY_AUTHORITY);
+        StreamConfig config = best.detail().config();
+        if (config == null) {
+            throw new CaptureException("stream " + key.name() + " is there without its configuration: capture with"
+                    + " 'nats server request jetstream --all'");
+        }
+        ClusterInfo group = best.detail().cluster();
+        return new CapturedCluster.Stream(
+                key.account(),
+                config,
+                best.detail().state().messages(),
+                best.detail().state().bytes(),
+                servers(best),
+                group == null || group.leader().isEmpty() ? Optional.empty() : Optional.of(group.leader()),
+                consumers(replicas),
+                publishRate(key, best));
+    }
+
+    private static List<String> servers(Replica best) {
+        SortedSet<String> servers = new TreeSet<>(NaturalOrder.COMPARATOR);
+        servers.add(best.server());
+        ClusterInfo group = best.detail().cluster();
+        if (group != null) {
+            servers.add(group.leader());
+            group.replicas().forEach(peer -> servers.add(peer.name()));
+        }
+        servers.remove("");
+        return List.copyOf(servers);
+    }
+
+    // ---- consumers
+
+    private static List<CapturedCluster.Consumer> consumers(List<Replica> replicas) {
+        SortedMap<String, CapturedCluster.Consumer> best = new TreeMap<>(NaturalOrder.COMPARATOR);
+        for (Replica replica : replicas) {
+            List<ConsumerInfo> consumers = replica.detail().consumers();
+            for (ConsumerInfo consumer : consumers == null ? List.<ConsumerInfo>of() : consumers) {
+                boolean fromLeader = isConsumerLeader(replica.server(), consumer);
+                if (!isInternal(consumer.config()) && (fromLeader || !best.containsKey(consumer.name()))) {
+                    best.put(consumer.name(), consumer(consumer, fromLeader));
+                }
+            }
+        }
+        return List.copyOf(best.values());
+    }
+
+    /** Servers make consumers for their copies of streams, and the simulated ones do, too. */
+    private static boolean isInternal(ConsumerConfig config) {
+        return config.sourcing() || config.direct() || config.ackPolicy() == AckPolicy.FLOW_CONTROL;
+    }
+
+    /** As everybody does who is alone. */
+    private static boolean isConsumerLeader(String server, ConsumerInfo consumer) {
+        ClusterInfo group = consumer.cluster();
+        return group == null || group.leader().equals(server);
+    }
+
+    /** Only its leader knows how many messages are left for it; others say 0. */
+    private static CapturedCluster.Consumer consumer(ConsumerInfo info, boolean fromLeader) {
+        ClusterInfo group = info.cluster();
+        ConsumerConfig.Builder config = info.config().toBuilder();
+        config.name = info.name();
+        return new CapturedCluster.Consumer(
+                config.build(),
+                group == null || group.leader().isEmpty() ? Optional.empty() : Optional.of(group.leader()),
+                info.delivered().consumerSeq() > 0,
+                fromLeader ? Optional.of(info.numPending() + info.numAckPending()) : Optional.empty());
+    }
+
+    // ---- how fast it grows
+
+    private Optional<PublishRate> publishRate(Key key, Replica best) {
+        List<Replica> history = allReplicas.getOrDefault(key, List.of()).stream()
+                .filter(replica -> replica.server().equals(best.server()))
+                .sorted(Comparator.comparing(Replica::time))
+                .toList();
+        if (!history.isEmpty()) {
+            Replica first = history.get(0);
+            Duration between = Duration.between(first.time(), best.time());
+            if (between.compareTo(MIN_RATE_INTERVAL) >= 0) {
+                long published = lastSequence(best) - lastSequence(first);
+                return rateOf(published, between, true);
+            }
+        }
+        return lifetimeRate(best);
+    }
+
+    private static Optional<PublishRate> lifetimeRate(Replica replica) {
+        Instant lastMessage = replica.detail().state().lastTs();
+        Duration lifetime = Duration.between(replica.detail().created(), lastMessage);
+        Duration idleTime = Duration.between(lastMessage, replica.time());
+        boolean isActive = idleTime.multipliedBy(MAX_IDLE_DIVISOR).compareTo(lifetime) < 0;
+        StreamConfig config = replica.detail().config();
+        long skipped = config == null ? 0 : Math.max(0, config.firstSeq() - 1);
+        return isActive && lifetime.compareTo(MIN_LIFETIME) >= 0
+                ? rateOf(lastSequence(replica) - skipped, lifetime, false)
+                : Optional.empty();
+    }
+
+    private static long lastSequence(Replica replica) {
+        return replica.detail().state().lastSeq();
+    }
+
+    private static Optional<PublishRate> rateOf(long messages, Duration time, boolean measured) {
+        return messages <= 0
+                ? Optional.empty()
+                : Optional.of(new PublishRate(messages * 1000.0 / time.toMillis(), measured));
+    }
+}

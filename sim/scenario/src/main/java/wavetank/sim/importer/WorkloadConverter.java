@@ -1,0 +1,117 @@
+package wavetank.sim.importer;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.importer.CapturedCluster.PublishRate;
+import wavetank.sim.scenario.Rate;
+import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.scenario.WorkloadSpec;
+
+/** Publishers as busy as the real ones, of the busiest streams; and who takes the messages, where somebody did. */
+final class WorkloadConverter {
+    private record ActiveStream(StreamSpec spec, CapturedCluster.Stream live, PublishRate publishRate) {}
+
+    private static final int MAX_STREAMS = 10;
+
+    /** Of all together: half a minute of more would be slow to run. */
+    private static final double MAX_TOTAL_PER_SECOND = 500;
+
+    /** Below, a run would hardly see a message. */
+    private static final double MIN_PER_SECOND = 0.1;
+
+    private static final int TENTHS = 10;
+    private static final long ACK_TIMEOUT = 5 * Micros.SECOND;
+    private static final int RETRIES = 3;
+    private static final int BATCH = 100;
+
+    private final List<ActiveStream> activeStreams = new ArrayList<>();
+    private final ImportNotes notes;
+
+    WorkloadConverter(CapturedCluster live, List<StreamSpec> specs, ImportNotes notes) {
+        this.notes = notes;
+        for (int i = 0; i < specs.size(); i++) {
+            CapturedCluster.Stream stream = live.streams().get(i);
+            StreamSpec spec = specs.get(i);
+            boolean isMirrorOrSource =
+                    spec.config().mirror() != null || !spec.config().sources().isEmpty();
+            boolean isPublishable = !isMirrorOrSource && InitialMessages.acceptsPlainPublishes(spec.config());
+            stream.publishRate()
+                    .filter(publishRate -> publishRate.perSecond() >= MIN_PER_SECOND && isPublishable)
+                    .ifPresent(publishRate -> activeStreams.add(new ActiveStream(spec, stream, publishRate)));
+        }
+        activeStreams.sort(
+                Comparator.comparingDouble(active -> -active.publishRate().perSecond()));
+    }
+
+    List<WorkloadSpec> workloads() {
+        if (activeStreams.isEmpty()) {
+            return List.of();
+        }
+        List<ActiveStream> busiest = activeStreams.subList(0, Math.min(MAX_STREAMS, activeStreams.size()));
+        activeStreams.stream()
+                .skip(MAX_STREAMS)
+                .forEach(active -> notes.add(
+                        "workload",
+                        "nobody publishes to less busy streams",
+                        active.spec().name()));
+        double totalPerSecond = busiest.stream()
+                .mapToDouble(active -> active.publishRate().perSecond())
+                .sum();
+        double scale = Math.min(1, MAX_TOTAL_PER_SECOND / totalPerSecond);
+        addNotes(busiest, scale);
+        List<WorkloadSpec> workloads = new ArrayList<>();
+        busiest.forEach(
+                active -> workloads.add(publish(active, active.publishRate().perSecond() * scale)));
+        busiest.forEach(active -> addConsumers(active, workloads));
+        return workloads;
+    }
+
+    private void addNotes(List<ActiveStream> busiest, double scale) {
+        busiest.forEach(active -> notes.add(
+                "workload",
+                active.publishRate().measured()
+                        ? "rates measured between the captures"
+                        : "mean rates over the streams' lives",
+                active.spec().name()));
+        if (scale < 1) {
+            notes.add("workload", "all rates are divided by " + Math.round(1 / scale) + ", to be quick");
+        }
+        notes.add("workload", "consumers acknowledge at once");
+    }
+
+    private static WorkloadSpec publish(ActiveStream active, double perSecond) {
+        return new WorkloadSpec.Publish(
+                common(active),
+                InitialMessages.publishSubject(active.spec().config()),
+                rate(perSecond),
+                InitialMessages.meanPayloadBytes(active.live(), active.spec().config()),
+                1,
+                ACK_TIMEOUT,
+                RETRIES);
+    }
+
+    /** In tenths below 10 per second. */
+    private static Rate rate(double perSecond) {
+        return perSecond >= TENTHS
+                ? Rate.perSecond(Math.round(perSecond))
+                : new Rate(Math.max(1, Math.round(perSecond * TENTHS)), TENTHS * Micros.SECOND);
+    }
+
+    private static void addConsumers(ActiveStream active, List<WorkloadSpec> workloads) {
+        for (CapturedCluster.Consumer consumer : active.live().consumers()) {
+            boolean isImported = active.spec().consumers().stream()
+                    .anyMatch(spec -> spec.name().equals(consumer.config().name()));
+            if (isImported && consumer.active() && consumer.config().isPull()) {
+                workloads.add(new WorkloadSpec.Consume(
+                        common(active), active.spec().name(), consumer.config().name(), BATCH, 1));
+            }
+        }
+    }
+
+    private static WorkloadSpec.Common common(ActiveStream active) {
+        return new WorkloadSpec.Common("", active.spec().account(), 0, OptionalLong.empty());
+    }
+}

@@ -1,0 +1,304 @@
+package wavetank.sim.run;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.MINUTE;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.ApiError;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.JetStreamServer;
+import wavetank.core.server.env.PlacementOverride;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.BulkPublisher;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.json.RequestWriter;
+import wavetank.sim.json.ResponseReader;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.run.command.SimConnection;
+import wavetank.sim.run.context.ClusterInspector;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.scenario.ConsumerSpec;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.StreamSpec;
+
+/** Brings a cluster to t0: everybody started, streams and consumers made through the API, leaders where they are wanted, all current. */
+final class ClusterSetup {
+    /** How long one thing may take that is waited for. */
+    private static final long STEP_TIMEOUT = 5 * MINUTE;
+
+    private static final long REQUEST_TIMEOUT = 5 * SECOND;
+    private static final long QUIET_BEFORE_T0 = 12 * SECOND;
+    private static final int MAX_LEADER_ATTEMPTS = 5;
+    private static final int FILL_WINDOW = 256;
+
+    private final RunContext context;
+    private final Scenario scenario;
+
+    /** Where the file says what is being made. */
+    private SourceLocation location = SourceLocation.UNKNOWN;
+
+    /** The group that the cluster has last been found to wait for. */
+    private @Nullable GroupRef laggingGroup;
+
+    /** By account and server, until all is made. */
+    private final Map<String, SimConnection> connections = new TreeMap<>();
+
+    ClusterSetup(RunContext context) {
+        this.context = context;
+        this.scenario = context.scenario();
+    }
+
+    void run() {
+        context.cluster().startAll();
+        await("a meta leader that knows all servers", this::isMetaComplete);
+        scenario.metaLeader().ifPresent(this::moveMetaLeader);
+        for (StreamSpec stream : scenario.streams()) {
+            create(stream);
+        }
+        location = SourceLocation.UNKNOWN;
+        connections.values().forEach(SimConnection::close);
+        await("a leader and current replicas for every stream and consumer", this::isSettled);
+        long quietUntil = context.cluster().now() + QUIET_BEFORE_T0;
+        context.cluster().loop().runUntil(quietUntil);
+        await("a leader and current replicas for every stream and consumer", this::isSettled);
+    }
+
+    private boolean isMetaComplete() {
+        RaftView meta = context.inspector().leaderView(new GroupRef.Meta());
+        int servers = context.cluster().servers().size();
+        return meta != null
+                && Long.bitCount(meta.peers()) == servers
+                && meta.clusterSize() == servers
+                && context.cluster().haveAllServersReported();
+    }
+
+    /** Asked after every event: the group that was not current a moment ago is looked at first. */
+    private boolean isSettled() {
+        ClusterInspector inspector = context.inspector();
+        if (laggingGroup != null && !inspector.isCurrent(laggingGroup)) {
+            return false;
+        }
+        laggingGroup = inspector.allGroups().stream()
+                .filter(group -> !inspector.isCurrent(group))
+                .findFirst()
+                .orElse(null);
+        return laggingGroup == null;
+    }
+
+    private void await(String description, BooleanSupplier done) {
+        if (!context.await(done, STEP_TIMEOUT)) {
+            throw timeoutError(description);
+        }
+    }
+
+    private ScenarioException timeoutError(String description) {
+        return setupError("the cluster does not settle: after 5 min there is still not " + description);
+    }
+
+    private ScenarioException setupError(String problem) {
+        return new ScenarioException(scenario.file(), location, problem);
+    }
+
+    // ---- meta leader
+
+    private void moveMetaLeader(String server) {
+        GroupRef meta = new GroupRef.Meta();
+        Placement placement = new Placement("", List.of(), server);
+        for (int i = 0; i < MAX_LEADER_ATTEMPTS && !isLeader(meta, server); i++) {
+            await("a meta group with all servers current", () -> context.inspector()
+                    .isCurrent(meta));
+            request("$SYS", "$JS.API.META.LEADER.STEPDOWN", new ApiRequest.StepDown(placement), firstServer());
+            context.awaitChange(() -> isLeader(meta, server), SECOND);
+        }
+        if (!isLeader(meta, server)) {
+            throw setupError("meta leader: " + server + " does not take the lead");
+        }
+    }
+
+    private boolean isLeader(GroupRef group, String server) {
+        return context.inspector()
+                .leader(group)
+                .map(SimServer::name)
+                .filter(server::equals)
+                .isPresent();
+    }
+
+    // ---- streams
+
+    private void create(StreamSpec stream) {
+        location = stream.location();
+        overridePlacement(stream);
+        requestOrFail(
+                stream.account(),
+                "$JS.API.STREAM.CREATE." + stream.name(),
+                new ApiRequest.StreamCreate(stream.config(), false),
+                entryServerFor(stream));
+        clearPlacementOverride();
+        GroupRef group = new GroupRef.Stream(stream.name());
+        if (!context.awaitChange(() -> context.inspector().leader(group).isPresent(), STEP_TIMEOUT)) {
+            throw timeoutError("a leader of " + stream.name());
+        }
+        stream.leader()
+                .ifPresent(leader -> moveLeader(group, "STREAM.LEADER.STEPDOWN." + stream.name(), stream, leader));
+        boolean interestRetention = stream.config().retention() == Retention.INTEREST;
+        if (!interestRetention) {
+            stream.messages().ifPresent(fill -> fill(stream, fill));
+        }
+        for (ConsumerSpec consumer : stream.consumers()) {
+            create(stream, consumer);
+        }
+        if (interestRetention) {
+            stream.messages().ifPresent(fill -> fill(stream, fill));
+        }
+    }
+
+    private void overridePlacement(StreamSpec stream) {
+        List<Integer> servers =
+                stream.placedOn().stream().map(this::serverIndex).toList();
+        int leader = stream.leader().map(this::serverIndex).orElse(RaftView.NO_PEER);
+        overridePlacement(new PlacementOverride(servers, leader));
+    }
+
+    private void overridePlacement(PlacementOverride override) {
+        for (SimServer server : context.cluster().servers()) {
+            JetStreamServer process = server.serverOrNull();
+            if (process != null) {
+                process.setPlacementOverride(override);
+            }
+        }
+    }
+
+    private void clearPlacementOverride() {
+        overridePlacement(PlacementOverride.NONE);
+    }
+
+    private int serverIndex(String server) {
+        SimServer found = context.cluster().server(server);
+        if (found == null) {
+            throw setupError("there is no server " + server);
+        }
+        return found.index();
+    }
+
+    /** A server whose clients' streams go where this one is to go. */
+    private SimServer entryServerFor(StreamSpec stream) {
+        if (!stream.placedOn().isEmpty()) {
+            return context.cluster().servers().get(serverIndex(stream.placedOn().get(0)));
+        }
+        return stream.leader()
+                .map(name -> context.cluster().servers().get(serverIndex(name)))
+                .orElse(firstServer());
+    }
+
+    private SimServer firstServer() {
+        return context.cluster().servers().get(0);
+    }
+
+    private void moveLeader(GroupRef group, String apiSubject, StreamSpec stream, String leader) {
+        Placement placement = new Placement("", List.of(), leader);
+        for (int i = 0; i < MAX_LEADER_ATTEMPTS && !isLeader(group, leader); i++) {
+            context.await(() -> context.inspector().isCurrent(group), 5 * SECOND);
+            request(stream.account(), "$JS.API." + apiSubject, new ApiRequest.StepDown(placement), firstServer());
+            context.awaitChange(() -> isLeader(group, leader), SECOND);
+        }
+        if (!isLeader(group, leader)) {
+            throw setupError(group.text() + ": " + leader + " does not take the lead");
+        }
+    }
+
+    private void create(StreamSpec stream, ConsumerSpec consumer) {
+        location = consumer.location();
+        int leader = consumer.leader().map(this::serverIndex).orElse(RaftView.NO_PEER);
+        overridePlacement(new PlacementOverride(List.of(), leader));
+        String durable = consumer.config().durableName();
+        Payload created = requestOrFail(
+                stream.account(),
+                "$JS.API.CONSUMER.CREATE." + stream.name() + (consumer.name().isEmpty() ? "" : "." + consumer.name()),
+                new ApiRequest.ConsumerCreate(
+                        stream.name(), consumer.config(), durable.isEmpty() ? "" : "create", false),
+                entryServerFor(stream));
+        clearPlacementOverride();
+        if (consumer.unprocessed().isPresent()
+                && ResponseReader.read(created) instanceof ApiResponse.Consumer response) {
+            skipProcessed(stream, response.info(), consumer.unprocessed().get());
+        }
+        GroupRef group = new GroupRef.Consumer(stream.name(), consumer.name());
+        consumer.leader()
+                .ifPresent(name -> moveLeader(
+                        group, "CONSUMER.LEADER.STEPDOWN." + stream.name() + "." + consumer.name(), stream, name));
+    }
+
+    /** Puts a new consumer behind all but the last {@code unprocessed} messages that are for it: they have one subject. */
+    private void skipProcessed(StreamSpec stream, ConsumerInfo consumer, long unprocessed) {
+        long processed = consumer.numPending() - unprocessed;
+        if (processed < 0) {
+            throw setupError("unprocessed: " + unprocessed + ", but only " + consumer.numPending() + " messages of "
+                    + stream.name() + " are for " + consumer.name());
+        }
+        if (processed > 0) {
+            requestOrFail(
+                    stream.account(),
+                    "$JS.API.CONSUMER.RESET." + stream.name() + "." + consumer.name(),
+                    new ApiRequest.Reset(consumer.delivered().streamSeq() + processed + 1),
+                    entryServerFor(stream));
+        }
+    }
+
+    // ---- messages
+
+    private void fill(StreamSpec stream, StreamSpec.Preload fill) {
+        String subject = stream.effectiveSubjects().get(0).replace(">", "new").replace("*", "new");
+        GroupRef group = new GroupRef.Stream(stream.name());
+        SimServer server = context.inspector()
+                .leader(group)
+                .orElse(context.cluster().servers().get(0));
+        SimClient client = context.cluster().connect(server, stream.account(), "setup");
+        BulkPublisher publisher = new BulkPublisher(
+                client, subject, fill.count(), number -> Payload.sized("setup-" + number, fill.sizeBytes()));
+        publisher.start(FILL_WINDOW);
+        context.awaitChange(publisher::isDone, STEP_TIMEOUT);
+        client.close();
+        publisher.lastResponse().map(ResponseReader::readError).ifPresent(error -> {
+            throw setupError("messages of " + stream.name() + ": " + error);
+        });
+        await(fill.count() + " messages in " + stream.name(), () -> context.inspector()
+                .isCurrent(group));
+    }
+
+    // ---- requests
+
+    /** Makes a request, and gives the answer; an error, or none, ends the set-up. */
+    private Payload requestOrFail(String account, String subject, ApiRequest body, SimServer server) {
+        CliConnection.RequestResult response = request(account, subject, body, server);
+        if (response instanceof CliConnection.RequestResult.Success received) {
+            ApiError error = ResponseReader.readError(received.message().payload());
+            if (error != null) {
+                throw setupError(subject + ": " + error);
+            }
+            return received.message().payload();
+        }
+        throw setupError(subject + ": no answer within " + REQUEST_TIMEOUT / MILLISECOND + " ms");
+    }
+
+    private CliConnection.RequestResult request(String account, String subject, ApiRequest body, SimServer server) {
+        SimConnection connection = connections.computeIfAbsent(
+                account + "@" + server.name(),
+                key -> new SimConnection(context.cluster(), context.cluster().connect(server, account, "setup")));
+        return connection.request(subject, Headers.NONE, RequestWriter.write(body), REQUEST_TIMEOUT);
+    }
+}

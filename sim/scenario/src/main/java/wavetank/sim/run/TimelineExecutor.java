@@ -1,0 +1,353 @@
+package wavetank.sim.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.explain.Explanation;
+import wavetank.sim.explain.InvalidQuestionException;
+import wavetank.sim.natscli.prompt.ScriptedPrompter;
+import wavetank.sim.run.command.CommandResult;
+import wavetank.sim.run.command.CommandRunner;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.run.context.SelectorResolver;
+import wavetank.sim.run.expect.ConditionEvaluator;
+import wavetank.sim.run.expect.ExpectationEvaluator;
+import wavetank.sim.run.fault.FaultInjector;
+import wavetank.sim.run.fault.UnsupportedHints;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.run.workload.WorkloadManager;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.DeclaredExpectation;
+import wavetank.sim.scenario.NatsCommandLine;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.TextTemplate;
+import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.scenario.Trigger;
+import wavetank.sim.scenario.text.DurationFormat;
+
+/** Plays the entries of a scenario, one after the other, in virtual time. */
+final class TimelineExecutor {
+    /** Who answers questions about the run; nothing comes back where nobody reads it. */
+    @FunctionalInterface
+    interface ExplainHandler {
+        Optional<Explanation> explain(List<String> words);
+    }
+
+    /** An entry that fires again and again. */
+    private static final class RepeatingEntry {
+        final TimelineEntry entry;
+        final long period;
+        long dueAt;
+
+        RepeatingEntry(TimelineEntry entry, long period, long dueAt) {
+            this.entry = entry;
+            this.period = period;
+            this.dueAt = dueAt;
+        }
+    }
+
+    private final RunContext context;
+    private final SelectorResolver selectors;
+    private final ConditionEvaluator conditions;
+    private final FaultInjector faults;
+    private final CommandRunner commands;
+    private final WorkloadManager workloads;
+    private final ExpectationEvaluator expectations;
+    private final RunOutput output;
+    private final List<RepeatingEntry> repeating = new ArrayList<>();
+    private final ExplainHandler explainHandler;
+    private long end = Micros.NEVER;
+
+    /** Actions that have been performed. */
+    private long performed;
+
+    /** Before which action to stop, {@link Micros#NEVER} = before none; then what happens at {@link #end} still does. */
+    private long stopBefore = Micros.NEVER;
+
+    TimelineExecutor(
+            RunContext context,
+            SelectorResolver selectors,
+            ConditionEvaluator conditions,
+            FaultInjector faults,
+            CommandRunner commands,
+            WorkloadManager workloads,
+            ExpectationEvaluator expectations,
+            ExplainHandler explainHandler,
+            RunOutput output) {
+        this.explainHandler = explainHandler;
+        this.context = context;
+        this.selectors = selectors;
+        this.conditions = conditions;
+        this.faults = faults;
+        this.commands = commands;
+        this.workloads = workloads;
+        this.expectations = expectations;
+        this.output = output;
+    }
+
+    /** Refuses what this version cannot play, before anything has happened. */
+    static void requireSupported(String file, List<TimelineEntry> entries) {
+        for (TimelineEntry entry : entries) {
+            entry.action().ifPresent(action -> {
+                if (!(action instanceof Action.Operation) && !FaultInjector.supports(action)) {
+                    throw new ScenarioException(
+                            file,
+                            entry.location(),
+                            "'" + action.text() + "' cannot be simulated yet in this form"
+                                    + UnsupportedHints.forAction(action));
+                }
+            });
+        }
+    }
+
+    /** Plays all entries; what happens after {@code until} (µs after t0) does not. Gives the entries that it did not come to. */
+    List<TimelineEntry> execute(List<TimelineEntry> entries, long until) {
+        end = until;
+        for (int i = 0; i < entries.size(); i++) {
+            TimelineEntry entry = entries.get(i);
+            if (hasReachedEnd()) {
+                return entries.subList(i, entries.size());
+            }
+            long startedAt = context.time();
+            if (entry.trigger() instanceof Trigger.Every every) {
+                repeating.add(new RepeatingEntry(entry, every.micros(), context.time() + every.micros()));
+            } else if (await(entry)) {
+                perform(entry);
+            } else if (hasReachedEnd()) {
+                List<TimelineEntry> remaining = new ArrayList<>(entries.subList(i, entries.size()));
+                remaining.set(0, entry.withWaitStartedAt(startedAt));
+                return remaining;
+            }
+        }
+        return List.of();
+    }
+
+    /** Actions that have been performed so far, one that is under way not counted. */
+    long performedCount() {
+        return performed;
+    }
+
+    /** An action has been performed elsewhere. */
+    void countExternalAction() {
+        performed++;
+    }
+
+    /** Plays {@code entries} up to where another timeline stands that has performed so many actions at that time. */
+    void replayUpTo(List<TimelineEntry> entries, long actions, long time) {
+        stopBefore = actions;
+        try {
+            execute(entries, time);
+        } catch (StoppedException e) {
+            assert performed == actions : performed + " of " + actions;
+        }
+        context.advanceTo(time);
+        stopBefore = Micros.NEVER;
+        end = Micros.NEVER;
+    }
+
+    /** It has come to the action before which to stop. */
+    private static final class StoppedException extends RuntimeException {
+        StoppedException() {
+            super(null, null, false, false);
+        }
+    }
+
+    private boolean hasReachedEnd() {
+        return stopBefore == Micros.NEVER ? context.time() >= end : context.time() > end;
+    }
+
+    /** Lets time pass up to {@code time} after t0; repeated entries fire meanwhile. */
+    void advanceTo(long time) {
+        long stop = Math.min(time, end);
+        for (RepeatingEntry next = nextDue(stop); next != null; next = nextDue(stop)) {
+            context.advanceTo(Math.max(next.dueAt, context.time()));
+            next.dueAt += next.period;
+            perform(next.entry);
+        }
+        context.advanceTo(Math.max(stop, context.time()));
+    }
+
+    private @Nullable RepeatingEntry nextDue(long until) {
+        RepeatingEntry first = null;
+        for (RepeatingEntry candidate : repeating) {
+            if (candidate.dueAt <= until && (first == null || candidate.dueAt < first.dueAt)) {
+                first = candidate;
+            }
+        }
+        return first;
+    }
+
+    /** Waits for the moment of an entry; false when its condition does not come true, or the run is over. */
+    private boolean await(TimelineEntry entry) {
+        Trigger when = entry.trigger();
+        if (when instanceof Trigger.At at) {
+            advanceTo(at.micros());
+        } else if (when instanceof Trigger.After after) {
+            advanceTo(context.time() + after.micros());
+        } else if (when instanceof Trigger.OnCondition once) {
+            return await(entry, once);
+        }
+        return !hasReachedEnd() || entry.trigger() instanceof Trigger.Next;
+    }
+
+    private boolean await(TimelineEntry entry, Trigger.OnCondition once) {
+        long timeoutAt = context.time() + once.withinMicros();
+        long deadline = Math.min(timeoutAt, end);
+        boolean met = conditions.holds(once.condition());
+        while (!met && context.time() < deadline) {
+            RepeatingEntry next = nextDue(deadline);
+            long stop = next == null ? deadline : Math.max(next.dueAt, context.time());
+            met = context.await(() -> conditions.holds(once.condition()), stop - context.time());
+            if (!met && next != null) {
+                next.dueAt += next.period;
+                perform(next.entry);
+            }
+        }
+        if (!met && timeoutAt <= end) {
+            expectations.recordFailure(
+                    entry.location(),
+                    "when: " + once.text(),
+                    "it did not come to that within " + DurationFormat.format(once.withinMicros()));
+        }
+        if (!met) {
+            return false;
+        }
+        conditions.markMet(once.condition());
+        if (entry.action().isEmpty()) {
+            output.onEntry(context.time(), "when " + once.text());
+        }
+        return true;
+    }
+
+    // ---- doing
+
+    private void perform(TimelineEntry entry) {
+        if (performed == stopBefore) {
+            throw new StoppedException();
+        }
+        performAction(entry);
+        performed++;
+    }
+
+    private void performAction(TimelineEntry entry) {
+        entry.note().ifPresent(note -> output.onEntry(context.time(), note));
+        if (entry.action().isPresent()) {
+            try {
+                perform(entry, entry.action().get());
+            } catch (FaultInjector.NotApplicableException e) {
+                expectations.recordFailure(
+                        entry.location(), entry.action().get().text(), String.valueOf(e.getMessage()));
+            } catch (ScriptedPrompter.ScriptMismatchException e) {
+                throw new ScenarioException(context.scenario().file(), entry.location(), "answers: " + e.getMessage());
+            }
+        }
+        for (DeclaredExpectation expected : entry.expect()) {
+            expectations.check(expected);
+        }
+    }
+
+    private void perform(TimelineEntry entry, Action action) throws FaultInjector.NotApplicableException {
+        if (action instanceof Action.Run run) {
+            runCommand(entry, run.command(), true);
+        } else if (action instanceof Action.Show show) {
+            runCommand(entry, show.command(), false);
+        } else if (action instanceof Action.Api api) {
+            output.onEntry(context.time(), "api " + expand(api.requestSubject()));
+            commands.sendApiRequest(
+                    expand(api.requestSubject()),
+                    expand(api.body()),
+                    api.user().orElse(context.scenario().user()));
+        } else if (action instanceof Action.StartWorkload start) {
+            output.onEntry(context.time(), action.text());
+            workloads.start(start.name());
+        } else if (action instanceof Action.StopWorkload stop) {
+            output.onEntry(context.time(), action.text());
+            workloads.stop(stop.name());
+        } else if (action instanceof Action.Explain explain) {
+            explain(entry, explain);
+        } else if (action instanceof Action.SetBudget change) {
+            output.onEntry(context.time(), action.text());
+            faults.budget().set(change.budget());
+        } else if (action instanceof Action.Mark) {
+            output.onEntry(context.time(), action.text());
+        } else if (action instanceof Action.Wait wait) {
+            output.onEntry(context.time(), action.text());
+            advanceTo(context.time() + wait.micros());
+        } else {
+            injectFault(entry, action);
+        }
+    }
+
+    private void explain(TimelineEntry entry, Action.Explain explain) throws FaultInjector.NotApplicableException {
+        List<String> words = new ArrayList<>();
+        for (TextTemplate word : explain.arguments()) {
+            String expanded = expand(word);
+            words.add(
+                    expanded.matches("\\$[A-Za-z_][\\w-]*")
+                            ? resolveSingle(new ServerSelector.Labeled(expanded.substring(1)))
+                                    .name()
+                            : expanded);
+        }
+        output.onEntry(context.time(), "explain " + expand(explain.line()));
+        try {
+            explainHandler.explain(words).ifPresent(explanation -> output.onExplanation(context.time(), explanation));
+        } catch (InvalidQuestionException e) {
+            throw new ScenarioException(context.scenario().file(), entry.location(), "explain: " + e.getMessage());
+        }
+    }
+
+    private void injectFault(TimelineEntry entry, Action action) throws FaultInjector.NotApplicableException {
+        faults.execute(action, entry.forMicros());
+        entry.as().ifPresent(selectors::bindName);
+    }
+
+    private void runCommand(TimelineEntry entry, NatsCommandLine command, boolean mustSucceed)
+            throws FaultInjector.NotApplicableException {
+        String line = expand(command.line());
+        List<String> args = new ArrayList<>();
+        for (TextTemplate argument : command.arguments()) {
+            args.add(expand(argument));
+        }
+        Optional<SimServer> via = Optional.empty();
+        if (entry.via().isPresent()) {
+            via = Optional.of(resolveSingle(entry.via().get()));
+        }
+        List<String> answers = new ArrayList<>();
+        for (TextTemplate promptAnswer : entry.answers()) {
+            answers.add(expand(promptAnswer));
+        }
+        output.onEntry(context.time(), line);
+        CommandResult result =
+                commands.run(line, args, via, answers.isEmpty() ? Optional.empty() : Optional.of(answers));
+        if (mustSucceed && result.exit() != 0 && !entry.expectsFailure()) {
+            expectations.recordFailure(entry.location(), line, "it failed: exit status " + result.exit());
+        }
+    }
+
+    /** Replaces each selector in a text by the one server that it gives. */
+    private String expand(TextTemplate template) throws FaultInjector.NotApplicableException {
+        StringBuilder text = new StringBuilder();
+        for (TextTemplate.Part part : template.parts()) {
+            if (part instanceof TextTemplate.Literal literal) {
+                text.append(literal.text());
+            } else {
+                text.append(resolveSingle(((TextTemplate.Placeholder) part).selector())
+                        .name());
+            }
+        }
+        return text.toString();
+    }
+
+    private SimServer resolveSingle(ServerSelector selector) throws FaultInjector.NotApplicableException {
+        List<SimServer> servers = selectors.resolve(selector);
+        if (servers.size() != 1) {
+            throw new FaultInjector.NotApplicableException(
+                    "${" + selector.text() + "} is " + (servers.isEmpty() ? "nobody" : "several servers"));
+        }
+        return servers.get(0);
+    }
+}

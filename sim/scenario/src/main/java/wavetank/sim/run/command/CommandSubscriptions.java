@@ -1,0 +1,144 @@
+package wavetank.sim.run.command;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.client.ClientSubscription;
+import wavetank.sim.cluster.client.ProtocolClient;
+import wavetank.sim.cluster.client.RoutedMessage;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.natscli.client.CliConnection.Message;
+import wavetank.sim.wire.HeaderBlock;
+
+/** What a command listens to. It may outlive the command, and then finds another server when its own is gone. */
+final class CommandSubscriptions implements ProtocolClient.Receiver {
+    /** Until the next try where no server takes it (natscli's first delay). */
+    private static final long RECONNECT_DELAY = Micros.SECOND / 2;
+
+    private record SubscriptionSpec(String subject, String queue, Consumer<Message> listener) {}
+
+    private final SimCluster cluster;
+    private final Supplier<Optional<SimClient>> dial;
+    private final long createdAt;
+    private final Map<String, SubscriptionSpec> subscriptions = new LinkedHashMap<>();
+    private SimClient client;
+    private @Nullable ProtocolClient subscriber;
+    private @Nullable Runnable onDisconnect;
+    private Runnable onReconnect = () -> {};
+    private long lastSid;
+
+    CommandSubscriptions(SimCluster cluster, SimClient client, Supplier<Optional<SimClient>> dial) {
+        this.cluster = cluster;
+        this.client = client;
+        this.dial = dial;
+        this.createdAt = cluster.now();
+    }
+
+    Runnable add(String subject, String queue, Consumer<Message> listener) {
+        String sid = Long.toString(++lastSid);
+        SubscriptionSpec spec = new SubscriptionSpec(subject, queue, listener);
+        subscriptions.put(sid, spec);
+        subscribe(sid, spec);
+        return () -> remove(sid);
+    }
+
+    private void subscribe(String sid, SubscriptionSpec spec) {
+        subscriber().subscribe(spec.subject(), spec.queue(), sid);
+    }
+
+    private ProtocolClient subscriber() {
+        if (subscriber == null) {
+            subscriber = client.newSubscriber(this);
+        }
+        return subscriber;
+    }
+
+    /** The client that is connected now. */
+    SimClient client() {
+        return client;
+    }
+
+    void publish(String subject, String reply, Headers headers, Payload body) {
+        subscriber().publish(subject, reply, HeaderBlock.write(headers), body.toBytes());
+    }
+
+    private void remove(String sid) {
+        if (subscriptions.remove(sid) != null && subscriber != null) {
+            subscriber.unsubscribe(sid, 0);
+        }
+        if (subscriptions.isEmpty() && isInBackground()) {
+            client.close();
+        }
+    }
+
+    /** Nothing is heard any more. */
+    void unsubscribeAll() {
+        for (String sid : List.copyOf(subscriptions.keySet())) {
+            remove(sid);
+        }
+    }
+
+    // ---- after the command
+
+    void keepInBackground(Runnable disconnectCallback, Runnable reconnectCallback) {
+        onDisconnect = disconnectCallback;
+        onReconnect = reconnectCallback;
+        client.onDisconnect(disconnected -> handleDisconnect());
+    }
+
+    boolean isInBackground() {
+        return onDisconnect != null;
+    }
+
+    private void handleDisconnect() {
+        if (onDisconnect != null && !subscriptions.isEmpty()) {
+            onDisconnect.run();
+            reconnect();
+        }
+    }
+
+    private void reconnect() {
+        if (subscriptions.isEmpty()) {
+            return;
+        }
+        Optional<SimClient> next = dial.get();
+        if (next.isEmpty()) {
+            cluster.loop().at(cluster.now() + RECONNECT_DELAY, this::reconnect);
+            return;
+        }
+        client = next.get();
+        client.onDisconnect(disconnected -> handleDisconnect());
+        subscriber = null;
+        subscriptions.forEach(this::subscribe);
+        onReconnect.run();
+    }
+
+    // ---- what comes
+
+    @Override
+    public void onMessage(ClientSubscription subscription, RoutedMessage message) {
+        SubscriptionSpec spec = subscriptions.get(subscription.sid());
+        if (spec != null) {
+            Headers headers =
+                    message.headers().isEmpty() ? HeaderBlock.parse(message.headerBlock()) : message.headers();
+            spec.listener()
+                    .accept(new Message(
+                            headers,
+                            Payload.of(message.body()),
+                            message.subject(),
+                            message.reply(),
+                            cluster.now() - createdAt));
+        }
+    }
+
+    @Override
+    public void onNoResponders(ClientSubscription subscription, String reply, String subject) {}
+}

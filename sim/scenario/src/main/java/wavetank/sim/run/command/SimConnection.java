@@ -1,0 +1,211 @@
+package wavetank.sim.run.command;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.core.kernel.Micros;
+import wavetank.core.server.JetStreamServer;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.natscli.client.CliConnection;
+
+/** A tool's connection into the simulated cluster: while it waits, the simulation goes on. */
+public final class SimConnection implements CliConnection {
+    /** Collects what comes for one request. */
+    private static final class ReplyCollector implements ResponseListener {
+        final SimCluster cluster;
+        final long sentAt;
+        final List<Message> replies = new ArrayList<>();
+        boolean sawNoResponders;
+        long lastAt;
+
+        ReplyCollector(SimCluster cluster) {
+            this.cluster = cluster;
+            this.sentAt = cluster.now();
+            this.lastAt = sentAt;
+        }
+
+        @Override
+        public void onResponse(Headers headers, Payload payload) {
+            add(new Message(headers, payload, "", "", cluster.now() - sentAt));
+        }
+
+        @Override
+        public void onDelivery(Delivery delivery) {
+            add(new Message(
+                    delivery.headers(),
+                    delivery.payload(),
+                    delivery.subject(),
+                    delivery.reply(),
+                    cluster.now() - sentAt));
+        }
+
+        private void add(Message reply) {
+            replies.add(reply);
+            lastAt = cluster.now();
+        }
+
+        @Override
+        public void onNoResponders() {
+            sawNoResponders = true;
+        }
+    }
+
+    private static final String SYSTEM_ACCOUNT = "$SYS";
+    private static final int PORT = 4222;
+    private static final String LOCALHOST = "127.0.0.1";
+    private static final long MAX_PAYLOAD = 1 << 20;
+    private static final long PING_TIMEOUT = 5 * Micros.SECOND;
+
+    /** The next message of a consumer that cannot be: its client's own server says at once that nobody listens. */
+    private static final String NO_RESPONDERS_SUBJECT = "$JS.API.CONSUMER.MSG.NEXT.-.-";
+
+    private final SimCluster cluster;
+    private final SimClient client;
+    private final CommandSubscriptions subscriptions;
+
+    /** A connection that is not made again when it breaks. */
+    public SimConnection(SimCluster cluster, SimClient client) {
+        this(cluster, client, Optional::empty);
+    }
+
+    /** {@code reconnect} makes another connection for the same user, if there is a server. */
+    SimConnection(SimCluster cluster, SimClient client, Supplier<Optional<SimClient>> reconnect) {
+        this.cluster = cluster;
+        this.client = client;
+        this.subscriptions = new CommandSubscriptions(cluster, client, reconnect);
+    }
+
+    @Override
+    public ConnectionInfo info() {
+        SimServer server = cluster.servers().get(client.server());
+        JetStreamServer process = server.serverOrNull();
+        return new ConnectionInfo(
+                server.name(),
+                process == null ? "" : process.spec().id(),
+                server.release().toString(),
+                server.cluster(),
+                "nats://" + server.name() + ":" + PORT,
+                LOCALHOST + ":" + PORT,
+                client.account(),
+                client.account().equals(SYSTEM_ACCOUNT),
+                client.id(),
+                LOCALHOST,
+                MAX_PAYLOAD);
+    }
+
+    @Override
+    public long ping() {
+        long start = cluster.now();
+        request(NO_RESPONDERS_SUBJECT, Headers.NONE, Payload.of(""), PING_TIMEOUT);
+        return cluster.now() - start;
+    }
+
+    @Override
+    public RequestResult request(String subject, Headers headers, Payload body, long timeoutMicros) {
+        ReplyCollector collector = new ReplyCollector(cluster);
+        long requestId = client.request(subject, headers, body, collector);
+        awaitReplies(timeoutMicros, collector, 1, 0);
+        client.cancelRequest(requestId);
+        if (!collector.replies.isEmpty()) {
+            return new RequestResult.Success(collector.replies.get(0));
+        }
+        if (collector.sawNoResponders) {
+            return new RequestResult.NoResponders();
+        }
+        return client.isConnected() ? new RequestResult.TimedOut() : new RequestResult.Disconnected();
+    }
+
+    @Override
+    public List<Message> requestMany(String subject, Headers headers, Payload body, GatherLimits until) {
+        ReplyCollector collector = new ReplyCollector(cluster);
+        long requestId = client.request(subject, headers, body, collector);
+        awaitReplies(until.timeoutMicros(), collector, until.expected(), until.quietMicros());
+        client.cancelRequest(requestId);
+        return List.copyOf(collector.replies);
+    }
+
+    private void awaitReplies(long timeoutMicros, ReplyCollector collector, int expected, long quietMicros) {
+        long deadline = cluster.now() + timeoutMicros;
+        while (cluster.now() < deadline && !isDone(collector, expected)) {
+            boolean quiet = quietMicros > 0 && !collector.replies.isEmpty();
+            long until = quiet ? Math.min(deadline, collector.lastAt + quietMicros) : deadline;
+            int before = collector.replies.size();
+            boolean progressed = cluster.loop()
+                    .runUntilHandled(until, () -> collector.replies.size() > before || isDone(collector, expected));
+            if (quiet && !progressed) {
+                return;
+            }
+        }
+    }
+
+    private boolean isDone(ReplyCollector collector, int expected) {
+        return collector.sawNoResponders
+                || !client.isConnected()
+                || (expected > 0 && collector.replies.size() >= expected);
+    }
+
+    @Override
+    public void publish(String subject, String reply, Headers headers, Payload body) {
+        if (reply.isEmpty()) {
+            subscriptions.client().publish(subject, headers, body);
+        } else {
+            subscriptions.publish(subject, reply, headers, body);
+        }
+    }
+
+    @Override
+    public Runnable subscribe(String subject, String queue, Consumer<Message> listener) {
+        return subscriptions.add(subject, queue, listener);
+    }
+
+    @Override
+    public void runUntilInterrupted(Runnable onDisconnect, Runnable onReconnect) {
+        subscriptions.keepInBackground(onDisconnect, onReconnect);
+    }
+
+    /** Whether its listeners live on after the command. */
+    boolean isInBackground() {
+        return subscriptions.isInBackground();
+    }
+
+    @Override
+    public void sleep(long micros) {
+        cluster.loop().runUntil(cluster.now() + micros);
+    }
+
+    @Override
+    public void await(BooleanSupplier done, long micros) {
+        cluster.loop().runUntilHandled(cluster.now() + micros, done);
+    }
+
+    @Override
+    public Runnable schedule(long micros, Runnable task) {
+        boolean[] cancelled = {false};
+        cluster.loop().at(cluster.now() + micros, () -> {
+            if (!cancelled[0]) {
+                task.run();
+            }
+        });
+        return () -> cancelled[0] = true;
+    }
+
+    @Override
+    public Instant now() {
+        return cluster.spec().wallClockAt(cluster.now());
+    }
+
+    public void close() {
+        subscriptions.unsubscribeAll();
+        client.close();
+    }
+}

@@ -1,0 +1,101 @@
+package wavetank.sim.run.command;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.ClientLibrary;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.natscli.client.CliConnection;
+import wavetank.sim.natscli.client.Dialer;
+
+/** Connects the tool to the simulated cluster. */
+public final class SimDialer implements Dialer {
+    private static final String NO_SERVERS = "nats: no servers available for connection";
+    private static final String DEFAULT_CLIENT_NAME = "NATS CLI Version v0.4.0";
+    private static final String WIRE_CLIENT_NAME = "NATS CLI Version 0.4.0";
+    private static final String UNAUTHORIZED = "nats: Authorization Violation";
+
+    private final SimCluster cluster;
+    private final Supplier<Optional<SimServer>> defaultServer;
+    private @Nullable SimConnection lastConnection;
+
+    /** {@code defaultServer}: the server to connect to when the command names none. */
+    public SimDialer(SimCluster cluster, Supplier<Optional<SimServer>> defaultServer) {
+        this.cluster = cluster;
+        this.defaultServer = defaultServer;
+    }
+
+    /** The first server that is up, in topology order. */
+    public static Optional<SimServer> firstReachable(SimCluster cluster) {
+        return cluster.servers().stream().filter(cluster::isReachable).findFirst();
+    }
+
+    @Override
+    public CliConnection dial(Target target) throws RefusedException {
+        SimServer server = find(target.servers()).orElseThrow(() -> new RefusedException(NO_SERVERS));
+        String account = cluster.accountOf(target.user(), target.password());
+        if (account == null) {
+            throw new RefusedException(UNAUTHORIZED);
+        }
+        SimConnection connection =
+                new SimConnection(cluster, connect(server, account, target), () -> find(target.servers())
+                        .or(() -> firstReachable(cluster)) // clients learn of all servers
+                        .map(other -> connect(other, account, target)));
+        lastConnection = connection;
+        return connection;
+    }
+
+    private SimClient connect(SimServer server, String account, Target target) {
+        return cluster.connect(server, account, target.user(), library(target.name()));
+    }
+
+    /** What the tool's client library says of itself; the name that is preset for the tool loses its {@code v}, as on the wire. */
+    private static ClientLibrary library(String name) {
+        return new ClientLibrary(name.equals(DEFAULT_CLIENT_NAME) ? WIRE_CLIENT_NAME : name, "go", "1.51.0");
+    }
+
+    /** The command is over; gives whether it goes on listening, until {@link #close}. */
+    public boolean finishCommand() {
+        SimConnection connection = lastConnection;
+        if (connection != null && connection.isInBackground()) {
+            return true;
+        }
+        close();
+        return false;
+    }
+
+    /** Nothing is heard any more. */
+    void close() {
+        SimConnection connection = lastConnection;
+        lastConnection = null;
+        if (connection != null) {
+            connection.close();
+        }
+    }
+
+    private Optional<SimServer> find(String servers) {
+        if (servers.isEmpty()) {
+            return defaultServer.get();
+        }
+        for (String url : com.google.common.base.Splitter.on(',').split(servers)) {
+            Optional<SimServer> server = byUrl(url.strip());
+            if (server.isPresent()) {
+                return server;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A server by the host of a URL, or by its bare name; the local host is the usual one. */
+    private Optional<SimServer> byUrl(String url) {
+        String host =
+                url.replaceFirst("^[a-z]+://", "").replaceFirst("^[^@]*@", "").replaceFirst(":\\d+$", "");
+        if (host.equals("localhost") || host.equals("127.0.0.1")) {
+            return defaultServer.get();
+        }
+        SimServer server = cluster.server(host);
+        return server != null && cluster.isReachable(server) ? Optional.of(server) : Optional.empty();
+    }
+}

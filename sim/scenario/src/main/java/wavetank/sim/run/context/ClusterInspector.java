@@ -1,0 +1,365 @@
+package wavetank.sim.run.context;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.consumer.ConsumerNode;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.cluster.MetaGroupFaults;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.file.ActionLineParser;
+
+/** What is so in the cluster right now, seen from outside: who leads, who holds what, who is current. */
+public final class ClusterInspector {
+    private final SimCluster cluster;
+    private final String defaultAccount;
+    private final SortedMap<String, String> accountsByStream = new TreeMap<>();
+
+    /** Names mean the scenario's own streams, each in its account, and all others in the first account. */
+    ClusterInspector(SimCluster cluster, Scenario scenario) {
+        this.cluster = cluster;
+        this.defaultAccount = scenario.accounts().get(0).name();
+        scenario.streams().stream()
+                .filter(stream -> !stream.account().equals(defaultAccount))
+                .forEach(stream -> accountsByStream.put(stream.name(), stream.account()));
+    }
+
+    // ---- servers
+
+    /** The server that leads: announced, with the highest term where several believe it. */
+    public Optional<SimServer> leader(GroupRef group) {
+        SimServer best = null;
+        long bestTerm = -1;
+        for (SimServer server : cluster.servers()) {
+            ServerInspector insight = server.insightOrNull();
+            if (insight == null || !isLeader(insight, group)) {
+                continue;
+            }
+            RaftView view = view(insight, group);
+            long term = view == null ? 0 : view.term();
+            if (term > bestTerm) {
+                best = server;
+                bestTerm = term;
+            }
+        }
+        return Optional.ofNullable(best);
+    }
+
+    private boolean isLeader(ServerInspector insight, GroupRef group) {
+        if (group instanceof GroupRef.Meta) {
+            return insight.isMetaLeader();
+        }
+        if (group instanceof GroupRef.Stream stream) {
+            StreamNode node = insight.stream(account(stream.name()), stream.name());
+            return node != null && node.isLeader();
+        }
+        GroupRef.Consumer consumer = (GroupRef.Consumer) group;
+        ConsumerNode node = insight.consumer(account(consumer.stream()), consumer.stream(), consumer.name());
+        return node != null && node.isLeader();
+    }
+
+    /** The RAFT node of a group on a server, or null. */
+    private @Nullable RaftView view(ServerInspector insight, GroupRef group) {
+        if (group instanceof GroupRef.Meta) {
+            return insight.meta();
+        }
+        RaftMember member;
+        if (group instanceof GroupRef.Stream stream) {
+            StreamNode node = insight.stream(account(stream.name()), stream.name());
+            member = node == null ? null : node.memberOrNull();
+        } else {
+            GroupRef.Consumer consumer = (GroupRef.Consumer) group;
+            ConsumerNode node = insight.consumer(account(consumer.stream()), consumer.stream(), consumer.name());
+            member = node == null ? null : node.memberOrNull();
+        }
+        return member == null ? null : member.view();
+    }
+
+    /** The RAFT node of a group on a server, or null: it does not run, is none of the peers, or there is no RAFT. */
+    public @Nullable RaftView view(SimServer server, GroupRef group) {
+        ServerInspector insight = server.insightOrNull();
+        return insight == null ? null : view(insight, group);
+    }
+
+    /** The group's node on its leader, or null: no leader, or no RAFT at all. */
+    public @Nullable RaftView leaderView(GroupRef group) {
+        ServerInspector insight = leaderInsight(group);
+        return insight == null ? null : view(insight, group);
+    }
+
+    // ---- assignments
+
+    /** The name of the RAFT group that serves it; empty when there is none such. */
+    public String raftGroup(GroupRef group) {
+        if (group instanceof GroupRef.Meta) {
+            return MetaGroupFaults.META;
+        }
+        if (group instanceof GroupRef.Stream stream) {
+            return stream(stream.name()).map(a -> a.group().name()).orElse("");
+        }
+        GroupRef.Consumer consumer = (GroupRef.Consumer) group;
+        return consumer(consumer.stream(), consumer.name())
+                .map(a -> a.group().name())
+                .orElse("");
+    }
+
+    /** What the meta leader has applied; without one, what the server knows that has applied most. */
+    public Optional<MetaState> assignments() {
+        return Optional.ofNullable(mostUpToDateServer()).map(ServerInspector::assignments);
+    }
+
+    private @Nullable ServerInspector mostUpToDateServer() {
+        ServerInspector best = null;
+        long bestIndex = -1;
+        for (SimServer server : cluster.servers()) {
+            ServerInspector insight = server.insightOrNull();
+            RaftView meta = insight == null ? null : insight.meta();
+            if (insight != null && meta != null && meta.applied() > bestIndex) {
+                best = insight;
+                bestIndex = meta.applied();
+            }
+        }
+        return best;
+    }
+
+    /** Whose stream is meant by that name. */
+    public String account(String stream) {
+        return accountsByStream.getOrDefault(stream, defaultAccount);
+    }
+
+    /** All streams that names mean. */
+    public List<StreamAssignment> streams() {
+        MetaState meta = assignments().orElse(null);
+        if (meta == null || accountsByStream.isEmpty()) {
+            return meta == null ? List.of() : meta.streams(defaultAccount);
+        }
+        return meta.streams().stream()
+                .filter(stream -> stream.account().equals(account(stream.name())))
+                .toList();
+    }
+
+    public Optional<StreamAssignment> stream(String name) {
+        return assignments().map(meta -> meta.stream(account(name), name));
+    }
+
+    Optional<ConsumerAssignment> consumer(String stream, String name) {
+        return assignments().map(meta -> meta.consumer(account(stream), stream, name));
+    }
+
+    /** The servers that a group is assigned to; those of the meta group that its leader counts, or, without one, whoever has applied most. */
+    public List<SimServer> peers(GroupRef group) {
+        if (group instanceof GroupRef.Meta) {
+            ServerInspector leader = leaderInsight(group);
+            ServerInspector source = leader == null ? mostUpToDateServer() : leader;
+            RaftView view = source == null ? null : source.meta();
+            return servers(view == null ? 0 : view.peers());
+        }
+        if (group instanceof GroupRef.Stream stream) {
+            return stream(stream.name()).map(a -> servers(a.group().peers())).orElse(List.of());
+        }
+        GroupRef.Consumer consumer = (GroupRef.Consumer) group;
+        return consumer(consumer.stream(), consumer.name())
+                .map(a -> servers(a.group().peers()))
+                .orElse(List.of());
+    }
+
+    private List<SimServer> servers(long peerMask) {
+        List<SimServer> list = new ArrayList<>();
+        for (SimServer server : cluster.servers()) {
+            if ((peerMask & (1L << server.index())) != 0) {
+                list.add(server);
+            }
+        }
+        return list;
+    }
+
+    private List<SimServer> servers(List<Integer> peers) {
+        return peers.stream().map(p -> cluster.servers().get(p)).toList();
+    }
+
+    /** How many streams and consumers that server is assigned. */
+    public int replicaCountOn(SimServer server) {
+        MetaState meta = assignments().orElse(null);
+        if (meta == null) {
+            return 0;
+        }
+        int replicas = 0;
+        for (StreamAssignment stream : meta.streams()) {
+            replicas += stream.group().isMember(server.index()) ? 1 : 0;
+            for (ConsumerAssignment consumer : meta.consumers(stream.account(), stream.name())) {
+                replicas += consumer.group().isMember(server.index()) ? 1 : 0;
+            }
+        }
+        return replicas;
+    }
+
+    // ---- state of groups
+
+    /** A leader, and every peer of the assignment current and not catching up, as the leader sees it. */
+    public boolean isCurrent(GroupRef group) {
+        ServerInspector insight = leaderInsight(group);
+        if (insight == null) {
+            return false;
+        }
+        List<SimServer> peers = peers(group);
+        RaftView view = view(insight, group);
+        if (view == null) {
+            return peers.size() <= 1;
+        }
+        for (SimServer peer : peers) {
+            if (!isCurrent(insight, view, group, peer.index())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private @Nullable ServerInspector leaderInsight(GroupRef group) {
+        return leader(group).map(SimServer::insightOrNull).orElse(null);
+    }
+
+    private boolean isUpToDate(RaftView view, int peer) {
+        long silenceMicros = cluster.now() - view.lastContact(peer);
+        return peer == view.self()
+                || (view.isPeerCurrent(peer, cluster.now())
+                        && view.lastContact(peer) >= 0
+                        && silenceMicros <= 10_000_000);
+    }
+
+    /** Whether the leader calls that peer current and sends it no messages of a catch-up. */
+    public boolean isCurrent(GroupRef group, int peer) {
+        ServerInspector insight = leaderInsight(group);
+        RaftView view = insight == null ? null : view(insight, group);
+        return insight != null && view != null && isCurrent(insight, view, group, peer);
+    }
+
+    /** {@code insight}, {@code view}: of the leader. */
+    private boolean isCurrent(ServerInspector insight, RaftView view, GroupRef group, int peer) {
+        StreamNode stream = group instanceof GroupRef.Stream s ? insight.stream(account(s.name()), s.name()) : null;
+        boolean member = (view.peers() & (1L << peer)) != 0;
+        return member && isUpToDate(view, peer) && (stream == null || stream.catchupLag(peer) == 0);
+    }
+
+    /** Whether that server stores too much to take part in the group. */
+    public boolean isOutOfResources(GroupRef group, SimServer server) {
+        RaftView view = view(server, group);
+        return view != null && view.isOutOfResources();
+    }
+
+    /** How far the meta group's log has been applied anywhere. */
+    public long metaIndex() {
+        long highest = -1;
+        for (SimServer server : cluster.servers()) {
+            ServerInspector insight = server.insightOrNull();
+            RaftView meta = insight == null ? null : insight.meta();
+            highest = meta == null ? highest : Math.max(highest, meta.applied());
+        }
+        return highest;
+    }
+
+    /** Entries that a peer lacks, as the leader sees it. */
+    public long lag(GroupRef group, SimServer peer) {
+        RaftView view = leaderView(group);
+        return view == null ? 0 : view.lag(peer.index());
+    }
+
+    /** Whether the assignment has so many peers, all of them members of the group. */
+    public boolean hasReplicas(GroupRef group, int count) {
+        List<SimServer> peers = peers(group);
+        RaftView view = leaderView(group);
+        if (peers.size() != count) {
+            return false;
+        }
+        long peerMask = 0;
+        for (SimServer peer : peers) {
+            peerMask |= 1L << peer.index();
+        }
+        return view == null ? count == 1 : view.peers() == peerMask;
+    }
+
+    /** Messages of a stream on its leader, −1 without one. */
+    public long messageCount(String stream) {
+        return leaderReplica(stream).map(node -> node.store().messages()).orElse(-1L);
+    }
+
+    /** The replica of a stream that leads. */
+    public Optional<StreamNode> leaderReplica(String stream) {
+        return leader(new GroupRef.Stream(stream))
+                .map(SimServer::insightOrNull)
+                .map(insight -> insight.stream(account(stream), stream));
+    }
+
+    /** Whether the meta leader calls that server offline. */
+    public boolean isOffline(SimServer server) {
+        return leader(new GroupRef.Meta())
+                .map(SimServer::insightOrNull)
+                .map(i -> i.considersOffline(server.index()))
+                .orElse(false);
+    }
+
+    /** The replicas of a stream that run. */
+    public List<StreamNode> replicas(String stream) {
+        List<StreamNode> replicas = new ArrayList<>();
+        for (SimServer server : cluster.servers()) {
+            ServerInspector insight = server.insightOrNull();
+            StreamNode node = insight == null ? null : insight.stream(account(stream), stream);
+            if (node != null) {
+                replicas.add(node);
+            }
+        }
+        return replicas;
+    }
+
+    /** Whether a replica that runs has still to apply what the stream's leader knows to be committed. */
+    public boolean isAnyBehind(String stream) {
+        RaftView leader = leaderView(new GroupRef.Stream(stream));
+        return leader != null && replicas(stream).stream().anyMatch(replica -> isBehind(replica, leader));
+    }
+
+    private static boolean isBehind(StreamNode replica, RaftView leader) {
+        RaftMember member = replica.memberOrNull();
+        return replica.isCatchingUp() || (member != null && member.view().applied() < leader.commit());
+    }
+
+    /** All groups that should be there: meta, streams, consumers. */
+    public List<GroupRef> allGroups() {
+        List<GroupRef> groups = new ArrayList<>();
+        groups.add(new GroupRef.Meta());
+        MetaState meta = assignments().orElse(null);
+        if (meta != null) {
+            for (StreamAssignment stream : streams()) {
+                groups.add(new GroupRef.Stream(stream.name()));
+                for (ConsumerAssignment consumer : meta.consumers(stream.account(), stream.name())) {
+                    groups.add(new GroupRef.Consumer(stream.name(), consumer.name()));
+                }
+            }
+        }
+        return groups;
+    }
+
+    /** The streams and consumers that a line may name. */
+    public ActionLineParser.KnownAssets knownNames() {
+        List<String> streams = new ArrayList<>();
+        List<String> consumers = new ArrayList<>();
+        for (GroupRef group : allGroups()) {
+            if (group instanceof GroupRef.Stream stream) {
+                streams.add(stream.name());
+            } else if (group instanceof GroupRef.Consumer consumer) {
+                consumers.add(consumer.text());
+            }
+        }
+        return new ActionLineParser.KnownAssets(streams, consumers);
+    }
+}

@@ -1,0 +1,105 @@
+package wavetank.sim.run.context;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.ServerSelector;
+
+/** Finds the servers that a selector means at the present moment (section 8.1 of the format). */
+public final class SelectorResolver {
+    private final RunContext context;
+    private final SortedMap<String, List<SimServer>> boundNames = new TreeMap<>();
+    private List<SimServer> lastTargets = List.of();
+
+    public SelectorResolver(RunContext context) {
+        this.context = context;
+    }
+
+    /** What an action was done to: {@code that server} from now on. */
+    public void recordTargets(List<SimServer> servers) {
+        lastTargets = List.copyOf(servers);
+    }
+
+    /** {@code $name} from now on. */
+    public void bindName(String name) {
+        boundNames.put(name, lastTargets);
+    }
+
+    /** The servers, in topology order unless the selector gives another; nobody gives an empty list. */
+    public List<SimServer> resolve(ServerSelector selector) {
+        ClusterInspector inspector = context.inspector();
+        List<SimServer> all = context.cluster().servers();
+        if (selector instanceof ServerSelector.Server server) {
+            SimServer found = context.cluster().server(server.name());
+            return found == null ? List.of() : List.of(found);
+        } else if (selector instanceof ServerSelector.Union several) {
+            return union(several.members());
+        } else if (selector instanceof ServerSelector.All) {
+            return List.copyOf(all);
+        } else if (selector instanceof ServerSelector.One) {
+            return pickRandom(all, 1);
+        } else if (selector instanceof ServerSelector.Minority) {
+            return pickRandom(all, 1 + context.nextRandomInt(Math.max(1, (all.size() - 1) / 2)));
+        } else if (selector instanceof ServerSelector.Majority) {
+            return pickRandom(all, all.size() / 2 + 1);
+        } else if (selector instanceof ServerSelector.AnyOf any) {
+            return pickRandom(union(any.members()), 1);
+        } else if (selector instanceof ServerSelector.LeaderOf leader) {
+            return inspector.leader(leader.group()).map(List::of).orElse(List.of());
+        } else if (selector instanceof ServerSelector.OneFollowerOf one) {
+            return pickRandom(followers(one.group()), 1);
+        } else if (selector instanceof ServerSelector.FollowersOf followers) {
+            return followers(followers.group());
+        } else if (selector instanceof ServerSelector.ReplicasOf replicas) {
+            return inspector.peers(replicas.group());
+        } else if (selector instanceof ServerSelector.NonReplicasOf others) {
+            return without(all, inspector.peers(others.group()));
+        } else if (selector instanceof ServerSelector.InCluster cluster) {
+            return all.stream()
+                    .filter(s -> s.cluster().equals(cluster.cluster()))
+                    .toList();
+        } else if (selector instanceof ServerSelector.Tagged tagged) {
+            return all.stream()
+                    .filter(s -> s.spec().tags().contains(tagged.tag()))
+                    .toList();
+        } else if (selector instanceof ServerSelector.ThatServer) {
+            return lastTargets;
+        } else if (selector instanceof ServerSelector.Labeled name) {
+            return boundNames.getOrDefault(name.name(), List.of());
+        }
+        return without(all, resolve(((ServerSelector.AllBut) selector).excluded()));
+    }
+
+    private List<SimServer> followers(GroupRef group) {
+        List<SimServer> leader = context.inspector().leader(group).map(List::of).orElse(List.of());
+        return without(context.inspector().peers(group), leader);
+    }
+
+    private List<SimServer> union(List<ServerSelector> members) {
+        List<SimServer> servers = new ArrayList<>();
+        for (ServerSelector member : members) {
+            for (SimServer server : resolve(member)) {
+                if (!servers.contains(server)) {
+                    servers.add(server);
+                }
+            }
+        }
+        return servers;
+    }
+
+    /** So many of them by chance, in their order. */
+    private List<SimServer> pickRandom(List<SimServer> candidates, int count) {
+        List<SimServer> remaining = new ArrayList<>(candidates);
+        while (remaining.size() > count) {
+            remaining.remove(context.nextRandomInt(remaining.size()));
+        }
+        return remaining;
+    }
+
+    private static List<SimServer> without(List<SimServer> all, List<SimServer> excluded) {
+        return all.stream().filter(s -> !excluded.contains(s)).toList();
+    }
+}

@@ -1,0 +1,90 @@
+package wavetank.sim.run.expect;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.context.ClusterInspector;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.run.context.SelectorResolver;
+import wavetank.sim.run.workload.WorkloadManager;
+import wavetank.sim.scenario.Condition;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.ServerSelector;
+
+/** Whether conditions hold (section 8.2 of the format). */
+public final class ConditionEvaluator {
+    private final RunContext context;
+    private final SelectorResolver selectors;
+    private final WorkloadManager workloads;
+
+    /** Who led a group at t0, or when its last {@code leader changed} was met. */
+    private final SortedMap<String, Optional<SimServer>> baselineLeaders = new TreeMap<>();
+
+    public ConditionEvaluator(RunContext context, SelectorResolver selectors, WorkloadManager workloads) {
+        this.context = context;
+        this.selectors = selectors;
+        this.workloads = workloads;
+    }
+
+    /** Remembers who leads at t0. */
+    public void recordInitialLeaders() {
+        for (GroupRef group : context.inspector().allGroups()) {
+            baselineLeaders.put(group.text(), context.inspector().leader(group));
+        }
+    }
+
+    public boolean holds(Condition condition) {
+        ClusterInspector inspector = context.inspector();
+        if (condition instanceof Condition.And and) {
+            return and.parts().stream().allMatch(this::holds);
+        } else if (condition instanceof Condition.HasLeader has) {
+            return inspector.leader(has.group()).isPresent();
+        } else if (condition instanceof Condition.HasNoLeader none) {
+            return inspector.leader(none.group()).isEmpty();
+        } else if (condition instanceof Condition.LeaderIs is) {
+            List<SimServer> candidates = selectors.resolve(is.server());
+            return inspector.leader(is.group()).map(candidates::contains).orElse(false);
+        } else if (condition instanceof Condition.LeaderChanged changed) {
+            return hasLeaderChanged(changed.group());
+        } else if (condition instanceof Condition.IsCurrent current) {
+            return inspector.isCurrent(current.group());
+        } else if (condition instanceof Condition.ReplicaLags lags) {
+            return resolveFirst(lags.server())
+                    .map(s -> inspector.lag(lags.group(), s) >= lags.entries())
+                    .orElse(false);
+        } else if (condition instanceof Condition.HasReplicas has) {
+            return inspector.hasReplicas(has.group(), has.count());
+        } else if (condition instanceof Condition.HoldsReplicas holds) {
+            return selectors.resolve(holds.servers()).stream()
+                    .allMatch(s -> inspector.replicaCountOn(s) == holds.count());
+        } else if (condition instanceof Condition.IsOnline online) {
+            return selectors.resolve(online.servers()).stream().noneMatch(inspector::isOffline);
+        } else if (condition instanceof Condition.IsOffline offline) {
+            return resolveFirst(offline.server()).map(inspector::isOffline).orElse(false);
+        } else if (condition instanceof Condition.HasMessages messages) {
+            return inspector.messageCount(messages.stream()) >= messages.atLeast();
+        }
+        return workloads.isDone();
+    }
+
+    private Optional<SimServer> resolveFirst(ServerSelector selector) {
+        return selectors.resolve(selector).stream().findFirst();
+    }
+
+    private boolean hasLeaderChanged(GroupRef group) {
+        Optional<SimServer> leader = context.inspector().leader(group);
+        Optional<SimServer> baseline = baselineLeaders.getOrDefault(group.text(), Optional.empty());
+        return leader.isPresent() && !leader.equals(baseline);
+    }
+
+    /** A condition of the timeline has been met: {@code leader changed} counts from here. */
+    public void markMet(Condition condition) {
+        if (condition instanceof Condition.And and) {
+            and.parts().forEach(this::markMet);
+        } else if (condition instanceof Condition.LeaderChanged changed) {
+            baselineLeaders.put(changed.group().text(), context.inspector().leader(changed.group()));
+        }
+    }
+}

@@ -1,0 +1,368 @@
+package wavetank.sim.run.expect;
+
+import static wavetank.core.kernel.Micros.SECOND;
+
+import com.google.common.collect.ImmutableList;
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongList;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.check.jetstream.JetStreamChecker;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.command.CommandResult;
+import wavetank.sim.run.command.CommandRunner;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.run.context.SelectorResolver;
+import wavetank.sim.run.fault.AppliedFault;
+import wavetank.sim.run.fault.FaultInjector;
+import wavetank.sim.run.invariant.ConvergenceCheck;
+import wavetank.sim.run.output.ClusterEventLogger;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.run.workload.PublishWorkload;
+import wavetank.sim.run.workload.WorkloadManager;
+import wavetank.sim.scenario.DeclaredExpectation;
+import wavetank.sim.scenario.Expectation;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.NumericComparison;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.TextTemplate;
+import wavetank.sim.scenario.text.DurationFormat;
+
+/** Looks whether what a scenario expects has come true (section 8.3 of the format), and keeps the score. */
+public final class ExpectationEvaluator {
+    /** What was committed last reaches the followers with the next heartbeat. */
+    private static final long COMMIT_PROPAGATION_TIMEOUT = 2 * SECOND;
+
+    private final RunContext context;
+    private final SelectorResolver selectors;
+    private final ConditionEvaluator conditions;
+    private final CommandRunner commands;
+    private final WorkloadManager workloads;
+    private final FaultInjector faults;
+    private final ClusterEventLogger eventLogger;
+    private final PubAckRecorder pubAcks;
+    private final JetStreamChecker checker;
+    private final RunOutput output;
+    private final List<RunResult.Outcome> outcomes = new ArrayList<>();
+
+    /** In how many percent of the seeds what is looked at must be so; empty = in this run. */
+    private OptionalDouble requiredPercent = OptionalDouble.empty();
+
+    /** Where the scenario has what is looked at. */
+    private SourceLocation location = SourceLocation.UNKNOWN;
+
+    private boolean settled;
+
+    public ExpectationEvaluator(
+            RunContext context,
+            SelectorResolver selectors,
+            ConditionEvaluator conditions,
+            CommandRunner commands,
+            WorkloadManager workloads,
+            FaultInjector faults,
+            ClusterEventLogger eventLogger,
+            PubAckRecorder pubAcks,
+            JetStreamChecker checker,
+            RunOutput output) {
+        this.context = context;
+        this.selectors = selectors;
+        this.conditions = conditions;
+        this.commands = commands;
+        this.workloads = workloads;
+        this.faults = faults;
+        this.eventLogger = eventLogger;
+        this.pubAcks = pubAcks;
+        this.checker = checker;
+        this.output = output;
+    }
+
+    public List<RunResult.Outcome> outcomes() {
+        return ImmutableList.copyOf(outcomes);
+    }
+
+    public boolean allMet() {
+        return outcomes.stream().noneMatch(RunResult.Outcome::failsRun);
+    }
+
+    /** Something that had to happen did not. */
+    public void recordFailure(SourceLocation failedAt, String text, String actual) {
+        location = failedAt;
+        record(text, false, actual);
+    }
+
+    private void record(String text, boolean met, String actual) {
+        record(text, met, actual, actual);
+    }
+
+    private void record(String text, boolean met, String actual, String description) {
+        RunResult.Outcome outcome = new RunResult.Outcome(location, text, met, actual, description, requiredPercent);
+        outcomes.add(outcome);
+        if (outcome.failsRun()) {
+            output.onExpectationFailed(context.time(), outcome);
+        }
+    }
+
+    /** Looks at one expectation now, while the timeline is played. */
+    public void check(DeclaredExpectation expected) {
+        location = expected.location();
+        check(expected.text(), expected.expectation());
+    }
+
+    /** Looks at one when all has settled. */
+    public void checkSettled(DeclaredExpectation expected) {
+        settled = true;
+        check(expected);
+    }
+
+    private void check(String text, Expectation expectation) {
+        if (expectation instanceof Expectation.NoViolations) {
+            record(text, true, "none");
+        } else if (expectation instanceof Expectation.Holds holds) {
+            boolean met = conditions.holds(holds.condition());
+            record(text, met, met ? "it is so" : "it is not so");
+        } else if (expectation instanceof Expectation.Count count) {
+            compare(text, countOf(count.metric()), count.comparison());
+        } else if (expectation instanceof Expectation.LeaderChanges changes) {
+            compare(text, countLeaderChanges(changes.group()), changes.comparison());
+        } else if (expectation instanceof Expectation.NewLeaderWithin within) {
+            checkNewLeaderWithin(text, within);
+        } else if (expectation instanceof Expectation.ReplicasEqual equal) {
+            checkReplicasEqual(text, equal.stream());
+        } else if (expectation instanceof Expectation.Time time) {
+            LongList values = samplesOf(time.metric());
+            if (values.isEmpty()) {
+                record(text, false, "there was nothing to measure");
+            } else {
+                long micros = percentile(values, time.statistic());
+                record(text, time.comparison().test(micros), Long.toString(micros), DurationFormat.format(micros));
+            }
+        } else if (expectation instanceof Expectation.OutputContains contains) {
+            String expectedText = expand(contains.text());
+            record(
+                    text,
+                    commands.lastResult().text().contains(expectedText),
+                    "it printed\n" + commands.lastResult().text());
+        } else if (expectation instanceof Expectation.OutputEquals equals) {
+            checkOutputEquals(text, equals.path());
+        } else if (expectation instanceof Expectation.CommandFails fails) {
+            checkCommandFails(text, fails);
+        } else if (expectation instanceof Expectation.LostOnlyBefore before) {
+            checkLostOnlyBefore(text, before);
+        } else if (expectation instanceof Expectation.AckedBy by) {
+            checkAckedBy(text, by);
+        } else if (expectation instanceof Expectation.InSeeds seeds) {
+            checkInSeeds(text, seeds);
+        } else {
+            record(text, false, "this version cannot look at that");
+        }
+    }
+
+    private void compare(String text, long actual, NumericComparison comparison) {
+        record(text, comparison.test(actual), Long.toString(actual));
+    }
+
+    private long countOf(Expectation.CountMetric counter) {
+        return switch (counter) {
+            case LOST -> lostCount();
+            case PUBLISH_ERRORS -> workloads.errorCount();
+            case ACKED -> workloads.ackedCount();
+            case REDELIVERED -> workloads.redeliveredCount();
+            case ELECTIONS -> eventLogger.elections().size();
+        };
+    }
+
+    /** Acknowledged messages that should be where they were acknowledged, on the leader of their stream, and are not; all of one without a leader. */
+    public long lostCount() {
+        return lostMessages().size();
+    }
+
+    private List<PublishWorkload.AckedMessage> lostMessages() {
+        List<PublishWorkload.AckedMessage> lost = new ArrayList<>();
+        for (PublishWorkload publisher : workloads.publishers()) {
+            for (PublishWorkload.AckedMessage acked : publisher.ackedMessages()) {
+                if (!isStored(acked)) {
+                    lost.add(acked);
+                }
+            }
+        }
+        return lost;
+    }
+
+    /** What D2 knows to be removed is not lost, nor is what went with a stream that somebody has deleted. */
+    private boolean isStored(PublishWorkload.AckedMessage acked) {
+        if (belongsToDeletedStream(acked)) {
+            return true;
+        }
+        Optional<StreamNode> leader = context.inspector().leaderReplica(acked.stream());
+        if (leader.isEmpty()) {
+            return false;
+        }
+        var message = leader.get().store().get(acked.seq());
+        return message == null
+                ? !checker.isMissing(leader.get(), acked.seq())
+                : message.headers().get("Nats-Msg-Id").equals(acked.id());
+    }
+
+    private boolean belongsToDeletedStream(PublishWorkload.AckedMessage acked) {
+        Instant at = context.cluster().spec().wallClockAt(acked.at());
+        boolean streamExists = context.inspector().stream(acked.stream())
+                .filter(stream -> !at.isBefore(stream.created()))
+                .isPresent();
+        return !streamExists
+                && checker.isDeletionRequested(context.inspector().account(acked.stream()), acked.stream());
+    }
+
+    private void checkAckedBy(String text, Expectation.AckedBy by) {
+        Optional<AppliedFault> fault = faults.byId(by.fault());
+        if (fault.isEmpty()) {
+            record(text, false, RunResult.NO_DATA_PREFIX + " " + by.fault());
+            return;
+        }
+        long to = fault.get().undoneAt().orElse(context.cluster().now());
+        compare(text, pubAcks.count(selectors.resolve(by.servers()), fault.get().appliedAt, to), by.comparison());
+    }
+
+    /** A fault that takes its time is one until it is done. */
+    private void checkLostOnlyBefore(String text, Expectation.LostOnlyBefore before) {
+        Optional<AppliedFault> fault = faults.byId(before.fault());
+        if (fault.isEmpty()) {
+            record(text, false, RunResult.NO_DATA_PREFIX + " " + before.fault());
+            return;
+        }
+        long from = fault.get().appliedAt - before.withinMicros();
+        long outside = lostMessages().stream()
+                .filter(acked -> acked.at() < from || acked.at() > fault.get().completedAt)
+                .count();
+        record(text, outside == 0, outside + " lost were acknowledged at other times");
+    }
+
+    /** Counted here, judged when all seeds have run. */
+    private void checkInSeeds(String text, Expectation.InSeeds seeds) {
+        requiredPercent = OptionalDouble.of(seeds.percent());
+        check(text, seeds.expectation());
+        requiredPercent = OptionalDouble.empty();
+    }
+
+    private int countLeaderChanges(GroupRef group) {
+        int changes = 0;
+        for (ClusterEventLogger.Election election : eventLogger.elections()) {
+            changes += election.group().equals(group) ? 1 : 0;
+        }
+        return changes;
+    }
+
+    private void checkNewLeaderWithin(String text, Expectation.NewLeaderWithin within) {
+        for (ClusterEventLogger.Election election : eventLogger.elections()) {
+            long elapsed = electionMicros(election);
+            if (election.group().equals(within.group()) && elapsed >= 0) {
+                record(text, elapsed <= within.withinMicros(), DurationFormat.format(elapsed));
+                return;
+            }
+        }
+        record(text, false, RunResult.NO_DATA_PREFIX + " new leader");
+    }
+
+    /** From the fault that a leader fell victim to until there was another one; from its end where it died or made way. −1 = unknown. */
+    private long electionMicros(ClusterEventLogger.Election election) {
+        if (election.deposed() < 0) {
+            return election.leaderlessMicros();
+        }
+        SimServer deposed = context.cluster().servers().get(election.deposed());
+        OptionalLong fault = faults.lastFaultTime(deposed, election.lostAt());
+        return fault.isPresent() ? election.at() - fault.getAsLong() : election.leaderlessMicros();
+    }
+
+    /** A replica that has just come back fetches first what it has missed. */
+    private void checkReplicasEqual(String text, String stream) {
+        if (!context.await(() -> describeReplicaDifference(stream).isEmpty(), COMMIT_PROPAGATION_TIMEOUT) && settled) {
+            context.await(
+                    () -> describeReplicaDifference(stream).isEmpty()
+                            || !context.inspector().isAnyBehind(stream),
+                    ConvergenceCheck.CATCH_UP_TIMEOUT);
+        }
+        String difference = describeReplicaDifference(stream);
+        record(text, difference.isEmpty(), difference.isEmpty() ? "equal" : difference);
+    }
+
+    /** What differs between the replicas of a stream, or empty. */
+    private String describeReplicaDifference(String stream) {
+        List<StreamNode> replicas = context.inspector().replicas(stream);
+        if (replicas.isEmpty()) {
+            return "no replica runs";
+        }
+        var first = replicas.get(0).store().snapshot(0);
+        for (StreamNode replica : replicas) {
+            var other = replica.store().snapshot(0);
+            if (!first.equals(other)) {
+                return first + " and " + other;
+            }
+        }
+        return "";
+    }
+
+    private LongList samplesOf(Expectation.TimeMetric metric) {
+        LongList values = new LongArrayList();
+        switch (metric) {
+            case PUBLISH_LATENCY -> workloads.publishers().forEach(p -> values.addAll(p.latencies()));
+            case ELECTION_TIME ->
+                eventLogger.elections().stream()
+                        .mapToLong(this::electionMicros)
+                        .filter(t -> t >= 0)
+                        .forEach(values::add);
+            case CATCH_UP_TIME -> values.addAll(eventLogger.catchUpTimes());
+        }
+        return values;
+    }
+
+    private static long percentile(LongList values, Expectation.Statistic statistic) {
+        LongList sorted = new LongArrayList(values);
+        sorted.sort(null);
+        int percentile =
+                switch (statistic) {
+                    case P50 -> 50;
+                    case P90 -> 90;
+                    case P99 -> 99;
+                    case MAX -> 100;
+                };
+        int rank = (sorted.size() * percentile + 99) / 100;
+        return sorted.getLong(Math.max(0, rank - 1));
+    }
+
+    private void checkOutputEquals(String text, String path) {
+        Path file = Path.of(context.scenario().file()).resolveSibling(path);
+        try {
+            String expectedText = Files.readString(file, StandardCharsets.UTF_8);
+            record(
+                    text,
+                    expectedText.equals(commands.lastResult().text()),
+                    "it printed\n" + commands.lastResult().text());
+        } catch (IOException e) {
+            record(text, false, file + " cannot be read");
+        }
+    }
+
+    private void checkCommandFails(String text, Expectation.CommandFails fails) {
+        CommandResult result = commands.lastResult();
+        boolean failed = result.exit() != 0;
+        boolean containsText =
+                fails.text().map(t -> result.text().contains(expand(t))).orElse(true);
+        record(text, failed && containsText, failed ? "it printed\n" + result.text() : "it succeeded");
+    }
+
+    private String expand(TextTemplate template) {
+        return template.expand(selector -> {
+            List<SimServer> servers = selectors.resolve(selector);
+            return servers.size() == 1 ? servers.get(0).name() : "${" + selector.text() + "}";
+        });
+    }
+}

@@ -1,0 +1,86 @@
+package wavetank.sim.run.fault;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.List;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.scenario.Action;
+
+/** Wall clocks that go wrong. What they are off by adds up where several faults are in force. */
+final class ClockFaultInjector {
+    /** A real kernel slews its clock by 500 ppm at most; timers, which feel a drift too, would run off by less than a thousandth. */
+    private static final double MAX_DRIFT_PPM = 1_000;
+
+    /** A clock that swings faster is as wrong, and takes long to simulate. */
+    private static final long MIN_STROBE_PERIOD = MILLISECOND;
+
+    private static final double MILLION = 1e6;
+
+    private final SimCluster cluster;
+
+    ClockFaultInjector(SimCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Whether this version can do that. */
+    static boolean supports(Action.Clock fault) {
+        return Math.abs(fault.driftPpm().orElse(0)) <= MAX_DRIFT_PPM
+                && fault.strobe()
+                        .map(s -> s.periodMicros() >= MIN_STROBE_PERIOD)
+                        .orElse(true);
+    }
+
+    /** Begins; returns what takes it back. */
+    Runnable apply(Action.Clock fault, List<SimServer> servers) {
+        ClockShift shift = new ClockShift(servers);
+        shift.shiftBy(fault.skewMicros().orElse(0) + fault.jumpMicros().orElse(0));
+        fault.driftPpm().ifPresent(ppm -> shift.drift(ppm / MILLION, cluster.now()));
+        fault.strobe().ifPresent(strobe -> shift.strobe(strobe.amplitudeMicros(), strobe.periodMicros() / 2));
+        return shift::end;
+    }
+
+    /** One fault, and by how much it has moved the clocks. */
+    private final class ClockShift {
+        private final List<SimServer> servers;
+        private long offset;
+        private boolean ended;
+
+        ClockShift(List<SimServer> servers) {
+            this.servers = servers;
+        }
+
+        void shiftBy(long micros) {
+            servers.forEach(server -> server.moveClock(micros));
+            offset += micros;
+        }
+
+        /** Each second a little more. */
+        void drift(double rate, long startedAt) {
+            schedule(SECOND, () -> {
+                long steps = (cluster.now() - startedAt) / SECOND;
+                shiftBy(Math.round(steps * SECOND * rate) - Math.round((steps - 1) * SECOND * rate));
+                drift(rate, startedAt);
+            });
+        }
+
+        void strobe(long amplitude, long halfPeriod) {
+            shiftBy(amplitude);
+            schedule(Math.max(1, halfPeriod), () -> strobe(-amplitude, halfPeriod));
+        }
+
+        private void schedule(long micros, Runnable action) {
+            cluster.loop().at(cluster.now() + micros, () -> {
+                if (!ended) {
+                    action.run();
+                }
+            });
+        }
+
+        void end() {
+            ended = true;
+            shiftBy(-offset);
+        }
+    }
+}

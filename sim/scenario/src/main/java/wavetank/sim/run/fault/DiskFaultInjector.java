@@ -1,0 +1,151 @@
+package wavetank.sim.run.fault;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import wavetank.core.raft.storage.FileCorruption;
+import wavetank.core.raft.storage.WriteKind;
+import wavetank.sim.cluster.DiskController;
+import wavetank.sim.cluster.MetaGroupFaults;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.net.Latency;
+import wavetank.sim.run.context.ClusterSpecFactory;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.FaultOptions.DiskOperation;
+import wavetank.sim.scenario.FaultOptions.FileKind;
+
+/** Damages files and makes disks fail or slow. */
+public final class DiskFaultInjector {
+    /** Files that hold one record after the other, and are synced by a timer. */
+    public static final Set<FileKind> APPEND_ONLY_FILES = EnumSet.of(FileKind.MESSAGE_BLOCKS, FileKind.RAFT_LOG);
+
+    private final DiskController disks;
+    private final Latency readLatency;
+
+    /** {@code readLatency}: what 64 KiB take. */
+    DiskFaultInjector(DiskController disks, Latency readLatency) {
+        this.disks = disks;
+        this.readLatency = readLatency;
+    }
+
+    /** µs that a server takes to go through what it has no index of. */
+    long recoveryReadMicros(SimServer server) {
+        return disks.recoveryScanTime(server, readLatency);
+    }
+
+    /** Whether this version can do that. */
+    static boolean supports(Action action) {
+        if (action instanceof Action.IoError error) {
+            return canFail(error.file(), error.operation());
+        }
+        if (action instanceof Action.LoseFsync lost) {
+            return canFail(lost.file(), DiskOperation.SYNC);
+        }
+        if (action instanceof Action.Misdirect || action instanceof Action.StaleChunks) {
+            return APPEND_ONLY_FILES.contains(((Action.DiskFault) action).file());
+        }
+        return action instanceof Action.DiskFault || action instanceof Action.SlowDisk;
+    }
+
+    /** Reads fail at the start, when a log is read from its beginning: nothing of it is left. */
+    private static boolean canFail(FileKind file, DiskOperation operation) {
+        return switch (operation) {
+            case READ -> file == FileKind.RAFT_LOG;
+            case WRITE -> file == FileKind.RAFT_LOG || file == FileKind.VOTE_FILE || file == FileKind.RAFT_SNAPSHOT;
+            case SYNC -> APPEND_ONLY_FILES.contains(file) || file == FileKind.VOTE_FILE;
+        };
+    }
+
+    /** Does it to each of them; what it gives ends it, if it can be ended. A RAFT node that could not write stays closed until its server is started again. */
+    Optional<Runnable> apply(Action action, List<SimServer> servers) {
+        if (action instanceof Action.SlowDisk slow) {
+            List<Runnable> undoActions = servers.stream()
+                    .map(s -> disks.slowDown(
+                            s,
+                            slow.factor(),
+                            slow.latency()
+                                    .map(ClusterSpecFactory::toLatencyTable)
+                                    .orElse(null)))
+                    .toList();
+            return Optional.of(() -> undoActions.forEach(Runnable::run));
+        }
+        servers.forEach(s -> apply((Action.DiskFault) action, s));
+        return action instanceof Action.IoError error && error.operation() == DiskOperation.WRITE
+                ? Optional.of(() -> servers.forEach(s -> disks.failWrites(s, toWriteKind(error.file()), 0)))
+                : Optional.empty();
+    }
+
+    private void apply(Action.DiskFault action, SimServer server) {
+        if (action instanceof Action.LoseFsync lost) {
+            loseSyncs(server, lost.file(), lost.count());
+        } else if (action instanceof Action.IoError error) {
+            injectIoError(server, error);
+        } else {
+            corrupt(server, action.file(), toCorruption(action));
+        }
+    }
+
+    private static FileCorruption toCorruption(Action.DiskFault action) {
+        if (action instanceof Action.FlipBits flip) {
+            long record =
+                    switch (flip.region()) {
+                        case RANDOM -> 0;
+                        case HEAD -> 1;
+                        case TAIL -> -1;
+                        case RECORD -> flip.record().orElseThrow();
+                    };
+            return new FileCorruption.BitFlips(flip.bits(), record);
+        }
+        if (action instanceof Action.Truncate truncate) {
+            return new FileCorruption.Truncation(truncate.bytes().orElse(0));
+        }
+        if (action instanceof Action.StaleChunks stale) {
+            return new FileCorruption.StaleChunks(stale.chunkBytes(), stale.probability());
+        }
+        if (action instanceof Action.Misdirect misdirect) {
+            return new FileCorruption.MisdirectedWrites(misdirect.writes());
+        }
+        assert action instanceof Action.TearTail : action;
+        return new FileCorruption.TornTail();
+    }
+
+    private void corrupt(SimServer server, FileKind file, FileCorruption corruption) {
+        switch (file) {
+            case MESSAGE_BLOCKS -> disks.corruptMessages(server, corruption);
+            case RAFT_LOG -> disks.corruptLogs(server, corruption);
+            case VOTE_FILE -> disks.corruptVotes(server, corruption);
+            case RAFT_SNAPSHOT -> disks.corruptSnapshots(server, group -> !group.equals(MetaGroupFaults.META));
+            case META_SNAPSHOT -> disks.corruptSnapshots(server, group -> group.equals(MetaGroupFaults.META));
+            case PEERS_FILE -> disks.corruptPeerFiles(server, corruption);
+            case CONSUMER_STATE -> disks.corruptConsumers(server, corruption);
+            case STREAM_META -> disks.corruptStreamMetadata(server);
+            case STREAM_INDEX -> disks.corruptIndexes(server);
+        }
+    }
+
+    private void injectIoError(SimServer server, Action.IoError error) {
+        switch (error.operation()) {
+            case READ -> disks.corruptLogs(server, new FileCorruption.BitFlips(1, 1));
+            case WRITE -> disks.failWrites(server, toWriteKind(error.file()), error.count());
+            case SYNC -> loseSyncs(server, error.file(), error.count());
+        }
+    }
+
+    private void loseSyncs(SimServer server, FileKind file, int count) {
+        if (file == FileKind.MESSAGE_BLOCKS) {
+            disks.loseMessageSyncs(server, count);
+        } else {
+            disks.loseSyncs(server, toWriteKind(file), count);
+        }
+    }
+
+    private static WriteKind toWriteKind(FileKind file) {
+        return switch (file) {
+            case RAFT_LOG -> WriteKind.LOG;
+            case VOTE_FILE -> WriteKind.VOTE;
+            case RAFT_SNAPSHOT -> WriteKind.SNAPSHOT;
+            default -> throw new AssertionError(file);
+        };
+    }
+}

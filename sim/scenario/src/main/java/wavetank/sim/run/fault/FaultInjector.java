@@ -1,0 +1,614 @@
+package wavetank.sim.run.fault;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import wavetank.core.kernel.Micros;
+import wavetank.core.raft.RaftProfile;
+import wavetank.core.raft.storage.UnsyncedWritePolicy;
+import wavetank.sim.cluster.MetaGroupFaults;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.CrashPoints;
+import wavetank.sim.cluster.host.ServerState;
+import wavetank.sim.run.context.ClusterSpecFactory;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.run.context.SelectorResolver;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.FaultOptions;
+import wavetank.sim.scenario.FaultOptions.FileKind;
+import wavetank.sim.scenario.HealTarget;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.topology.ServerProfile;
+
+/** Does damage and undoes it; keeps the list of what has been done. */
+public final class FaultInjector {
+    /** The action finds no server that it makes sense for. */
+    public static final class NotApplicableException extends Exception {
+        public NotApplicableException(String message) {
+            super(message);
+        }
+    }
+
+    private final RunContext context;
+    private final SimCluster cluster;
+    private final MetaGroupFaults groupFaults;
+    private final SelectorResolver selectors;
+    private final RunOutput output;
+    private final NetworkFaultInjector network;
+    private final ClockFaultInjector clocks;
+    private final DiskFaultInjector disks;
+    private final DiskFaultBudget budget;
+    private final StepDownRequester stepDowns;
+    private final List<RaftProfile> versions = new ArrayList<>();
+    private final List<AppliedFault> applied = new ArrayList<>();
+
+    /** Paused servers that have to start again when they go on: their disks have room again. */
+    private final List<SimServer> restartOnResume = new ArrayList<>();
+
+    public FaultInjector(RunContext context, SelectorResolver selectors, RunOutput output) {
+        this.context = context;
+        this.cluster = context.cluster();
+        this.groupFaults = new MetaGroupFaults(cluster);
+        this.selectors = selectors;
+        this.output = output;
+        this.network = new NetworkFaultInjector(context, selectors);
+        this.clocks = new ClockFaultInjector(cluster);
+        this.disks = new DiskFaultInjector(
+                cluster.diskFaults(),
+                ClusterSpecFactory.toLatencyTable(context.scenario().disk().read()));
+        this.budget = new DiskFaultBudget(context);
+        this.stepDowns = new StepDownRequester(context);
+        versions.add(cluster.spec().profile());
+    }
+
+    public List<AppliedFault> applied() {
+        return applied;
+    }
+
+    /** Those that servers run, or have run; grows. */
+    public List<RaftProfile> versions() {
+        return versions;
+    }
+
+    /** How much disks may take. */
+    public DiskFaultBudget budget() {
+        return budget;
+    }
+
+    /** Whether this version can do that. */
+    public static boolean supports(Action action) {
+        if (action instanceof Action.Clock clock) {
+            return ClockFaultInjector.supports(clock);
+        }
+        return action instanceof Action.Kill
+                || action instanceof Action.PowerOff
+                || action instanceof Action.Stop
+                || action instanceof Action.Start
+                || action instanceof Action.Restart
+                || action instanceof Action.Pause
+                || action instanceof Action.Resume
+                || action instanceof Action.LameDuck
+                || action instanceof Action.Wipe
+                || action instanceof Action.PauseApplies
+                || action instanceof Action.Observe
+                || action instanceof Action.FillDisk
+                || action instanceof Action.Overload
+                || action instanceof Action.AddServer
+                || action instanceof Action.Heal
+                || action instanceof Action.StepDown
+                || (action instanceof Action.Upgrade upgrade && upgrade.to() != ServerProfile.TEXTBOOK)
+                || DiskFaultInjector.supports(action)
+                || NetworkFaultInjector.supports(action);
+    }
+
+    /** Which servers an action is done to; none of those that it makes no sense for, unless it is one alone. */
+    List<SimServer> resolveTargets(Action.ServerAction action) throws NotApplicableException {
+        List<SimServer> chosen = selectors.resolve(action.target());
+        List<SimServer> eligible = chosen.stream().filter(eligibility(action)).toList();
+        if (eligible.isEmpty()) {
+            String reason = chosen.isEmpty()
+                    ? "nobody is " + action.target().text()
+                    : String.join(
+                            ", ",
+                            chosen.stream()
+                                    .map(s -> s.name() + " is " + stateName(s))
+                                    .toList());
+            throw new NotApplicableException("cannot " + action.kind() + ": " + reason);
+        }
+        return eligible;
+    }
+
+    private static String stateName(SimServer server) {
+        return server.state().name().toLowerCase(java.util.Locale.ROOT).replace('_', ' ');
+    }
+
+    private static Predicate<SimServer> eligibility(Action action) {
+        if (action instanceof Action.Start || action instanceof Action.Wipe) {
+            return s -> !s.isRunning();
+        }
+        if (action instanceof Action.PowerOff off && off.during().isEmpty()) {
+            return s -> s.state() != ServerState.POWER_OFF;
+        }
+        if (action instanceof Action.Resume) {
+            return SimServer::isPaused;
+        }
+        if (action instanceof Action.Pause || action instanceof Action.Stop || action instanceof Action.LameDuck) {
+            return s -> s.state() == ServerState.UP;
+        }
+        if (action instanceof Action.Restart
+                || action instanceof Action.Upgrade
+                || action instanceof Action.DiskFault) {
+            return s -> true;
+        }
+        return SimServer::isRunning;
+    }
+
+    /** What an entry's line shows: its action, whom it is done to, its id. */
+    record Plan(String line, List<SimServer> servers, Optional<String> id) {}
+
+    /** Decides whom an action is done to, without doing it. */
+    Plan plan(Action action) throws NotApplicableException {
+        if (action instanceof Action.AddServer && cluster.servers().size() == SimCluster.MAX_SERVERS) {
+            throw new NotApplicableException("cannot add server: there are " + SimCluster.MAX_SERVERS + " already");
+        }
+        if (action instanceof Action.AddServer && cluster.servers().size() == 1) {
+            throw new NotApplicableException("cannot add server: one that is alone has no cluster to join");
+        }
+        if (action instanceof Action.Upgrade && versions.contains(RaftProfile.TEXTBOOK)) {
+            throw new NotApplicableException("cannot upgrade: the textbook is no version of the server");
+        }
+        if (corruptsStandaloneStreamMeta(action)) {
+            throw new NotApplicableException("cannot " + action.kind()
+                    + ": a server that is alone would not list its streams any more, which is not simulated");
+        }
+        if (action instanceof Action.Heal heal && heal.target() instanceof HealTarget.Fault fault) {
+            requireNetworkFault(fault.id());
+        }
+        Optional<String> id = action instanceof Action.Fault ? Optional.of(nextId()) : Optional.empty();
+        List<SimServer> servers =
+                action instanceof Action.ServerAction on ? resolveTargets(on) : involvedServers(action);
+        String names = String.join(", ", servers.stream().map(SimServer::name).toList());
+        String targetText =
+                action instanceof Action.ServerAction on ? on.target().text() : action.subject();
+        boolean alreadyNamed = names.equals(targetText) || ("[" + names + "]").equals(targetText);
+        String targetSuffix = servers.isEmpty() || alreadyNamed ? "" : " → " + names;
+        return new Plan(
+                action.text() + targetSuffix + id.map(f -> " (" + f + ")").orElse(""), servers, id);
+    }
+
+    /** {@code heal} is about the network; other faults end in their own ways. */
+    private void requireNetworkFault(String id) throws NotApplicableException {
+        AppliedFault fault =
+                byId(id).orElseThrow(() -> new NotApplicableException("cannot heal " + id + ": there was none"));
+        if (!NetworkFaultInjector.KINDS.contains(fault.kind)) {
+            String hint =
+                    switch (fault.kind) {
+                        case "kill", "power off", "stop", "lame duck" -> " ('start' ends it)";
+                        case "pause" -> " ('resume' ends it)";
+                        default -> fault.isActive() ? " (its entry says with 'for' when it ends)" : "";
+                    };
+            throw new NotApplicableException(
+                    "cannot heal " + id + ": '" + fault.kind + "' is no fault of the network" + hint);
+        }
+    }
+
+    /** Seen on a real server: the stream is back, with its messages, when it is added again, and gone after the next start. */
+    private boolean corruptsStandaloneStreamMeta(Action action) {
+        return action instanceof Action.DiskFault damage
+                && damage.file() == FileKind.STREAM_META
+                && cluster.servers().size() == 1;
+    }
+
+    private List<SimServer> involvedServers(Action action) throws NotApplicableException {
+        if (action instanceof Action.StepDown stepDown) {
+            return List.of(stepDowns
+                    .leader(stepDown.group())
+                    .orElseThrow(() -> new NotApplicableException(
+                            "cannot step-down: nobody leads " + stepDown.group().text())));
+        }
+        return action instanceof Action.Heal heal && heal.target() instanceof HealTarget.Servers s
+                ? selectors.resolve(s.servers())
+                : List.of();
+    }
+
+    /**
+     * Chooses, tells and does it, and takes a fault back when its time is over.
+     *
+     * @param forMicros how long it lasts; empty: as such a fault does by itself
+     */
+    public void execute(Action action, OptionalLong forMicros) throws NotApplicableException {
+        Plan plan = plan(action);
+        output.onEntry(context.time(), plan.line());
+        perform(action, plan);
+        OptionalLong duration =
+                forMicros.isEmpty() && action instanceof Action.Fault fault ? fault.defaultDurationMicros() : forMicros;
+        if (duration.isPresent()) {
+            lastApplied().filter(AppliedFault::isActive).ifPresent(fault -> cluster.loop()
+                    .at(cluster.now() + duration.getAsLong(), () -> undo(fault)));
+        }
+    }
+
+    /** Does it; the servers are those of the plan. */
+    void perform(Action action, Plan plan) {
+        selectors.recordTargets(plan.servers());
+        if (action instanceof Action.DiskFault damage && budget.rejects(damage, plan.servers())) {
+            record(action.kind(), List.of());
+            output.onClusterEvent(context.time(), "skipped: would exceed budget");
+        } else if (action instanceof Action.Fault faultAction) {
+            List<PartitionResolver.DirectedLink> links = network.resolveLinks(action, plan.servers());
+            long durationMicros = action instanceof Action.PowerOff off ? off.withinMicros() : 0;
+            AppliedFault fault = new AppliedFault(
+                    nextId(),
+                    action.kind(),
+                    cluster.now(),
+                    durationMicros,
+                    plan.servers(),
+                    Optional.of(faultAction),
+                    links);
+            fault.undo = inject(action, fault);
+            record(fault);
+        } else {
+            applyRecovery(action, plan.servers());
+        }
+    }
+
+    /** Counts something among the faults that was done elsewhere and is not undone; returns its id. */
+    String record(String kind, List<SimServer> servers) {
+        AppliedFault fault = new AppliedFault(nextId(), kind, cluster.now(), 0, servers, Optional.empty(), List.of());
+        record(fault);
+        return fault.id;
+    }
+
+    private void record(AppliedFault fault) {
+        applied.add(fault);
+        output.onFault(context.time(), fault.id, fault.kind, names(fault.servers), false);
+    }
+
+    private String nextId() {
+        return "F" + (applied.size() + 1);
+    }
+
+    private static List<String> names(List<SimServer> servers) {
+        return servers.stream().map(SimServer::name).toList();
+    }
+
+    private Optional<Runnable> inject(Action action, AppliedFault fault) {
+        List<SimServer> servers = fault.servers;
+        if (action instanceof Action.Kill kill) {
+            return Optional.of(haltServers(fault, kill.during(), s -> halt(fault, s, cluster::kill)));
+        }
+        if (action instanceof Action.PowerOff off) {
+            return Optional.of(haltServers(fault, off.during(), s -> powerOff(fault, s, off)));
+        }
+        if (action instanceof Action.Stop) {
+            return Optional.of(haltServers(fault, cluster::stop));
+        }
+        if (action instanceof Action.LameDuck) {
+            return Optional.of(haltServers(fault, cluster::lameDuck));
+        }
+        if (action instanceof Action.Pause) {
+            return Optional.of(haltServers(fault, cluster::pause));
+        }
+        if (action instanceof Action.Wipe wipe) {
+            servers.forEach(wipe.metaOnly() ? groupFaults::wipeMeta : cluster::wipe);
+            return Optional.empty();
+        }
+        if (action instanceof Action.PauseApplies) {
+            servers.forEach(s -> groupFaults.pauseApplies(s, true));
+            return Optional.of(() -> unaffectedServers(fault).forEach(s -> groupFaults.pauseApplies(s, false)));
+        }
+        if (action instanceof Action.Observe) {
+            servers.forEach(s -> groupFaults.setObserver(s, true));
+            return Optional.of(() -> unaffectedServers(fault).forEach(s -> groupFaults.setObserver(s, false)));
+        }
+        if (action instanceof Action.FillDisk) {
+            servers.forEach(s -> cluster.setDiskFull(s, true));
+            return Optional.of(() -> unaffectedServers(fault).forEach(this::freeDiskAndRestart));
+        }
+        if (action instanceof Action.Overload overload) {
+            List<Runnable> undoActions = servers.stream()
+                    .map(s -> cluster.overload().begin(s, overload.factor()))
+                    .toList();
+            return Optional.of(() -> undoActions.forEach(Runnable::run));
+        }
+        if (action instanceof Action.Restart restart) {
+            servers.forEach(s -> restart(s, restart.downMicros() + restart.recoveryMicros()));
+            return Optional.empty();
+        }
+        if (action instanceof Action.Upgrade upgrade) {
+            servers.forEach(s -> upgrade(s, ClusterSpecFactory.profile(upgrade.to())));
+            return Optional.empty();
+        }
+        if (action instanceof Action.StepDown stepDown) {
+            stepDowns.requestStepDown(stepDown.group());
+            return Optional.empty();
+        }
+        if (DiskFaultInjector.supports(action)) {
+            Optional<Runnable> undo = disks.apply(action, servers);
+            return undo.map(repair -> () -> {
+                repair.run();
+                if (action instanceof Action.IoError) {
+                    servers.forEach(this::restartAfterDiskRepair);
+                }
+            });
+        }
+        if (action instanceof Action.Clock clock) {
+            return Optional.of(clocks.apply(clock, servers));
+        }
+        return Optional.of(network.apply(action, servers, fault.links));
+    }
+
+    /** Its servers, but for those on which another such fault is still in force. */
+    private List<SimServer> unaffectedServers(AppliedFault ended) {
+        return ended.servers.stream()
+                .filter(server -> applied.stream()
+                        .noneMatch(other -> other != ended
+                                && other.kind.equals(ended.kind)
+                                && other.isActive()
+                                && other.servers.contains(server)))
+                .toList();
+    }
+
+    private Runnable haltServers(AppliedFault fault, Consumer<SimServer> haltAction) {
+        return haltServers(fault, Optional.empty(), s -> halt(fault, s, haltAction));
+    }
+
+    /** Ends or pauses processes, at once or when they come to that point; returns what takes it back, but for servers that something else has been done to since. */
+    private Runnable haltServers(
+            AppliedFault fault, Optional<Action.CrashTrigger> during, Consumer<SimServer> haltAction) {
+        List<Runnable> cancelActions = new ArrayList<>();
+        for (SimServer server : fault.servers) {
+            if (during.isPresent()) {
+                cancelActions.add(haltAtCrashPoint(during.get(), server, () -> haltAction.accept(server)));
+            } else {
+                haltAction.accept(server);
+            }
+        }
+        return () -> {
+            cancelActions.forEach(Runnable::run);
+            List.copyOf(fault.halted).forEach(this::resumeOrStart);
+        };
+    }
+
+    private Runnable haltAtCrashPoint(Action.CrashTrigger crash, SimServer server, Runnable haltAction) {
+        CrashPoints.Point point = CrashPoints.Point.valueOf(crash.point().name());
+        return cluster.crashPoints().arm(server, point, crash.occurrence(), () -> {
+            output.onClusterEvent(
+                    context.time(), server.name() + " dies " + crash.point().keyword());
+            haltAction.run();
+        });
+    }
+
+    private void halt(AppliedFault fault, SimServer server, Consumer<SimServer> haltAction) {
+        release(server);
+        restartOnResume.remove(server);
+        fault.markHalted(server);
+        haltAction.accept(server);
+    }
+
+    /** What was done to its process before is over: the end of an earlier fault changes nothing there any more. */
+    private void release(SimServer server) {
+        applied.forEach(fault -> fault.release(server, cluster.now()));
+    }
+
+    /** Each at an instant of its own within the time given, if it still has power then. */
+    private void powerOff(AppliedFault fault, SimServer server, Action.PowerOff off) {
+        UnsyncedWritePolicy mode = toUnsyncedMode(off.unsynced());
+        long delay = off.withinMicros() == 0 ? 0 : context.nextRandomMicros(off.withinMicros());
+        if (delay == 0) {
+            halt(fault, server, s -> cluster.powerOff(s, mode));
+            return;
+        }
+        cluster.loop().at(cluster.now() + delay, () -> {
+            if (fault.isActive() && server.state() != ServerState.POWER_OFF) {
+                halt(fault, server, s -> cluster.powerOff(s, mode));
+            }
+        });
+    }
+
+    private static UnsyncedWritePolicy toUnsyncedMode(FaultOptions.UnsyncedWrites unsynced) {
+        return switch (unsynced) {
+            case LOSE -> UnsyncedWritePolicy.LOSE;
+            case KEEP -> UnsyncedWritePolicy.KEEP;
+            case PREFIX -> UnsyncedWritePolicy.PREFIX;
+            case TORN -> UnsyncedWritePolicy.TORN;
+        };
+    }
+
+    /** The operator frees the disk and starts the server again: what could not be written once is not tried anew. */
+    private void freeDiskAndRestart(SimServer server) {
+        cluster.setDiskFull(server, false);
+        restartAfterDiskRepair(server);
+    }
+
+    /** A paused server when it goes on; one that is on its way out ends. */
+    private void restartAfterDiskRepair(SimServer server) {
+        if (server.isPaused()) {
+            restartOnResume.add(server);
+        } else if (server.state() == ServerState.UP) {
+            restart(server, 0);
+        }
+    }
+
+    private void resumeOrStart(SimServer server) {
+        release(server);
+        if (server.isPaused()) {
+            cluster.resume(server);
+            if (restartOnResume.remove(server)) {
+                restart(server, 0);
+                return;
+            }
+        }
+        if (isShuttingDown(server)) {
+            cluster.exitNow(server);
+        }
+        if (!server.isRunning()) {
+            cluster.start(server);
+        }
+    }
+
+    /** Nobody hears of a server before it has read its files. {@code extraRecoveryMicros}: µs that it takes beyond that. */
+    private void start(SimServer server, long extraRecoveryMicros) {
+        release(server);
+        long recovery = disks.recoveryReadMicros(server) + extraRecoveryMicros;
+        if (recovery == 0) {
+            cluster.start(server);
+        } else {
+            startAfter(server, recovery);
+        }
+    }
+
+    private void restart(SimServer server, long downMicros) {
+        release(server);
+        if (server.isRunning() && !isShuttingDown(server)) {
+            cluster.stop(server);
+        }
+        startAfter(server, downMicros);
+    }
+
+    private static boolean isShuttingDown(SimServer server) {
+        return server.isRunning()
+                && (server.state() == ServerState.LAME_DUCK || server.state() == ServerState.STOPPING);
+    }
+
+    private void upgrade(SimServer server, RaftProfile to) {
+        if (!versions.contains(to)) {
+            versions.add(to);
+        }
+        server.upgrade(to);
+        restart(server, Micros.SECOND);
+    }
+
+    private void startAfter(SimServer server, long micros) {
+        int run = server.startCount();
+        cluster.loop().at(cluster.now() + micros, () -> {
+            boolean halted = applied.stream().anyMatch(fault -> fault.halted.contains(server));
+            if (halted || server.startCount() != run) {
+                return;
+            }
+            if (server.isRunning()) {
+                cluster.exitNow(server);
+            }
+            cluster.start(server);
+        });
+    }
+
+    private void applyRecovery(Action action, List<SimServer> servers) {
+        if (action instanceof Action.Start start) {
+            servers.forEach(s -> start(s, start.recoveryMicros()));
+        } else if (action instanceof Action.Resume) {
+            servers.forEach(this::resumeOrStart);
+        } else if (action instanceof Action.AddServer added) {
+            SimServer newServer = cluster.add(ClusterSpecFactory.server(context.scenario(), added));
+            LinkConfigurer.apply(context.scenario().network(), cluster, newServer);
+            selectors.recordTargets(List.of(newServer));
+        } else if (action instanceof Action.Heal heal) {
+            heal(heal.target(), servers);
+        } else {
+            throw new AssertionError(action);
+        }
+    }
+
+    /** {@code servers}: those that are named, if any are. */
+    private void heal(HealTarget healTarget, List<SimServer> servers) {
+        for (AppliedFault fault : List.copyOf(applied)) {
+            boolean matches = healTarget instanceof HealTarget.All
+                    || (healTarget instanceof HealTarget.Fault f && f.id().equals(fault.id))
+                    || (healTarget instanceof HealTarget.Servers
+                            && servers.stream().anyMatch(fault::affects));
+            if (NetworkFaultInjector.KINDS.contains(fault.kind) && matches) {
+                undo(fault);
+            }
+        }
+    }
+
+    /** Takes a fault back; nothing if that has been done. */
+    void undo(AppliedFault fault) {
+        if (fault.undo.isPresent()) {
+            fault.undo.get().run();
+            fault.markUndone(cluster.now());
+            output.onFault(context.time(), fault.id, fault.kind, names(fault.servers), true);
+        }
+    }
+
+    /** The fault that was applied last. */
+    Optional<AppliedFault> lastApplied() {
+        return applied.isEmpty() ? Optional.empty() : Optional.of(applied.get(applied.size() - 1));
+    }
+
+    /** When a server was last hit by a fault, up to {@code until}; µs of virtual time. */
+    public OptionalLong lastFaultTime(SimServer server, long until) {
+        OptionalLong paused = applied.stream()
+                .filter(fault -> fault.kind.equals("pause") && fault.servers.contains(server))
+                .filter(fault -> fault.appliedAt <= until && fault.undoneAt().orElse(Long.MAX_VALUE) >= until)
+                .mapToLong(fault -> fault.appliedAt)
+                .findFirst();
+        return paused.isPresent()
+                ? paused
+                : applied.stream()
+                        .filter(fault -> fault.appliedAt <= until && fault.affects(server))
+                        .mapToLong(fault -> fault.appliedAt)
+                        .max();
+    }
+
+    public Optional<AppliedFault> byId(String id) {
+        return applied.stream().filter(f -> f.id.equals(id)).findFirst();
+    }
+
+    /** Whether one has been applied and not taken back, or a server does not run. */
+    public boolean isAnyActive() {
+        return applied.stream().anyMatch(AppliedFault::isActive)
+                || cluster.servers().stream().anyMatch(s -> s.state() != ServerState.UP);
+    }
+
+    /** Whether a clock has been wrong. */
+    public boolean hasClockFaults() {
+        return applied.stream().anyMatch(f -> f.kind.equals("clock"));
+    }
+
+    /** The last faults, oldest first, as a violation names them. */
+    public List<String> describeRecent(int count) {
+        List<String> texts = new ArrayList<>();
+        for (AppliedFault fault : applied.subList(Math.max(0, applied.size() - count), applied.size())) {
+            texts.add(fault.id + " " + DurationFormat.format(context.toRunTime(fault.appliedAt)) + " " + fault.kind
+                    + " " + String.join(" ", names(fault.servers)));
+        }
+        return texts;
+    }
+
+    /**
+     * Before settling: network healed, paused servers resumed, those that are down started, but for {@code leaveDown}. {@code excluded}: servers that stay as they are, and
+     * cut off if they are.
+     */
+    public void undoAll(List<SimServer> excluded, List<SimServer> leaveDown) {
+        for (AppliedFault fault : applied) {
+            boolean processFault =
+                    List.of("kill", "power off", "stop", "lame duck").contains(fault.kind);
+            if (!processFault && !affectsOnly(fault, excluded)) {
+                undo(fault);
+            }
+        }
+        LinkConfigurer.removeLoss(cluster);
+        for (SimServer server : cluster.servers()) {
+            cluster.crashPoints().disarm(server);
+            if (!excluded.contains(server) && (server.isPaused() || !leaveDown.contains(server))) {
+                resumeOrStart(server);
+            }
+        }
+    }
+
+    /** Whether a fault harms nobody but these, if there are any: their links may be cut, those of the others among themselves are not. */
+    private boolean affectsOnly(AppliedFault fault, List<SimServer> excluded) {
+        if (!NetworkFaultInjector.KINDS.contains(fault.kind)) {
+            return !fault.servers.isEmpty() && excluded.containsAll(fault.servers);
+        }
+        return !fault.links.isEmpty()
+                && fault.links.stream()
+                        .allMatch(link -> excluded.contains(link.from()) || excluded.contains(link.to()));
+    }
+}

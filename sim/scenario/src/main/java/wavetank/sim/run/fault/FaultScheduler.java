@@ -1,0 +1,50 @@
+package wavetank.sim.run.fault;
+
+import java.util.List;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.scenario.Trigger;
+
+/** Does a scenario's faults at their times, in the loop's own time, beside the timeline. */
+public final class FaultScheduler {
+    private final RunContext context;
+    private final FaultInjector faults;
+    private final RunOutput output;
+    private final List<TimelineEntry> entries;
+    private int next;
+
+    public FaultScheduler(RunContext context, FaultInjector faults, RunOutput output) {
+        this.context = context;
+        this.faults = faults;
+        this.output = output;
+        this.entries = context.scenario().faults();
+    }
+
+    /** Now is t0. */
+    public void scheduleNext() {
+        if (next < entries.size()) {
+            context.scheduleAt(time(entries.get(next)), () -> {
+                injectDue();
+                scheduleNext();
+            });
+        }
+    }
+
+    /** Those of one moment come one right after the other. */
+    private void injectDue() {
+        long now = time(entries.get(next));
+        while (next < entries.size() && time(entries.get(next)) == now) {
+            TimelineEntry entry = entries.get(next++);
+            try {
+                faults.execute(entry.action().orElseThrow(), entry.forMicros());
+            } catch (FaultInjector.NotApplicableException e) {
+                output.onClusterEvent(context.time(), "skipped: " + e.getMessage());
+            }
+        }
+    }
+
+    private static long time(TimelineEntry entry) {
+        return ((Trigger.At) entry.trigger()).micros();
+    }
+}

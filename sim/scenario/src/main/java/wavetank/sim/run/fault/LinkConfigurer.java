@@ -1,0 +1,65 @@
+package wavetank.sim.run.fault;
+
+import wavetank.sim.cluster.LinkFaults;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.net.Impairment;
+import wavetank.sim.scenario.topology.LinkRule;
+import wavetank.sim.scenario.topology.NetworkSpec;
+
+/** What a scenario's {@code network} says of links, latency apart. It holds from t0 on: the set-up has a good network. */
+public final class LinkConfigurer {
+    private LinkConfigurer() {}
+
+    public static void apply(NetworkSpec network, SimCluster cluster) {
+        if (network.transport() == NetworkSpec.Transport.DATAGRAM) {
+            cluster.linkFaults().useDatagrams();
+        }
+        cluster.clientLinks().impair(impairment(network.client()));
+        for (SimServer from : cluster.servers()) {
+            for (SimServer to : cluster.servers()) {
+                applyRule(network, cluster.linkFaults(), from, to);
+            }
+        }
+    }
+
+    /** The links from and to a server. */
+    static void apply(NetworkSpec network, SimCluster cluster, SimServer server) {
+        for (SimServer other : cluster.servers()) {
+            applyRule(network, cluster.linkFaults(), server, other);
+            applyRule(network, cluster.linkFaults(), other, server);
+        }
+    }
+
+    /** A run settles where nothing is lost on the way; what is narrow stays so. */
+    static void removeLoss(SimCluster cluster) {
+        for (SimServer from : cluster.servers()) {
+            for (SimServer to : cluster.servers()) {
+                cluster.linkFaults()
+                        .impair(from, to, withoutLoss(cluster.linkFaults().impairment(from, to)));
+            }
+        }
+        cluster.clientLinks().impair(withoutLoss(cluster.clientLinks().impairment()));
+    }
+
+    private static Impairment withoutLoss(Impairment impairment) {
+        return new Impairment(0, 0, 0, impairment.bandwidth(), Impairment.UNLIMITED);
+    }
+
+    private static void applyRule(NetworkSpec network, LinkFaults links, SimServer from, SimServer to) {
+        LinkRule rule = network.between(from.name(), to.name(), from.cluster().equals(to.cluster()));
+        Impairment impairment = impairment(rule);
+        if (from != to && !impairment.isNone()) {
+            links.impair(from, to, impairment);
+        }
+    }
+
+    private static Impairment impairment(LinkRule rule) {
+        return new Impairment(
+                rule.loss().orElse(0),
+                rule.duplicate().orElse(0),
+                rule.reorder().orElse(0),
+                rule.bandwidth().orElse(Impairment.UNLIMITED),
+                rule.capacity().orElse(Impairment.UNLIMITED));
+    }
+}

@@ -1,0 +1,268 @@
+package wavetank.sim.run.fault;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.raft.Message;
+import wavetank.core.raft.log.Entry;
+import wavetank.core.raft.log.EntryBatch;
+import wavetank.sim.cluster.LinkFaults;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.run.context.SelectorResolver;
+import wavetank.sim.run.fault.PartitionResolver.DirectedLink;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.FaultOptions.Direction;
+import wavetank.sim.scenario.FaultOptions.MessageKind;
+import wavetank.sim.scenario.FaultOptions.PartitionMode;
+
+/** Faults between servers: each begins at once and returns what takes it back. */
+public final class NetworkFaultInjector {
+    /** What a fault of this kind is called; {@code heal} is about these. */
+    static final List<String> KINDS = List.of("partition", "isolate", "cut gateway", "slow", "clog", "swizzle", "drop");
+
+    public static final List<MessageKind> RAFT_MESSAGE_KINDS =
+            List.copyOf(EnumSet.range(MessageKind.VOTE_REQUEST, MessageKind.SNAPSHOT));
+
+    /** Messages that never arrive; equal to itself only. */
+    private static final class DropRule {
+        final Set<MessageKind> kinds;
+
+        /** By sender: who would get them, as a set of bits. */
+        final long[] links = new long[SimCluster.MAX_SERVERS];
+
+        final double probability;
+
+        DropRule(Set<MessageKind> kinds, List<DirectedLink> links, double probability) {
+            this.kinds = kinds;
+            this.probability = probability;
+            links.forEach(p -> this.links[p.from().index()] |= 1L << p.to().index());
+        }
+
+        boolean matches(MessageKind kind, int sender, int receiver) {
+            return kinds.contains(kind) && (links[sender] & (1L << receiver)) != 0;
+        }
+    }
+
+    private final RunContext context;
+    private final SimCluster cluster;
+    private final LinkFaults links;
+    private final SelectorResolver selectors;
+    private final PartitionResolver partitions;
+    private final SlowLinkInjector slowLinks;
+    private final List<DropRule> dropRules = new ArrayList<>();
+
+    /** Messages of which it was drawn whether they are dropped. */
+    private long dropDraws;
+
+    NetworkFaultInjector(RunContext context, SelectorResolver selectors) {
+        this.context = context;
+        this.cluster = context.cluster();
+        this.links = cluster.linkFaults();
+        this.selectors = selectors;
+        this.partitions = new PartitionResolver(context, selectors);
+        this.slowLinks = new SlowLinkInjector(cluster);
+    }
+
+    /** Whether this version can do that. */
+    static boolean supports(Action action) {
+        return action instanceof Action.Partition
+                || action instanceof Action.Isolate
+                || action instanceof Action.CutGateway
+                || action instanceof Action.Slow
+                || action instanceof Action.Clog
+                || action instanceof Action.Swizzle
+                || action instanceof Action.Drop;
+    }
+
+    /** The links that an action is about, chosen now where it leaves that open; none unless it is a fault of the network. */
+    List<DirectedLink> resolveLinks(Action action, List<SimServer> servers) {
+        if (action instanceof Action.Partition partition) {
+            return partitions.resolveLinks(partition);
+        }
+        if (action instanceof Action.Isolate isolate) {
+            return PartitionResolver.linksBetween(servers, others(servers), isolate.direction());
+        }
+        if (action instanceof Action.CutGateway gateway) {
+            return PartitionResolver.linksBetween(
+                    inCluster(gateway.from()), inCluster(gateway.to()), gateway.direction());
+        }
+        if (action instanceof Action.Slow slow) {
+            return partitions.resolveLinks(slow.links());
+        }
+        if (action instanceof Action.Drop drop) {
+            return PartitionResolver.linksBetween(
+                    selectors.resolve(drop.from()), selectors.resolve(drop.to()), Direction.FROM);
+        }
+        return action instanceof Action.Clog || action instanceof Action.Swizzle
+                ? partitions.linksTouching(servers)
+                : List.of();
+    }
+
+    /** {@code links}: what {@link #resolveLinks} gave. */
+    Runnable apply(Action action, List<SimServer> servers, List<DirectedLink> links) {
+        if (action instanceof Action.Partition partition) {
+            return cut(links, partition.mode());
+        }
+        if (action instanceof Action.Isolate isolate) {
+            Runnable heal = cut(links, isolate.mode());
+            return isolate.keepClients() ? heal : runBoth(heal, cutClients(servers, isolate));
+        }
+        if (action instanceof Action.CutGateway) {
+            return cut(links, PartitionMode.BLACKHOLE);
+        }
+        if (action instanceof Action.Slow slow) {
+            return slowLinks.slow(links, slow);
+        }
+        if (action instanceof Action.Clog) {
+            return clog(links);
+        }
+        if (action instanceof Action.Swizzle swizzle) {
+            return swizzle(servers, swizzle.overMicros());
+        }
+        return drop((Action.Drop) action, links);
+    }
+
+    private List<SimServer> others(List<SimServer> servers) {
+        return cluster.servers().stream().filter(s -> !servers.contains(s)).toList();
+    }
+
+    private List<SimServer> inCluster(String name) {
+        return cluster.servers().stream().filter(s -> s.cluster().equals(name)).toList();
+    }
+
+    private Runnable cut(List<DirectedLink> pairs, PartitionMode mode) {
+        pairs.forEach(p -> links.cut(p.from(), p.to()));
+        if (mode == PartitionMode.RESET) {
+            pairs.forEach(p -> links.reset(p.from(), p.to()));
+        }
+        return healAction(pairs);
+    }
+
+    private Runnable healAction(List<DirectedLink> pairs) {
+        return () -> pairs.forEach(p -> links.heal(p.from(), p.to()));
+    }
+
+    private static Runnable runBoth(Runnable one, Runnable other) {
+        return () -> {
+            one.run();
+            other.run();
+        };
+    }
+
+    private Runnable cutClients(List<SimServer> servers, Action.Isolate isolate) {
+        List<Boolean> directions =
+                switch (isolate.direction()) {
+                    case BOTH -> List.of(true, false);
+                    case TO -> List.of(true);
+                    case FROM -> List.of(false);
+                };
+        for (SimServer server : servers) {
+            directions.forEach(toServer -> links.cutClients(server, toServer));
+            if (isolate.mode() == PartitionMode.RESET) {
+                links.resetClients(server);
+            }
+        }
+        return () -> servers.forEach(server -> directions.forEach(toServer -> links.healClients(server, toServer)));
+    }
+
+    private Runnable clog(List<DirectedLink> pairs) {
+        pairs.forEach(p -> links.clog(p.from(), p.to()));
+        return healAction(pairs);
+    }
+
+    private Runnable swizzle(List<SimServer> servers, long windowMicros) {
+        List<Runnable> undoActions = new ArrayList<>();
+        boolean[] ended = {false};
+        for (SimServer server : servers) {
+            long from = cluster.now() + context.nextRandomMicros(windowMicros);
+            long to = cluster.now() + windowMicros + context.nextRandomMicros(windowMicros);
+            cluster.loop().at(from, () -> {
+                if (!ended[0]) {
+                    Runnable undo = clog(partitions.linksTouching(List.of(server)));
+                    undoActions.add(undo);
+                    cluster.loop().at(to, () -> undoOnce(undoActions, undo));
+                }
+            });
+        }
+        return () -> {
+            ended[0] = true;
+            List.copyOf(undoActions).forEach(undo -> undoOnce(undoActions, undo));
+        };
+    }
+
+    private static void undoOnce(List<Runnable> undoActions, Runnable undo) {
+        if (undoActions.remove(undo)) {
+            undo.run();
+        }
+    }
+
+    private Runnable drop(Action.Drop drop, List<DirectedLink> pairs) {
+        Set<MessageKind> kinds = EnumSet.copyOf(drop.messages());
+        DropRule rule = new DropRule(kinds, pairs, drop.probability());
+        dropRules.add(rule);
+        links.setRaftMessageFilter((now, message) -> isDropped(kindOf(message), message.from, message.to));
+        links.setServiceMessageFilter((kind, from, to) -> isDropped(MessageKind.valueOf(kind.name()), from, to));
+        List<PingLossMonitor> pingMonitors = createPingMonitors(rule);
+        pingMonitors.forEach(PingLossMonitor::start);
+        return () -> {
+            pingMonitors.forEach(PingLossMonitor::stop);
+            dropRules.remove(rule);
+            if (dropRules.isEmpty()) {
+                links.setRaftMessageFilter(null);
+                links.setServiceMessageFilter(null);
+            }
+        };
+    }
+
+    /** The pairs of servers of which the first pings in danger, or the second answers. */
+    private List<PingLossMonitor> createPingMonitors(DropRule rule) {
+        List<PingLossMonitor> pingMonitors = new ArrayList<>();
+        for (SimServer from : cluster.servers()) {
+            for (SimServer to : others(List.of(from))) {
+                if (rule.matches(MessageKind.PING, from.index(), to.index())
+                        || rule.matches(MessageKind.PONG, to.index(), from.index())) {
+                    pingMonitors.add(new PingLossMonitor(
+                            cluster,
+                            from,
+                            to,
+                            () -> isDropped(MessageKind.PING, from.index(), to.index())
+                                    || isDropped(MessageKind.PONG, to.index(), from.index())));
+                }
+            }
+        }
+        return pingMonitors;
+    }
+
+    private boolean isDropped(MessageKind kind, int from, int to) {
+        for (DropRule rule : dropRules) {
+            if (rule.matches(kind, from, to)
+                    && cluster.random().unit(RandomStream.LOSS, -1, dropDraws++, 0) < rule.probability) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static MessageKind kindOf(Message message) {
+        return switch (message.kind) {
+            case Message.VOTE_REQUEST -> MessageKind.VOTE_REQUEST;
+            case Message.VOTE_RESPONSE -> MessageKind.VOTE_RESPONSE;
+            case Message.APPEND_RESPONSE -> MessageKind.APPEND_RESPONSE;
+            case Message.APPEND_ENTRY ->
+                firstEntry(message) == null ? MessageKind.HEARTBEAT : MessageKind.APPEND_ENTRIES;
+            case Message.CATCHUP_ENTRY ->
+                firstEntry(message) instanceof Entry.Snapshot ? MessageKind.SNAPSHOT : MessageKind.CATCHUP;
+            default -> MessageKind.PROPOSAL;
+        };
+    }
+
+    private static @Nullable Entry firstEntry(Message message) {
+        EntryBatch entries = message.entries;
+        return entries == null || entries.entryCount() == 0 ? null : entries.entry(0);
+    }
+}

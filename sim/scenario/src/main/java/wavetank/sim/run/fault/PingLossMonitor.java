@@ -1,0 +1,56 @@
+package wavetank.sim.run.fault;
+
+import java.util.function.BooleanSupplier;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+
+/** Two servers whose pings are in danger: who gets no answer to two of them closes the connection when the third one is due, and dials again (NATS {@code processPingTimer}). */
+final class PingLossMonitor {
+    /** NATS {@code DEFAULT_PING_MAX_OUT}. */
+    private static final int MAX_PINGS_OUT = 2;
+
+    /** How long a server waits before it dials again (NATS {@code reConnectToRoute}). */
+    private static final long RECONNECT_DELAY = Micros.SECOND;
+
+    private final SimCluster cluster;
+    private final SimServer from;
+    private final SimServer to;
+    private final BooleanSupplier isLost;
+    private boolean stopped;
+    private int pingsOutstanding;
+
+    /** {@code isLost}: asked at each ping, whether it or its answer does not arrive. */
+    PingLossMonitor(SimCluster cluster, SimServer from, SimServer to, BooleanSupplier isLost) {
+        this.cluster = cluster;
+        this.from = from;
+        this.to = to;
+        this.isLost = isLost;
+    }
+
+    void start() {
+        long interval = cluster.linkFaults().pingInterval(from, to);
+        cluster.loop().at(cluster.now() + interval, this::ping);
+    }
+
+    void stop() {
+        stopped = true;
+    }
+
+    private void ping() {
+        if (stopped) {
+            return;
+        }
+        if (!cluster.isConnected(from, to)) {
+            pingsOutstanding = 0;
+        } else if (pingsOutstanding == MAX_PINGS_OUT) {
+            pingsOutstanding = 0;
+            cluster.linkFaults().reset(from, to);
+            cluster.loop().at(cluster.now() + RECONNECT_DELAY, () -> cluster.linkFaults()
+                    .redial(from, to));
+        } else {
+            pingsOutstanding = isLost.getAsBoolean() ? pingsOutstanding + 1 : 0;
+        }
+        start();
+    }
+}

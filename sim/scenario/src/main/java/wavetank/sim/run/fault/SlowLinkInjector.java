@@ -1,0 +1,94 @@
+package wavetank.sim.run.fault;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.net.Impairment;
+import wavetank.sim.net.Latency;
+import wavetank.sim.run.context.ClusterSpecFactory;
+import wavetank.sim.scenario.Action;
+
+/** Latency, loss and bandwidth that faults give to links. Where several say the same of a link, the one that came last counts; they may end in any order. */
+final class SlowLinkInjector {
+    /** How a link is. */
+    private record LinkQuality(Latency latency, Impairment impairment) {
+        LinkQuality with(SlowFault slow) {
+            return new LinkQuality(
+                    slow.latency.orElse(latency),
+                    new Impairment(
+                            slow.fault.loss().orElse(impairment.loss()),
+                            impairment.duplicate(),
+                            impairment.reorder(),
+                            slow.fault.bandwidth().orElse(impairment.bandwidth()),
+                            impairment.capacity()));
+        }
+    }
+
+    /** One fault's; equal to itself only. */
+    private static final class SlowFault {
+        final List<PartitionResolver.DirectedLink> links;
+        final Action.Slow fault;
+        final Optional<Latency> latency;
+
+        SlowFault(List<PartitionResolver.DirectedLink> links, Action.Slow fault) {
+            this.links = links;
+            this.fault = fault;
+            this.latency = fault.latency().map(ClusterSpecFactory::toLatencyTable);
+        }
+    }
+
+    /** What a link is like when no fault slows it. */
+    private record Baseline(PartitionResolver.DirectedLink link, LinkQuality quality) {}
+
+    private final SimCluster cluster;
+    private final List<SlowFault> active = new ArrayList<>();
+    private final List<Baseline> baselines = new ArrayList<>();
+
+    SlowLinkInjector(SimCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Slows these links; returns what takes it back. */
+    Runnable slow(List<PartitionResolver.DirectedLink> links, Action.Slow fault) {
+        SlowFault slowFault = new SlowFault(links, fault);
+        for (PartitionResolver.DirectedLink link : links) {
+            if (baselines.stream().noneMatch(u -> u.link().equals(link))) {
+                baselines.add(new Baseline(link, quality(link)));
+            }
+        }
+        active.add(slowFault);
+        refreshLinks(slowFault);
+        return () -> {
+            active.remove(slowFault);
+            refreshLinks(slowFault);
+        };
+    }
+
+    private LinkQuality quality(PartitionResolver.DirectedLink link) {
+        return new LinkQuality(
+                cluster.linkFaults().latency(link.from(), link.to()),
+                cluster.linkFaults().impairment(link.from(), link.to()));
+    }
+
+    /** Brings the links that one fault is about up to date. */
+    private void refreshLinks(SlowFault changed) {
+        for (Baseline baseline : baselines) {
+            if (changed.links.contains(baseline.link())) {
+                LinkQuality effective = effectiveQuality(baseline);
+                cluster.linkFaults()
+                        .setLatency(baseline.link().from(), baseline.link().to(), effective.latency());
+                cluster.linkFaults()
+                        .impair(baseline.link().from(), baseline.link().to(), effective.impairment());
+            }
+        }
+    }
+
+    private LinkQuality effectiveQuality(Baseline link) {
+        LinkQuality effective = link.quality();
+        for (SlowFault slowFault : active) {
+            effective = slowFault.links.contains(link.link()) ? effective.with(slowFault) : effective;
+        }
+        return effective;
+    }
+}

@@ -1,0 +1,55 @@
+package wavetank.sim.run.fault;
+
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.Optional;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.run.command.SimDialer;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.scenario.GroupRef;
+
+/** Asks for what the tool asks for when it is told to step down a leader; nobody waits for the answer. */
+final class StepDownRequester {
+    private static final long RESPONSE_TIMEOUT = 5 * SECOND;
+
+    private final RunContext context;
+
+    StepDownRequester(RunContext context) {
+        this.context = context;
+    }
+
+    Optional<SimServer> leader(GroupRef group) {
+        return context.inspector().leader(group);
+    }
+
+    /** Asks the first server that takes clients, if one does. */
+    void requestStepDown(GroupRef group) {
+        SimDialer.firstReachable(context.cluster()).ifPresent(server -> requestStepDown(server, group));
+    }
+
+    private void requestStepDown(SimServer server, GroupRef group) {
+        SimClient client = context.cluster().connect(server, account(group), "nemesis");
+        client.request(subject(group), Headers.NONE, Payload.of(""), ResponseListener.IGNORE);
+        context.cluster().loop().at(context.cluster().now() + RESPONSE_TIMEOUT, client::close);
+    }
+
+    private String account(GroupRef group) {
+        if (group instanceof GroupRef.Stream stream) {
+            return context.inspector().account(stream.name());
+        }
+        return group instanceof GroupRef.Consumer consumer ? context.inspector().account(consumer.stream()) : "$SYS";
+    }
+
+    private static String subject(GroupRef group) {
+        if (group instanceof GroupRef.Stream stream) {
+            return "$JS.API.STREAM.LEADER.STEPDOWN." + stream.name();
+        }
+        return group instanceof GroupRef.Consumer consumer
+                ? "$JS.API.CONSUMER.LEADER.STEPDOWN." + consumer.stream() + "." + consumer.name()
+                : "$JS.API.META.LEADER.STEPDOWN";
+    }
+}

@@ -1,0 +1,122 @@
+package wavetank.sim.run.invariant;
+
+import static wavetank.core.kernel.Micros.MINUTE;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import wavetank.sim.check.Invariant;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.run.context.SelectorResolver;
+import wavetank.sim.run.fault.FaultInjector;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.SettleSpec;
+
+/** The end of a run (section 6.2 of the fault model): faults are undone; then all must come to rest within bounds, and be in order. */
+public final class ConvergenceCheck {
+    /** B1: stale connection, redial, ten failed rounds of election. */
+    private static final long LEADER_TIMEOUT = 182 * SECOND;
+
+    /** B2: all current again, beyond B1; 2 min for a blocked snapshot round. */
+    public static final long CATCH_UP_TIMEOUT = 30 * SECOND + 2 * MINUTE;
+
+    /** What has no assignment any more is given up by then. */
+    private static final long CLEANUP_TIMEOUT = MINUTE;
+
+    private final RunContext context;
+    private final SelectorResolver selectors;
+    private final FaultInjector faults;
+    private final ViolationPolicy violationPolicy;
+    private long unexpected;
+
+    public ConvergenceCheck(
+            RunContext context, SelectorResolver selectors, FaultInjector faults, ViolationPolicy violationPolicy) {
+        this.context = context;
+        this.selectors = selectors;
+        this.faults = faults;
+        this.violationPolicy = violationPolicy;
+    }
+
+    /** Messages that were found at the end and that nobody has sent. */
+    public long unexpectedCount() {
+        return unexpected;
+    }
+
+    public void run() {
+        SettleSpec settle = context.scenario().settle();
+        List<SimServer> core =
+                settle.core().map(selectors::resolve).orElse(context.cluster().servers());
+        List<SimServer> excluded = context.cluster().servers().stream()
+                .filter(s -> !core.contains(s))
+                .toList();
+        List<SimServer> down =
+                new ArrayList<>(settle.leaveDown().map(selectors::resolve).orElse(List.of()));
+        faults.undoAll(excluded, down);
+        down.addAll(excluded);
+        violationPolicy.jetStreamChecker().exclude(excluded);
+        for (GroupRef group : context.inspector().allGroups()) {
+            boolean hasLeader =
+                    context.awaitChange(() -> context.inspector().leader(group).isPresent(), LEADER_TIMEOUT);
+            boolean leaderRequired = hasQuorum(group, down);
+            if (!hasLeader && leaderRequired) {
+                reportTimeout(group, Invariant.L1, "a leader within 182 s", down);
+            } else if (hasLeader && !awaitCurrent(group, down)) {
+                reportTimeout(group, Invariant.L2, "all live replicas current within 150 s", down);
+            }
+        }
+        if (violationPolicy.isEnabled()) {
+            context.await(violationPolicy.jetStreamChecker()::hasConverged, CLEANUP_TIMEOUT);
+            unexpected = violationPolicy.jetStreamChecker().checkFinalState();
+        }
+    }
+
+    private void reportTimeout(GroupRef group, Invariant invariant, String expected, List<SimServer> down) {
+        List<String> peerStates = new ArrayList<>();
+        for (SimServer peer : context.inspector().peers(group)) {
+            String state = isExcluded(group, peer, down) || !peer.isRunning()
+                    ? "down"
+                    : context.inspector().isCurrent(group, peer.index()) ? "current" : "not current";
+            peerStates.add(peer.name() + " " + state);
+        }
+        violationPolicy.jetStreamChecker().waiveHaltedReplicas();
+        violationPolicy.report(
+                invariant,
+                context.inspector().raftGroup(group),
+                expected,
+                (invariant == Invariant.L1 ? "none: " : "") + String.join(", ", peerStates));
+    }
+
+    private boolean awaitCurrent(GroupRef group, List<SimServer> down) {
+        return context.await(() -> areLivePeersCurrent(group, down), CATCH_UP_TIMEOUT);
+    }
+
+    private boolean areLivePeersCurrent(GroupRef group, List<SimServer> down) {
+        for (SimServer peer : context.inspector().peers(group)) {
+            boolean singleReplica = context.inspector().peers(group).size() == 1;
+            if (!isExcluded(group, peer, down)
+                    && !singleReplica
+                    && !context.inspector().isCurrent(group, peer.index())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean hasQuorum(GroupRef group, List<SimServer> down) {
+        List<SimServer> peers = context.inspector().peers(group);
+        long live = peers.stream().filter(p -> !isExcluded(group, p, down)).count();
+        return live >= peers.size() / 2 + 1;
+    }
+
+    /** Who is left down, has been removed from the cluster, or stores more than it may, takes no part. */
+    private boolean isExcluded(GroupRef group, SimServer peer, List<SimServer> down) {
+        return down.contains(peer) || wasRemoved(peer) || context.inspector().isOutOfResources(group, peer);
+    }
+
+    /** Whether the meta group, where there is one, counts it no longer. */
+    private boolean wasRemoved(SimServer peer) {
+        List<SimServer> members = context.inspector().peers(new GroupRef.Meta());
+        return !members.isEmpty() && !members.contains(peer);
+    }
+}

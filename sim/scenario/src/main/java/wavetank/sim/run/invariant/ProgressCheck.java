@@ -1,0 +1,321 @@
+package wavetank.sim.run.invariant;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiRequest;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.core.api.consumer.ReplayPolicy;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.subject.SubjectMapping;
+import wavetank.core.api.subject.Subjects;
+import wavetank.core.consumer.ConsumerNode;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.check.Invariant;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.json.RequestWriter;
+import wavetank.sim.json.ResponseReader;
+import wavetank.sim.run.command.SimDialer;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.scenario.GroupRef;
+
+/**
+ * Rule L3, when all else is over: each stream acknowledges a fresh message, and each consumer gives out that one, or an older one that waits. Left out are those that may
+ * not by their settings, those on a server that stores too much already, and those that nobody leads (rule L1).
+ */
+public final class ProgressCheck {
+    /** B3. */
+    private static final long PROGRESS_TIMEOUT = 10 * SECOND;
+
+    private static final long ACK_TIMEOUT = 5 * SECOND;
+    private static final long RETRY_DELAY = 250 * MILLISECOND;
+    private static final int UNAVAILABLE = 503;
+
+    /** NATS JSStreamStoreFailedF: a full stream that refuses what is new says so with the code of those who are not available. */
+    private static final int STREAM_STORE_FAILED = 10077;
+
+    /** Something that must come within the bound. */
+    private abstract static class Probe {
+        final SimClient client;
+        final String group;
+        final String expected;
+        boolean done;
+
+        Probe(SimClient client, String group, String expected) {
+            this.client = client;
+            this.group = group;
+            this.expected = expected;
+        }
+
+        abstract void start();
+
+        /**
+         * Does it once more, as clients do. The first message may have gone to one that had just left, where there are gateways, or have been kept back by a leader that stepped
+         * down then; it comes again only when its acknowledgment is overdue.
+         */
+        abstract void retry();
+    }
+
+    private final RunContext context;
+    private final ViolationPolicy violationPolicy;
+
+    /** By account. */
+    private final SortedMap<String, SimClient> clients = new TreeMap<>();
+
+    public ProgressCheck(RunContext context, ViolationPolicy violationPolicy) {
+        this.context = context;
+        this.violationPolicy = violationPolicy;
+    }
+
+    public void check() {
+        violationPolicy.beginProgressCheck();
+        SimServer server = context.inspector()
+                .leader(new GroupRef.Meta())
+                .or(() -> SimDialer.firstReachable(context.cluster()))
+                .orElse(null);
+        MetaState meta = context.inspector().assignments().orElse(null);
+        if (server == null || meta == null) {
+            return;
+        }
+        List<Probe> probes = new ArrayList<>();
+        for (StreamAssignment stream : meta.streams()) {
+            SimClient client = clients.computeIfAbsent(
+                    stream.account(), account -> context.cluster().connect(server, account, "probe"));
+            for (Probe probe : createProbes(meta, stream, client)) {
+                probes.add(probe);
+                probe.start();
+            }
+        }
+        BooleanSupplier done = () -> probes.stream().allMatch(probe -> probe.done);
+        if (!context.awaitChange(done, PROGRESS_TIMEOUT / 2)) {
+            probes.forEach(Probe::retry);
+            context.awaitChange(done, PROGRESS_TIMEOUT / 2);
+        }
+        for (Probe probe : probes) {
+            if (!probe.done) {
+                violationPolicy.jetStreamChecker().waiveHaltedReplicas();
+                violationPolicy.report(Invariant.L3, probe.group, probe.expected + " within 10 s", "none");
+            }
+        }
+    }
+
+    /** Consumers first, so that they wait for what is published then. */
+    private List<Probe> createProbes(MetaState meta, StreamAssignment stream, SimClient client) {
+        StreamNode leader = leader(stream);
+        if (leader == null || leader.config().sealed() || leader.config().mirror() != null) {
+            return List.of();
+        }
+        Map<String, List<Probe>> probesBySubject = new LinkedHashMap<>();
+        firstMatchingSubject(stream.config(), stream.config().subjects())
+                .ifPresent(subject -> probesBySubject.put(subject, new ArrayList<>()));
+        List<Probe> probes = new ArrayList<>();
+        for (ConsumerAssignment consumer : meta.consumers(stream.account(), stream.name())) {
+            ConsumerNode node = leader(consumer);
+            String subject = node == null ? null : subjectFor(node, stream.config());
+            if (node != null
+                    && subject != null
+                    && canDeliver(node, leader.store().lastSeq())) {
+                Probe deliveryProbe = new DeliveryProbe(client, consumer);
+                probesBySubject.computeIfAbsent(subject, s -> new ArrayList<>()).add(deliveryProbe);
+                probes.add(deliveryProbe);
+            }
+        }
+        probesBySubject.forEach(
+                (subject, deliveryProbes) -> probes.add(new PublishProbe(client, stream, subject, deliveryProbes)));
+        return probes;
+    }
+
+    // ---- who must go on
+
+    private @Nullable StreamNode leader(StreamAssignment stream) {
+        for (SimServer server : context.cluster().servers()) {
+            ServerInspector insight = server.insightOrNull();
+            StreamNode node = insight == null ? null : insight.stream(stream.account(), stream.name());
+            if (insight != null && node != null && node.isLeader()) {
+                return insight.isFull(node.config().storage()) ? null : node;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable ConsumerNode leader(ConsumerAssignment consumer) {
+        for (SimServer server : context.cluster().servers()) {
+            ServerInspector insight = server.insightOrNull();
+            ConsumerNode node =
+                    insight == null ? null : insight.consumer(consumer.account(), consumer.stream(), consumer.name());
+            if (node != null && node.isLeader()) {
+                return node;
+            }
+        }
+        return null;
+    }
+
+    /** Whether a pull of one message is enough to get the next one behind {@code lastSeq}, as far as its settings go. */
+    private boolean canDeliver(ConsumerNode node, long lastSeq) {
+        ConsumerConfig config = node.config();
+        Instant now = context.cluster().spec().wallClockAt(context.cluster().now());
+        Instant paused = config.pauseUntil();
+        Instant start = config.optStartTime();
+        boolean atMaxAckPending = config.ackPolicy() != AckPolicy.NONE
+                && config.maxAckPending() > 0
+                && node.state().pending().size() >= config.maxAckPending();
+        boolean notStarted = paused != null && paused.isAfter(now) || start != null && start.isAfter(now);
+        return config.isPull()
+                && !atMaxAckPending
+                && !notStarted
+                && node.state().deliveredStream() <= lastSeq
+                && config.priorityGroups().isEmpty()
+                && config.replayPolicy() == ReplayPolicy.INSTANT;
+    }
+
+    /** A subject under which the stream takes what the consumer wants, or null. */
+    private static @Nullable String subjectFor(ConsumerNode consumer, StreamConfig stream) {
+        List<String> filters = new ArrayList<>(consumer.config().filterSubjects());
+        filters.add(consumer.config().filterSubject());
+        filters.addAll(stream.subjects());
+        SubjectMapping mapping = SubjectMapping.of(stream.subjectTransform());
+        return firstMatchingSubject(stream, filters)
+                .filter(subject -> consumer.matchesFilter(mapping.map(subject)))
+                .orElse(null);
+    }
+
+    /** The first of those patterns, made a subject, that the stream takes. */
+    private static Optional<String> firstMatchingSubject(StreamConfig stream, List<String> patterns) {
+        return patterns.stream()
+                .filter(pattern -> !pattern.isEmpty())
+                .map(pattern -> pattern.replace(">", "new").replace("*", "new"))
+                .filter(subject -> Subjects.matchesAny(stream.subjects(), subject))
+                .findFirst();
+    }
+
+    // ---- what they must do
+
+    /** A message is acknowledged, or refused for what the stream's settings say: then nobody need give it out. Nobody hears of either from a stream that gives no acknowledgments. */
+    private final class PublishProbe extends Probe {
+        private final String subject;
+        private final List<Probe> deliveryProbes;
+        private final boolean noAck;
+        private String id;
+
+        /** {@code deliveryProbes}: the consumers that are to give it out. */
+        PublishProbe(SimClient client, StreamAssignment stream, String subject, List<Probe> deliveryProbes) {
+            super(client, stream.group().name(), "an acknowledgment of a fresh message on " + subject);
+            this.subject = subject;
+            this.deliveryProbes = deliveryProbes;
+            this.noAck = stream.config().noAck();
+            this.id = "fresh " + subject;
+        }
+
+        @Override
+        void start() {
+            done = noAck;
+            send();
+        }
+
+        @Override
+        void retry() {
+            if (done && client.isConnected()) {
+                id = "again " + subject;
+                send();
+            }
+        }
+
+        private void send() {
+            Headers headers = Headers.of("Nats-Msg-Id", id);
+            client.request(subject, headers, Payload.of("fresh"), new ResponseListener() {
+                @Override
+                public void onResponse(Headers responseHeaders, Payload payload) {
+                    if (!(ResponseReader.read(payload) instanceof ApiResponse.PubFailed failed)) {
+                        done = true;
+                    } else if (failed.error().code() != UNAVAILABLE
+                            || failed.error().errCode() == STREAM_STORE_FAILED) {
+                        done = true;
+                        deliveryProbes.forEach(probe -> probe.done = true);
+                    }
+                }
+
+                @Override
+                public void onNoResponders() {
+                    scheduleRetry(RETRY_DELAY);
+                }
+            });
+            scheduleRetry(ACK_TIMEOUT);
+        }
+
+        private void scheduleRetry(long delayMicros) {
+            context.cluster().loop().at(context.cluster().now() + delayMicros, () -> {
+                if (!done && client.isConnected()) {
+                    send();
+                }
+            });
+        }
+    }
+
+    /** A consumer gives out one message; whoever is told that its request is void asks again. */
+    private final class DeliveryProbe extends Probe {
+        private final ConsumerAssignment consumer;
+
+        DeliveryProbe(SimClient client, ConsumerAssignment consumer) {
+            super(client, consumer.group().name(), "a message from " + consumer.name());
+            this.consumer = consumer;
+        }
+
+        @Override
+        void start() {
+            client.request(
+                    "$JS.API.CONSUMER.MSG.NEXT." + consumer.stream() + "." + consumer.name(),
+                    Headers.NONE,
+                    RequestWriter.write(new ApiRequest.Next(1, 0, false, 0, 0)),
+                    new ResponseListener() {
+                        @Override
+                        public void onResponse(Headers headers, Payload payload) {}
+
+                        @Override
+                        public void onNoResponders() {
+                            scheduleRetry();
+                        }
+
+                        @Override
+                        public void onDelivery(Delivery message) {
+                            if (message.isStatus()) {
+                                scheduleRetry();
+                            } else {
+                                done = true;
+                            }
+                        }
+                    });
+        }
+
+        @Override
+        void retry() {
+            if (!done && client.isConnected()) {
+                start();
+            }
+        }
+
+        private void scheduleRetry() {
+            context.cluster().loop().at(context.cluster().now() + RETRY_DELAY, this::retry);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package wavetank.sim.run.invariant;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import wavetank.sim.check.CheckerConfig;
+import wavetank.sim.check.Invariant;
+import wavetank.sim.check.Severity;
+import wavetank.sim.check.Violation;
+import wavetank.sim.check.jetstream.JetStreamChecker;
+import wavetank.sim.check.raft.RaftChecker;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.run.fault.FaultInjector;
+import wavetank.sim.run.output.Anomaly;
+import wavetank.sim.scenario.AllowedAnomaly;
+import wavetank.sim.scenario.CheckId;
+import wavetank.sim.scenario.DeclaredExpectation;
+import wavetank.sim.scenario.Expectation;
+import wavetank.sim.scenario.Scenario;
+
+/** Decides what a broken rule means: the first violation ends the run, anomalies are counted and held against what the scenario allows. */
+public final class ViolationPolicy {
+    private static final class AnomalyCount {
+        final long firstAt;
+        long count;
+
+        AnomalyCount(long firstAt) {
+            this.firstAt = firstAt;
+        }
+    }
+
+    private final RunContext context;
+    private final Set<Invariant> skipped;
+    private final RaftChecker raftChecker;
+    private final JetStreamChecker jetStreamChecker;
+    private final boolean enabled;
+    private boolean inProgressCheck;
+    private final Map<Invariant, AnomalyCount> counts = new EnumMap<>(Invariant.class);
+
+    /** {@code checksEnabled}: whether anything is looked at. */
+    public ViolationPolicy(RunContext context, FaultInjector faults, boolean checksEnabled) {
+        this.context = context;
+        this.skipped = checksEnabled ? skippedInvariants(context.scenario()) : EnumSet.allOf(Invariant.class);
+        CheckerConfig config = new CheckerConfig(
+                context.cluster().names(),
+                faults.versions(),
+                skipped,
+                context.scenario().checks().every(),
+                faults::isAnyActive,
+                faults::hasClockFaults);
+        this.raftChecker = new RaftChecker(config, this::handle);
+        this.jetStreamChecker = new JetStreamChecker(context.cluster(), config, raftChecker, this::handle);
+        this.enabled = checksEnabled;
+    }
+
+    private static Set<Invariant> skippedInvariants(Scenario scenario) {
+        EnumSet<Invariant> skipped = EnumSet.noneOf(Invariant.class);
+        for (Invariant invariant : Invariant.values()) {
+            if (scenario.checks().skip().contains(CheckId.valueOf(invariant.name()))) {
+                skipped.add(invariant);
+            }
+        }
+        return skipped;
+    }
+
+    /** Whether it looks at anything. */
+    public boolean isEnabled() {
+        return enabled;
+    }
+
+    /** Who watches the RAFT groups for it. */
+    public RaftChecker raftChecker() {
+        return raftChecker;
+    }
+
+    /** Who watches streams, consumers and assignments for it. */
+    public JetStreamChecker jetStreamChecker() {
+        return jetStreamChecker;
+    }
+
+    /** A rule is broken that is looked at from here. */
+    void report(Invariant invariant, String group, String expected, String actual) {
+        if (!skipped.contains(invariant)) {
+            Severity severity = raftChecker.severity(group, invariant);
+            handle(new Violation(invariant, severity, context.cluster().now(), group, List.of(), expected, actual));
+        }
+    }
+
+    /** What comes now is about L3: anomalies of other rules only repeat what has gone wrong before. */
+    void beginProgressCheck() {
+        inProgressCheck = true;
+    }
+
+    private void handle(Violation violation) {
+        if (violation.severity() == Severity.VIOLATION) {
+            throw new ViolationException(violation);
+        }
+        if (inProgressCheck && violation.invariant() != Invariant.L3) {
+            return;
+        }
+        counts.computeIfAbsent(violation.invariant(), i -> new AnomalyCount(context.time())).count += violation.count();
+    }
+
+    /** What has come together, by id. */
+    public List<Anomaly> anomalies() {
+        List<Anomaly> anomalies = new ArrayList<>();
+        counts.forEach((invariant, count) ->
+                anomalies.add(new Anomaly(invariant, count.count, count.firstAt, isAllowed(invariant, count.count))));
+        return anomalies;
+    }
+
+    private boolean isAllowed(Invariant invariant, long count) {
+        for (AllowedAnomaly allow : context.scenario().allow()) {
+            if (allow.id().name().equals(invariant.name())) {
+                return allow.count().map(bound -> bound.test(count)).orElse(true);
+            }
+        }
+        return invariant == Invariant.D2
+                && context.scenario().expect().stream()
+                        .map(DeclaredExpectation::expectation)
+                        .anyMatch(ViolationPolicy::allowsLoss);
+    }
+
+    /** An expectation of losses allows them. */
+    private static boolean allowsLoss(Expectation expectation) {
+        if (expectation instanceof Expectation.InSeeds seeds) {
+            return allowsLoss(seeds.expectation());
+        }
+        return expectation instanceof Expectation.LostOnlyBefore
+                || (expectation instanceof Expectation.Count count
+                        && count.metric() == Expectation.CountMetric.LOST
+                        && count.comparison().allowsMoreThan(0));
+    }
+}

@@ -1,0 +1,215 @@
+package wavetank.sim.run.nemesis;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.MINUTE;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.function.IntUnaryOperator;
+import wavetank.sim.run.fault.DiskFaultInjector;
+import wavetank.sim.run.fault.NetworkFaultInjector;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.FaultOptions;
+import wavetank.sim.scenario.FaultOptions.Direction;
+import wavetank.sim.scenario.FaultOptions.DiskOperation;
+import wavetank.sim.scenario.FaultOptions.FileKind;
+import wavetank.sim.scenario.FaultOptions.PartitionMode;
+import wavetank.sim.scenario.FaultOptions.UnsyncedWrites;
+import wavetank.sim.scenario.LinkSelector;
+import wavetank.sim.scenario.NemesisSpec;
+import wavetank.sim.scenario.PartitionLayout;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.topology.LatencySpec;
+
+/** What a nemesis does when it has chosen a fault and its victims: the actions of a timeline, with details by chance. A new fault is a row here. */
+final class NemesisActions {
+    /** {@code dice}: uniform in [0, bound), another number at each throw. */
+    private interface ActionFactory {
+        List<Action> actions(ServerSelector victims, long recoverMicros, IntUnaryOperator random);
+    }
+
+    private static final long MAX_LATENCY = 1_000 * MILLISECOND;
+
+    /** Bytes a second. */
+    private static final long MAX_BANDWIDTH = 10_000_000;
+
+    private static final double MAX_LOSS = 0.5;
+    private static final long MAX_CLOCK_OFFSET = 5 * MINUTE;
+    private static final long STROBE_PERIOD = 100 * MILLISECOND;
+
+    /** Bytes of a page. */
+    private static final int CHUNK_BYTES = 4096;
+
+    private static final FileKind[] ALL_FILES = FileKind.values();
+    private static final FileKind[] APPEND_ONLY_FILES = DiskFaultInjector.APPEND_ONLY_FILES.toArray(FileKind[]::new);
+    private static final FileKind[] SYNCED_FILES = {FileKind.MESSAGE_BLOCKS, FileKind.RAFT_LOG, FileKind.VOTE_FILE};
+    private static final FileKind[] WRITTEN_FILES = {FileKind.RAFT_LOG, FileKind.VOTE_FILE};
+
+    private static final Map<NemesisSpec.FaultType, ActionFactory> FACTORIES = createFactories();
+
+    private NemesisActions() {}
+
+    private static Map<NemesisSpec.FaultType, ActionFactory> createFactories() {
+        Map<NemesisSpec.FaultType, ActionFactory> factories = new EnumMap<>(NemesisSpec.FaultType.class);
+        factories.put(NemesisSpec.FaultType.KILL, (victims, recover, random) -> List.of(kill(victims)));
+        factories.put(
+                NemesisSpec.FaultType.POWER_OFF, (victims, recover, random) -> List.of(powerOff(victims, random)));
+        factories.put(NemesisSpec.FaultType.CRASH_POINT, (victims, recover, random) -> List.of(crash(victims, random)));
+        factories.put(NemesisSpec.FaultType.STOP, (victims, recover, random) -> List.of(new Action.Stop(victims)));
+        factories.put(
+                NemesisSpec.FaultType.RESTART,
+                (victims, recover, random) -> List.of(new Action.Restart(victims, recover, 0)));
+        factories.put(NemesisSpec.FaultType.PAUSE, (victims, recover, random) -> List.of(new Action.Pause(victims)));
+        factories.put(
+                NemesisSpec.FaultType.LAME_DUCK, (victims, recover, random) -> List.of(new Action.LameDuck(victims)));
+        factories.put(
+                NemesisSpec.FaultType.WIPE,
+                (victims, recover, random) -> List.of(kill(victims), new Action.Wipe(victims, false)));
+        factories.put(
+                NemesisSpec.FaultType.FILL_DISK, (victims, recover, random) -> List.of(new Action.FillDisk(victims)));
+        factories.put(
+                NemesisSpec.FaultType.PARTITION, (victims, recover, random) -> List.of(partition(victims, random)));
+        factories.put(NemesisSpec.FaultType.ISOLATE, (victims, recover, random) -> List.of(isolate(victims, random)));
+        factories.put(NemesisSpec.FaultType.SLOW, (victims, recover, random) -> List.of(slow(victims, random)));
+        factories.put(NemesisSpec.FaultType.CLOG, (victims, recover, random) -> List.of(new Action.Clog(victims)));
+        factories.put(
+                NemesisSpec.FaultType.SWIZZLE,
+                (victims, recover, random) -> List.of(new Action.Swizzle(victims, Math.max(2, recover) / 2)));
+        factories.put(NemesisSpec.FaultType.DROP, (victims, recover, random) -> List.of(drop(victims, random)));
+        factories.put(
+                NemesisSpec.FaultType.FLIP_BITS,
+                (victims, recover, random) -> List.of(flipBits(victims, random), kill(victims)));
+        factories.put(
+                NemesisSpec.FaultType.TRUNCATE,
+                (victims, recover, random) -> List.of(truncate(victims, random), kill(victims)));
+        factories.put(
+                NemesisSpec.FaultType.TEAR_TAIL,
+                (victims, recover, random) ->
+                        List.of(new Action.TearTail(victims, pickRandom(ALL_FILES, random)), kill(victims)));
+        factories.put(
+                NemesisSpec.FaultType.STALE_CHUNKS,
+                (victims, recover, random) -> List.of(staleChunks(victims, random), kill(victims)));
+        factories.put(
+                NemesisSpec.FaultType.MISDIRECT,
+                (victims, recover, random) -> List.of(
+                        new Action.Misdirect(victims, pickRandom(APPEND_ONLY_FILES, random), 1 + random.applyAsInt(4)),
+                        kill(victims)));
+        factories.put(
+                NemesisSpec.FaultType.LOSE_FSYNC,
+                (victims, recover, random) -> List.of(loseSyncs(victims, random), powerOff(victims, random)));
+        factories.put(NemesisSpec.FaultType.IO_ERROR, (victims, recover, random) -> List.of(ioError(victims, random)));
+        factories.put(
+                NemesisSpec.FaultType.OVERLOAD,
+                (victims, recover, random) -> List.of(new Action.Overload(victims, 10 << random.applyAsInt(10))));
+        factories.put(
+                NemesisSpec.FaultType.SLOW_DISK, (victims, recover, random) -> List.of(slowDisk(victims, random)));
+        factories.put(NemesisSpec.FaultType.CLOCK, (victims, recover, random) -> List.of(clock(victims, random)));
+        return factories;
+    }
+
+    /** What is done to these servers, in order. Step-downs and cut gateways are not about chosen servers, and none of these. */
+    static List<Action> actions(
+            NemesisSpec.FaultType fault, ServerSelector victims, long recoverMicros, IntUnaryOperator random) {
+        ActionFactory factory = FACTORIES.get(fault);
+        assert factory != null : fault;
+        return factory.actions(victims, recoverMicros, random);
+    }
+
+    private static Action kill(ServerSelector victims) {
+        return new Action.Kill(victims, Optional.empty());
+    }
+
+    private static Action powerOff(ServerSelector victims, IntUnaryOperator random) {
+        return new Action.PowerOff(victims, 0, pickRandom(UnsyncedWrites.values(), random), Optional.empty());
+    }
+
+    /** One of the next few times that a server comes to one of the points. */
+    private static Action crash(ServerSelector victims, IntUnaryOperator random) {
+        FaultOptions.CrashPoint point = pickRandom(FaultOptions.CrashPoint.values(), random);
+        Optional<Action.CrashTrigger> during = Optional.of(new Action.CrashTrigger(point, 1 + random.applyAsInt(8)));
+        return random.applyAsInt(2) == 0
+                ? new Action.Kill(victims, during)
+                : new Action.PowerOff(victims, 0, pickRandom(UnsyncedWrites.values(), random), during);
+    }
+
+    // What happens to files is noticed at the next start, so a kill goes with it.
+
+    private static Action flipBits(ServerSelector victims, IntUnaryOperator random) {
+        return new Action.FlipBits(
+                victims,
+                pickRandom(ALL_FILES, random),
+                1 + random.applyAsInt(4),
+                FaultOptions.FileRegion.RANDOM,
+                OptionalLong.empty());
+    }
+
+    private static Action truncate(ServerSelector victims, IntUnaryOperator random) {
+        return new Action.Truncate(victims, pickRandom(ALL_FILES, random), OptionalLong.empty());
+    }
+
+    private static Action staleChunks(ServerSelector victims, IntUnaryOperator random) {
+        return new Action.StaleChunks(
+                victims, pickRandom(APPEND_ONLY_FILES, random), CHUNK_BYTES, 1.0 / (1 << random.applyAsInt(4)));
+    }
+
+    private static Action loseSyncs(ServerSelector victims, IntUnaryOperator random) {
+        return new Action.LoseFsync(victims, pickRandom(SYNCED_FILES, random), 1 + random.applyAsInt(4));
+    }
+
+    private static Action ioError(ServerSelector victims, IntUnaryOperator random) {
+        return new Action.IoError(victims, pickRandom(WRITTEN_FILES, random), DiskOperation.WRITE, 1);
+    }
+
+    private static Action slowDisk(ServerSelector victims, IntUnaryOperator random) {
+        return new Action.SlowDisk(victims, 2 << random.applyAsInt(10), Optional.empty());
+    }
+
+    private static Action partition(ServerSelector victims, IntUnaryOperator random) {
+        return new Action.Partition(
+                new PartitionLayout.Separated(victims),
+                pickRandom(Direction.values(), random),
+                PartitionMode.BLACKHOLE);
+    }
+
+    private static Action isolate(ServerSelector victims, IntUnaryOperator random) {
+        return new Action.Isolate(victims, pickRandom(Direction.values(), random), PartitionMode.BLACKHOLE, false);
+    }
+
+    /** Late, lossy or narrow, or several of these. */
+    private static Action slow(ServerSelector victims, IntUnaryOperator random) {
+        long latency = MAX_LATENCY >> random.applyAsInt(8);
+        int variant = random.applyAsInt(4);
+        return new Action.Slow(
+                new LinkSelector.OfServers(victims),
+                variant == 1 ? Optional.empty() : Optional.of(new LatencySpec.Fixed(latency)),
+                variant >= 2 ? OptionalLong.empty() : OptionalLong.of(MAX_BANDWIDTH >> random.applyAsInt(8)),
+                variant <= 2 ? OptionalDouble.empty() : OptionalDouble.of(MAX_LOSS / (1 << random.applyAsInt(8))));
+    }
+
+    /** Some of a kind of message of RAFT, or all, that the victims send. */
+    private static Action drop(ServerSelector victims, IntUnaryOperator random) {
+        FaultOptions.MessageKind kind = NetworkFaultInjector.RAFT_MESSAGE_KINDS.get(
+                random.applyAsInt(NetworkFaultInjector.RAFT_MESSAGE_KINDS.size()));
+        return new Action.Drop(List.of(kind), victims, new ServerSelector.All(), 1.0 / (1 << random.applyAsInt(4)));
+    }
+
+    /** Up to five minutes off, either way, at once or swinging. */
+    private static Action clock(ServerSelector victims, IntUnaryOperator random) {
+        long offset = (MAX_CLOCK_OFFSET >> random.applyAsInt(16)) * (random.applyAsInt(2) == 0 ? 1 : -1);
+        boolean strobe = random.applyAsInt(2) == 0;
+        return new Action.Clock(
+                victims,
+                OptionalLong.empty(),
+                OptionalDouble.empty(),
+                strobe ? OptionalLong.empty() : OptionalLong.of(offset),
+                strobe ? Optional.of(new Action.Strobe(Math.abs(offset), STROBE_PERIOD)) : Optional.empty());
+    }
+
+    static <T> T pickRandom(T[] values, IntUnaryOperator random) {
+        return values[random.applyAsInt(values.length)];
+    }
+}

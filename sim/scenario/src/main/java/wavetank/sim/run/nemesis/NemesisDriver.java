@@ -1,0 +1,126 @@
+package wavetank.sim.run.nemesis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.IntUnaryOperator;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.run.fault.FaultInjector;
+import wavetank.sim.run.output.RunOutput;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.FaultOptions;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.NemesisSpec;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.TimelineEntry;
+
+/** Does what its plan says, in the loop's own time, beside the timeline; takes each fault back when its time is over. */
+public final class NemesisDriver {
+    private final RunContext context;
+    private final NemesisSpec spec;
+    private final FaultInjector faults;
+    private final RunOutput output;
+    private final NemesisSchedule schedule;
+
+    /** Until when a server has a fault, µs after t0, by its number. */
+    private final long[] faultyUntil = new long[SimCluster.MAX_SERVERS];
+
+    private final List<TimelineEntry> injected = new ArrayList<>();
+
+    public NemesisDriver(RunContext context, NemesisSpec spec, FaultInjector faults, RunOutput output) {
+        this.context = context;
+        this.spec = spec;
+        this.faults = faults;
+        this.output = output;
+        long end = context.scenario().runForMicros().orElseThrow();
+        this.schedule = new NemesisSchedule(
+                spec, context.cluster().random(), spec.until().resolve(end));
+    }
+
+    /** Now is t0. */
+    public void scheduleNext() {
+        Optional<NemesisSchedule.ScheduledFault> next = schedule.next();
+        next.ifPresent(scheduled -> context.scheduleAt(scheduled.at(), () -> {
+            inject(scheduled);
+            scheduleNext();
+        }));
+    }
+
+    private void inject(NemesisSchedule.ScheduledFault scheduled) {
+        int[] drawCount = {0};
+        IntUnaryOperator random = bound -> schedule.drawParameter(scheduled, drawCount[0]++, bound);
+        if (scheduled.fault() == NemesisSpec.FaultType.STEP_DOWN) {
+            List<GroupRef> groups = context.inspector().allGroups();
+            inject(new Action.StepDown(groups.get(random.applyAsInt(groups.size()))));
+            return;
+        }
+        if (scheduled.fault() == NemesisSpec.FaultType.CUT_GATEWAY) {
+            inject(cutGateway(random));
+            return;
+        }
+        List<SimServer> victims = pickVictims(random);
+        if (!victims.isEmpty()) {
+            List<ServerSelector> names = new ArrayList<>();
+            victims.forEach(victim -> names.add(new ServerSelector.Server(victim.name())));
+            ServerSelector selector = names.size() == 1 ? names.get(0) : new ServerSelector.Union(names);
+            NemesisActions.actions(scheduled.fault(), selector, spec.recoverMicros(), random)
+                    .forEach(this::inject);
+            victims.forEach(victim -> faultyUntil[victim.index()] = context.time() + spec.recoverMicros());
+        }
+    }
+
+    private void inject(Action action) {
+        try {
+            faults.execute(action, OptionalLong.of(spec.recoverMicros()));
+            injected.add(TimelineEntry.fault(context.time(), action, spec.recoverMicros()));
+        } catch (FaultInjector.NotApplicableException e) {
+            output.onClusterEvent(context.time(), "skipped: " + e.getMessage());
+        }
+    }
+
+    /** What it has done so far, as faults of a scenario. */
+    public List<TimelineEntry> injectedFaults() {
+        return injected;
+    }
+
+    /** Two clusters by chance; no server counts as one with a fault. */
+    private Action cutGateway(IntUnaryOperator random) {
+        List<String> clusters = new ArrayList<>();
+        context.scenario().topology().clusters().forEach(cluster -> clusters.add(cluster.name()));
+        String from = clusters.remove(random.applyAsInt(clusters.size()));
+        String to = clusters.get(random.applyAsInt(clusters.size()));
+        return new Action.CutGateway(from, to, NemesisActions.pickRandom(FaultOptions.Direction.values(), random));
+    }
+
+    /** Servers that run and have no fault, as many as one of the targets says, but not more than may have one at once. */
+    private List<SimServer> pickVictims(IntUnaryOperator random) {
+        List<SimServer> healthy = new ArrayList<>();
+        int faulty = 0;
+        for (SimServer server : context.cluster().servers()) {
+            if (faultyUntil[server.index()] > context.time()) {
+                faulty++;
+            } else if (server.acceptsClients()) {
+                healthy.add(server);
+            }
+        }
+        int requested =
+                targetCount(spec.targets().get(random.applyAsInt(spec.targets().size())), random);
+        int count = Math.min(requested, spec.maxConcurrent() - faulty);
+        while (healthy.size() > Math.max(0, count)) {
+            healthy.remove(random.applyAsInt(healthy.size()));
+        }
+        return healthy;
+    }
+
+    private int targetCount(NemesisSpec.TargetScope target, IntUnaryOperator random) {
+        int serverCount = context.cluster().servers().size();
+        return switch (target) {
+            case ONE -> 1;
+            case MINORITY -> 1 + random.applyAsInt(Math.max(1, (serverCount - 1) / 2));
+            case MAJORITY -> serverCount / 2 + 1;
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/** TODO: describe the package. */
+@NullMarked
+package wavetank.sim.run.nemesis;
+
+import org.jspecify.annotations.NullMarked;

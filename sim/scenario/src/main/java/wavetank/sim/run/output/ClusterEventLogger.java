@@ -1,0 +1,314 @@
+package wavetank.sim.run.output;
+
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongList;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.Micros;
+import wavetank.core.meta.ConsumerAssignment;
+import wavetank.core.meta.MetaState;
+import wavetank.core.meta.StreamAssignment;
+import wavetank.core.raft.RaftView;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.MetaGroupFaults;
+import wavetank.sim.cluster.host.ServerState;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.text.DurationFormat;
+
+/** Tells what happens in the groups: who leads, after how long, with how many votes; who joins, who is current again. */
+public final class ClusterEventLogger implements ClusterObserver {
+    private static final int NO_SERVER = -1;
+
+    /**
+     * A leader took office.
+     *
+     * @param leaderlessMicros how long there was none, −1 = unknown
+     * @param deposed who led before, if it ran on but was cut off from the others; −1 = it had ended, or made way
+     * @param lastQuorumContact when that one last heard of a quorum; never = unknown
+     */
+    public record Election(
+            GroupRef group, String leader, long at, long leaderlessMicros, int deposed, long lastQuorumContact) {
+        /** When the leader before was lost, or this one found in its place. */
+        public long lostAt() {
+            long suffix = at - Math.max(0, leaderlessMicros);
+            return lastQuorumContact == Micros.NEVER ? suffix : Math.min(suffix, lastQuorumContact + Micros.SECOND);
+        }
+    }
+
+    /** What is known of one RAFT group. */
+    private static final class GroupState {
+        int leader = NO_SERVER;
+        long leaderlessSince = -1;
+        int deposed = NO_SERVER;
+        long quorumContactAt = Micros.NEVER;
+        final SortedMap<Integer, Long> joining = new TreeMap<>();
+        List<Integer> peers = List.of();
+    }
+
+    private final RunContext context;
+    private final RunOutput output;
+    private final SortedMap<String, GroupState> groups = new TreeMap<>();
+    private final List<Election> elections = new ArrayList<>();
+
+    /** What RAFT groups serve, by their names; looked up only. */
+    private final Map<String, GroupRef> groupsByRaftName = new HashMap<>();
+
+    private final LongList catchUpTimes = new LongArrayList();
+    private long metaIndex = -1;
+
+    /** Whether that may be another one by now. */
+    private boolean metaMayHaveChanged = true;
+
+    private int joining;
+
+    public ClusterEventLogger(RunContext context, RunOutput output) {
+        this.context = context;
+        this.output = output;
+    }
+
+    /** Elections since t0. */
+    public List<Election> elections() {
+        return elections;
+    }
+
+    /** How long new replicas took to be current, µs. */
+    public LongList catchUpTimes() {
+        return catchUpTimes;
+    }
+
+    @Override
+    public boolean observesHeartbeats() {
+        return false;
+    }
+
+    private GroupState stateOf(String group) {
+        return groups.computeIfAbsent(group, g -> new GroupState());
+    }
+
+    @Override
+    public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
+        GroupState groupState = stateOf(group);
+        if (!leader) {
+            if (groupState.leader == server) {
+                markLeaderless(groupState, now);
+                groupState.quorumContactAt = lastQuorumContact(group, server);
+                groupState.deposed = isCutOff(group, server) ? server : NO_SERVER;
+            }
+            return;
+        }
+        int deposed = groupState.leader == NO_SERVER ? groupState.deposed : groupState.leader;
+        long quorumContactAt = groupState.leader == NO_SERVER
+                ? groupState.quorumContactAt
+                : lastQuorumContact(group, groupState.leader);
+        long leaderlessMicros = groupState.leaderlessSince < 0 ? -1 : now - groupState.leaderlessSince;
+        groupState.leader = server;
+        groupState.leaderlessSince = -1;
+        if (context.hasStarted()) {
+            groupOf(group).ifPresent(g -> logElection(g, server, term, leaderlessMicros, deposed, quorumContactAt));
+        }
+    }
+
+    private static void markLeaderless(GroupState groupState, long now) {
+        groupState.leader = NO_SERVER;
+        groupState.leaderlessSince = now;
+        groupState.deposed = NO_SERVER;
+    }
+
+    /** Whether a leader that steps down has not heard a quorum lately; who hands over has, and who makes way for a peer that is back. */
+    private boolean isCutOff(String raftGroup, int leader) {
+        RaftView view = view(leader, raftGroup);
+        if (view == null) {
+            return false;
+        }
+        long cutoff =
+                context.cluster().now() - context.cluster().spec().timings().electionMin() / 2;
+        long recentPeers = context.cluster().servers().stream()
+                .filter(peer -> peer.index() == leader || view.lastContact(peer.index()) > cutoff)
+                .count();
+        return recentPeers < view.quorumSize();
+    }
+
+    /** When a leader last heard of as many peers as it takes. */
+    private long lastQuorumContact(String raftGroup, int leader) {
+        RaftView view = view(leader, raftGroup);
+        if (view == null || view.quorumSize() < 2) {
+            return Micros.NEVER;
+        }
+        long[] contactTimes = context.cluster().servers().stream()
+                .filter(peer -> peer.index() != leader)
+                .mapToLong(peer -> view.lastContact(peer.index()))
+                .sorted()
+                .toArray();
+        return contactTimes[contactTimes.length - view.quorumSize() + 1];
+    }
+
+    private @Nullable RaftView view(int server, String raftGroup) {
+        return groupOf(raftGroup).map(group -> view(server, group)).orElse(null);
+    }
+
+    private @Nullable RaftView view(int server, GroupRef group) {
+        return context.inspector().view(context.cluster().servers().get(server), group);
+    }
+
+    private void logElection(
+            GroupRef group, int server, long term, long leaderlessMicros, int deposed, long quorumContactAt) {
+        String name = name(server);
+        elections.add(new Election(group, name, context.cluster().now(), leaderlessMicros, deposed, quorumContactAt));
+        List<String> details = new ArrayList<>();
+        if (leaderlessMicros >= 0) {
+            details.add("leaderless " + DurationFormat.formatSeconds(leaderlessMicros));
+        }
+        RaftView view = view(server, group);
+        if (view != null) {
+            details.add(Long.bitCount(view.voters()) + " of " + view.clusterSize() + " votes");
+        }
+        String suffix = details.isEmpty() ? "" : " (" + String.join(", ", details) + ")";
+        log(group.text() + ": " + name + " leads, term " + term + suffix);
+    }
+
+    @Override
+    public void afterStep(long now, String group, RaftView view) {
+        metaMayHaveChanged |= group.equals(MetaGroupFaults.META);
+    }
+
+    @Override
+    public void onServerStateChange(long now, int server, ServerState state) {
+        metaMayHaveChanged = true;
+        if (state == ServerState.KILLED || state == ServerState.DOWN || state == ServerState.POWER_OFF) {
+            for (GroupState groupState : groups.values()) {
+                if (groupState.leader == server) {
+                    markLeaderless(groupState, now);
+                }
+            }
+        }
+    }
+
+    /** Looks for changed assignments and for replicas that have caught up; after each event. */
+    public void checkForChanges() {
+        if (!context.hasStarted()) {
+            return;
+        }
+        if (metaMayHaveChanged) {
+            metaMayHaveChanged = false;
+            checkAssignments();
+        }
+        if (joining > 0) {
+            checkJoiningPeers();
+        }
+    }
+
+    private void checkAssignments() {
+        long index = context.inspector().metaIndex();
+        if (index != metaIndex) {
+            metaIndex = index;
+            context.inspector().assignments().ifPresent(this::logPeerChanges);
+        }
+    }
+
+    private void logPeerChanges(MetaState meta) {
+        for (StreamAssignment stream : meta.streams()) {
+            logPeerChanges(
+                    new GroupRef.Stream(stream.name()),
+                    stream.group().name(),
+                    stream.group().peers());
+        }
+    }
+
+    private void logPeerChanges(GroupRef group, String raftGroup, List<Integer> peers) {
+        GroupState groupState = stateOf(raftGroup);
+        List<Integer> before = groupState.peers;
+        groupState.peers = peers;
+        if (before.isEmpty() || before.equals(peers)) {
+            return;
+        }
+        List<String> removed = new ArrayList<>();
+        for (int peer : before) {
+            if (!peers.contains(peer)) {
+                removed.add(name(peer));
+            }
+        }
+        List<String> added = new ArrayList<>();
+        for (int peer : peers) {
+            if (!before.contains(peer)) {
+                added.add(name(peer));
+                groupState.joining.put(peer, context.cluster().now());
+                joining++;
+            }
+        }
+        if (added.isEmpty() && !removed.isEmpty()) {
+            log(group.text() + ": " + String.join(", ", removed) + verb(removed, " leave")
+                    + ", nobody takes the place");
+        } else if (!added.isEmpty()) {
+            String replacing = removed.isEmpty() ? "" : " in place of " + String.join(", ", removed);
+            log(group.text() + ": " + String.join(", ", added) + verb(added, " join") + replacing);
+        }
+    }
+
+    private static String verb(List<String> subjects, String plural) {
+        return subjects.size() == 1 ? plural + "s" : plural;
+    }
+
+    private void checkJoiningPeers() {
+        for (Map.Entry<String, GroupState> entry : groups.entrySet()) {
+            GroupState groupState = entry.getValue();
+            if (!groupState.joining.isEmpty()) {
+                groupOf(entry.getKey()).ifPresent(group -> checkJoiningPeers(group, groupState));
+            }
+        }
+    }
+
+    private void checkJoiningPeers(GroupRef group, GroupState groupState) {
+        for (int peer : List.copyOf(groupState.joining.keySet())) {
+            if (!groupState.peers.contains(peer)) {
+                groupState.joining.remove(peer);
+                joining--;
+            } else if (context.inspector().isCurrent(group, peer)) {
+                long joinedAt = groupState.joining.remove(peer);
+                joining--;
+                catchUpTimes.add(context.cluster().now() - joinedAt);
+                log(group.text() + ": " + name(peer) + " current ("
+                        + DurationFormat.formatSeconds(context.cluster().now() - joinedAt) + ")");
+            }
+        }
+    }
+
+    /** What a RAFT group serves. */
+    public Optional<GroupRef> groupOf(String raftGroup) {
+        if (raftGroup.equals(MetaGroupFaults.META)) {
+            return Optional.of(new GroupRef.Meta());
+        }
+        if (!groupsByRaftName.containsKey(raftGroup)) {
+            context.inspector().assignments().ifPresent(this::indexGroups);
+        }
+        return Optional.ofNullable(groupsByRaftName.get(raftGroup));
+    }
+
+    private void indexGroups(MetaState meta) {
+        for (StreamAssignment stream : meta.streams()) {
+            groupsByRaftName.put(stream.group().name(), new GroupRef.Stream(stream.name()));
+            for (ConsumerAssignment consumer : meta.consumers(stream.account(), stream.name())) {
+                groupsByRaftName.put(consumer.group().name(), new GroupRef.Consumer(stream.name(), consumer.name()));
+            }
+        }
+    }
+
+    /** What people call a RAFT group: {@code ORDERS (S-R3F-…)}. */
+    public String name(String raftGroup) {
+        return groupOf(raftGroup).map(g -> g.text() + " (" + raftGroup + ")").orElse(raftGroup);
+    }
+
+    private String name(int server) {
+        return context.cluster().servers().get(server).name();
+    }
+
+    private void log(String line) {
+        output.onClusterEvent(context.time(), line);
+    }
+}

@@ -1,0 +1,232 @@
+package wavetank.sim.run.workload;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongList;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.json.ResponseReader;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.scenario.WorkloadSpec;
+
+/** Publishes at a rate and keeps book of what was acknowledged (section 7 of the format). */
+public final class PublishWorkload implements WorkloadDriver {
+    /** A message that was acknowledged: its id, its place in the stream, and when. */
+    public record AckedMessage(String id, String stream, long seq, long at) {}
+
+    private static final long RETRY_DELAY = 250 * MILLISECOND;
+
+    /** One of its publishers; connected to server k modulo the number of servers. */
+    private final class Publisher {
+        final int number;
+        final ReconnectingClient connection;
+        long counter;
+
+        /** Sent while there was no connection: written when there is one again, as client libraries do. */
+        private final Deque<PendingPublish> buffered = new ArrayDeque<>();
+
+        Publisher(int number) {
+            this.number = number;
+            int preferredServer = number % context.cluster().servers().size();
+            this.connection = new ReconnectingClient(context, spec.common(), "publisher", preferredServer, this::flush);
+        }
+
+        private void flush(SimClient client) {
+            while (!buffered.isEmpty()) {
+                buffered.remove().write(client);
+            }
+        }
+
+        /** How far the rate is used up by what was sent before the workload was stopped. */
+        long elapsedScheduleMicros() {
+            return spec.rate().dueMicros(counter * publishers.size());
+        }
+
+        /** When its next message is due: the workload's messages go round its publishers. */
+        long nextDueAt() {
+            return startedAt + spec.rate().dueMicros(counter * publishers.size() + number);
+        }
+
+        void tick() {
+            if (!running) {
+                return;
+            }
+            new PendingPublish(this, (number + 1) + "-" + ++counter).send();
+            context.cluster().loop().at(nextDueAt(), this::tick);
+        }
+    }
+
+    /** A message until it is acknowledged or given up. */
+    private final class PendingPublish implements ResponseListener {
+        final Publisher publisher;
+        final String id;
+        final long firstSentAt = context.cluster().now();
+        int attempts;
+        int retryGeneration;
+        long requestId;
+
+        @Nullable
+        SimClient sentBy;
+
+        boolean finished;
+
+        PendingPublish(Publisher publisher, String id) {
+            this.publisher = publisher;
+            this.id = id;
+            inFlight++;
+        }
+
+        void send() {
+            if (finished) {
+                return;
+            }
+            attempts++;
+            SimClient client = publisher.connection.currentOrNull();
+            if (client == null) {
+                publisher.buffered.add(this);
+            } else {
+                write(client);
+            }
+            int attempt = attempts;
+            context.cluster().loop().at(context.cluster().now() + spec.ackTimeoutMicros(), () -> {
+                if (!finished && attempt == attempts) {
+                    retryOrFail();
+                }
+            });
+        }
+
+        void write(SimClient client) {
+            sentBy = client;
+            Headers headers = Headers.of("Nats-Msg-Id", spec.name() + "-" + id);
+            requestId = client.request(spec.to(), headers, Payload.sized(id, spec.sizeBytes()), this);
+        }
+
+        private void retryOrFail() {
+            cancelRequest();
+            if (attempts > spec.retry()) {
+                finished = true;
+                inFlight--;
+                errors++;
+                return;
+            }
+            int attempt = ++retryGeneration;
+            context.cluster().loop().at(context.cluster().now() + RETRY_DELAY, () -> {
+                if (attempt == retryGeneration) {
+                    send();
+                }
+            });
+        }
+
+        private void cancelRequest() {
+            SimClient client = sentBy;
+            if (client != null) {
+                client.cancelRequest(requestId);
+                sentBy = null;
+            }
+            publisher.buffered.remove(this);
+        }
+
+        @Override
+        public void onResponse(Headers headers, Payload payload) {
+            if (finished) {
+                return;
+            }
+            ApiResponse response = ResponseReader.read(payload);
+            if (response instanceof ApiResponse.PubAck ack) {
+                finished = true;
+                inFlight--;
+                cancelRequest();
+                acked.add(new AckedMessage(
+                        spec.name() + "-" + id,
+                        ack.stream(),
+                        ack.seq(),
+                        context.cluster().now()));
+                latencies.add(context.cluster().now() - firstSentAt);
+            } else {
+                retryOrFail();
+            }
+        }
+
+        @Override
+        public void onNoResponders() {
+            if (!finished) {
+                retryOrFail();
+            }
+        }
+    }
+
+    private final RunContext context;
+    private final WorkloadSpec.Publish spec;
+    private final List<Publisher> publishers = new ArrayList<>();
+    private final List<AckedMessage> acked = new ArrayList<>();
+    private final LongList latencies = new LongArrayList();
+    private boolean running;
+    private boolean everStarted;
+    private long startedAt;
+    private long inFlight;
+    private long errors;
+
+    PublishWorkload(RunContext context, WorkloadSpec.Publish spec) {
+        this.context = context;
+        this.spec = spec;
+        for (int i = 0; i < spec.publishers(); i++) {
+            publishers.add(new Publisher(i));
+        }
+    }
+
+    @Override
+    public WorkloadSpec.Publish spec() {
+        return spec;
+    }
+
+    @Override
+    public void start() {
+        if (running) {
+            return;
+        }
+        running = true;
+        everStarted = true;
+        startedAt = context.cluster().now() - publishers.get(0).elapsedScheduleMicros();
+        for (Publisher publisher : publishers) {
+            publisher.connection.open();
+            context.cluster().loop().at(publisher.nextDueAt(), publisher::tick);
+        }
+    }
+
+    @Override
+    public void stop() {
+        running = false;
+        publishers.forEach(publisher -> publisher.connection.stopReconnecting());
+    }
+
+    @Override
+    public boolean isDone() {
+        return everStarted && !running && inFlight == 0;
+    }
+
+    long ackedCount() {
+        return acked.size();
+    }
+
+    long errorCount() {
+        return errors;
+    }
+
+    public List<AckedMessage> ackedMessages() {
+        return acked;
+    }
+
+    /** From first sending to acknowledgment, µs, in order of acknowledgment. */
+    public LongList latencies() {
+        return latencies;
+    }
+}

@@ -1,0 +1,103 @@
+package wavetank.sim.run.workload;
+
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.run.context.RunContext;
+import wavetank.sim.scenario.WorkloadSpec;
+
+/** A client that comes back: when it loses its server, it connects 2 s later to the next one that takes clients (section 7 of the format). */
+final class ReconnectingClient {
+    private static final long RECONNECT_DELAY = 2 * SECOND;
+
+    private final RunContext context;
+    private final WorkloadSpec.Common workload;
+    private final String user;
+    private final Consumer<SimClient> onConnect;
+    private int preferredServer;
+    private boolean reconnectEnabled;
+    private @Nullable SimClient current;
+
+    /**
+     * @param preferredServer index of the server that it tries first
+     * @param onConnect is told of each new connection
+     */
+    ReconnectingClient(
+            RunContext context,
+            WorkloadSpec.Common workload,
+            String user,
+            int preferredServer,
+            Consumer<SimClient> onConnect) {
+        this.context = context;
+        this.workload = workload;
+        this.user = user;
+        this.preferredServer = preferredServer;
+        this.onConnect = onConnect;
+    }
+
+    /** Its connection, or null while it has none. */
+    @Nullable
+    SimClient currentOrNull() {
+        return current;
+    }
+
+    void open() {
+        reconnectEnabled = true;
+        if (current == null) {
+            connect();
+        }
+    }
+
+    /** Keeps the connection that it has, for answers that are under way, and does not come back. */
+    void stopReconnecting() {
+        reconnectEnabled = false;
+    }
+
+    void close() {
+        reconnectEnabled = false;
+        SimClient client = current;
+        if (client != null) {
+            client.close();
+            current = null;
+        }
+    }
+
+    private void connect() {
+        if (!reconnectEnabled || current != null) {
+            return;
+        }
+        SimServer server = nextReachableServer().orElse(null);
+        if (server == null) {
+            connectLater();
+            return;
+        }
+        preferredServer = server.index();
+        SimClient client = context.cluster().connect(server, workload.account(), user);
+        current = client;
+        client.onDisconnect(c -> {
+            current = null;
+            connectLater();
+        });
+        onConnect.accept(client);
+    }
+
+    private void connectLater() {
+        context.cluster().loop().at(context.cluster().now() + RECONNECT_DELAY, this::connect);
+    }
+
+    private Optional<SimServer> nextReachableServer() {
+        List<SimServer> servers = context.cluster().servers();
+        for (int i = 0; i < servers.size(); i++) {
+            SimServer server = servers.get((preferredServer + i) % servers.size());
+            if (context.cluster().isReachable(server)) {
+                return Optional.of(server);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,196 @@
+package wavetank.sim.scenario.conf;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import wavetank.core.api.AccountLimits;
+import wavetank.sim.scenario.conf.ConfSection.SectionValues;
+import wavetank.sim.scenario.conf.ConfValue.Block;
+import wavetank.sim.scenario.conf.ConfValue.Field;
+import wavetank.sim.scenario.conf.ConfValue.ListValue;
+import wavetank.sim.scenario.conf.ConfValue.StringValue;
+import wavetank.sim.scenario.phrase.NameParser;
+import wavetank.sim.scenario.topology.AccountSpec;
+
+/** Accounts, users and limits of a server's configuration. */
+final class AccountReader {
+    private static final String GLOBAL = "$G";
+
+    private final ConfWarnings warnings;
+
+    /** Users so far, by name. */
+    private final Map<String, ConfLocation> users = new LinkedHashMap<>();
+
+    AccountReader(ConfWarnings warnings) {
+        this.warnings = warnings;
+    }
+
+    /** All accounts; the system account last, if it has users. */
+    ServerFile.Accounts read(SectionValues top) {
+        ConfLocation location = top.location("accounts");
+        Map<String, AccountSpec> accounts = new LinkedHashMap<>();
+        top.find("accounts").ifPresent(value -> readAccounts(value).forEach(a -> accounts.put(a.name(), a)));
+        List<AccountSpec.User> global = readGlobalUsers(top);
+        String system = systemAccountName(top, accounts);
+        AccountSpec systemAccount = accounts.remove(system);
+        List<AccountSpec> all = new ArrayList<>(accounts.values());
+        if (all.isEmpty()) {
+            AccountSpec app = AccountSpec.named(AccountSpec.APP);
+            List<AccountSpec.User> merged = new ArrayList<>(global);
+            merged.addAll(app.users());
+            all.add(new AccountSpec(app.name(), merged, true, app.limits()));
+        } else if (!global.isEmpty()) {
+            warnings.add(
+                    top.location("authorization"), "users outside of accounts are left out: they have no JetStream");
+        }
+        if (all.stream().noneMatch(AccountSpec::jetStream)) {
+            warnings.add(location, "no account has JetStream: it needs 'jetstream: enabled'");
+        }
+        if (systemAccount != null && !systemAccount.users().isEmpty()) {
+            all.add(new AccountSpec(AccountSpec.SYSTEM, systemAccount.users(), false, AccountLimits.UNLIMITED));
+        }
+        return new ServerFile.Accounts(location, all);
+    }
+
+    private String systemAccountName(SectionValues top, Map<String, AccountSpec> accounts) {
+        Optional<String> configured = top.string("system_account");
+        boolean known = configured.isEmpty()
+                || accounts.containsKey(configured.get())
+                || configured.get().equals(AccountSpec.SYSTEM);
+        if (!known && top.find("accounts").isPresent()) {
+            throw top.location("system_account").error("there is no account '" + configured.get() + "'");
+        }
+        if (known && configured.isPresent() && !configured.get().equals(AccountSpec.SYSTEM)) {
+            warnings.add(
+                    top.location("system_account"),
+                    "the system account '" + configured.get() + "' is called $SYS here");
+        }
+        return configured.orElse(AccountSpec.SYSTEM);
+    }
+
+    private List<AccountSpec> readAccounts(ConfValue value) {
+        if (value instanceof ListValue items) {
+            return items.values().stream().map(this::readNameOnlyAccount).toList();
+        }
+        ConfType.BLOCK.require("accounts", value);
+        List<AccountSpec> accounts = new ArrayList<>();
+        for (Field field : ((Block) value).fields().values()) {
+            if (!field.isVariable()) {
+                accounts.add(readAccount(field));
+            }
+        }
+        return accounts;
+    }
+
+    private AccountSpec readNameOnlyAccount(ConfValue value) {
+        ConfType.STRING.require("accounts", value);
+        return new AccountSpec(
+                validateName(((StringValue) value).text(), value.location()),
+                List.of(),
+                false,
+                AccountLimits.UNLIMITED);
+    }
+
+    private static String validateName(String name, ConfLocation location) {
+        if (name.equals(GLOBAL)) {
+            throw location.error("$G is the account of those who have none; it cannot be configured");
+        }
+        if (!name.equals(AccountSpec.SYSTEM) && !NameParser.isServerName(name)) {
+            throw location.error("bad account name '" + name + "' (letters, digits, _ - and .)");
+        }
+        return name;
+    }
+
+    private AccountSpec readAccount(Field field) {
+        String name = validateName(field.name(), field.location());
+        ConfType.BLOCK.require(name, field.value());
+        SectionValues account = ConfSchema.ACCOUNT.read((Block) field.value(), warnings);
+        Optional<ConfValue> jetStream = account.find("jetstream");
+        boolean enabled = jetStream
+                .map(v -> v instanceof Block || ServerConfReader.isEnabled(v))
+                .orElse(false);
+        AccountLimits limits = jetStream
+                .filter(Block.class::isInstance)
+                .map(v -> readLimits(ConfSchema.ACCOUNT_JETSTREAM.read((Block) v, warnings)))
+                .orElse(AccountLimits.UNLIMITED);
+        return new AccountSpec(name, readUsers(account), enabled, limits);
+    }
+
+    private static AccountLimits readLimits(SectionValues section) {
+        return new AccountLimits(
+                section.integer("max_memory").orElse(-1L),
+                section.integer("max_file").orElse(-1L),
+                intLimit(section, "max_streams"),
+                intLimit(section, "max_consumers"),
+                intLimit(section, "max_ack_pending"),
+                section.integer("memory_max_stream_bytes").orElse(-1L),
+                section.integer("disk_max_stream_bytes").orElse(-1L),
+                section.bool("max_bytes_required").orElse(false));
+    }
+
+    private static int intLimit(SectionValues section, String key) {
+        return (int) Math.min(section.integer(key).orElse(-1L), Integer.MAX_VALUE);
+    }
+
+    // ---- users
+
+    /** Users of no account, which are in the global one. */
+    private List<AccountSpec.User> readGlobalUsers(SectionValues top) {
+        Optional<Block> block = top.block("authorization");
+        if (block.isEmpty()) {
+            return List.of();
+        }
+        SectionValues authorization = ConfSchema.AUTHORIZATION.read(block.get(), warnings);
+        List<AccountSpec.User> all = new ArrayList<>(readUsers(authorization));
+        if (authorization.string("user").isPresent()) {
+            if (!all.isEmpty() || authorization.find("users").isPresent()) {
+                throw authorization.location("user").error("a single user and a list of 'users' exclude each other");
+            }
+            all.add(readUser(authorization));
+        }
+        return all;
+    }
+
+    private List<AccountSpec.User> readUsers(SectionValues section) {
+        List<AccountSpec.User> all = new ArrayList<>();
+        List<ConfValue> values =
+                section.find("users").map(v -> ((ListValue) v).values()).orElse(List.of());
+        for (ConfValue value : values) {
+            ConfType.BLOCK.require("users", value);
+            SectionValues user = ConfSchema.USER.read((Block) value, warnings);
+            if (user.find("nkey").isPresent()) {
+                warnings.add(
+                        user.location("nkey"),
+                        "users with an nkey are left out: here a user logs in with name and password");
+            } else if (user.find("user").isEmpty()) {
+                throw value.location().error("this user has no 'user', its name");
+            } else {
+                all.add(readUser(user));
+            }
+        }
+        return all;
+    }
+
+    private AccountSpec.User readUser(SectionValues section) {
+        String name = section.string("user").orElseThrow();
+        ConfLocation location = section.location("user");
+        ConfLocation previous = users.putIfAbsent(name, location);
+        if (name.isBlank()) {
+            throw location.error("the name of this user is empty");
+        }
+        if (previous != null) {
+            throw location.error("the user '" + name + "' is there twice (first in line "
+                    + previous.position().line() + ")");
+        }
+        String password = section.string("password").orElse("");
+        if (password.isBlank() || password.startsWith("$2")) {
+            warnings.add(
+                    section.location("password"),
+                    "where a password is missing or a hash, the user's name is the password here");
+            return new AccountSpec.User(name, name);
+        }
+        return new AccountSpec.User(name, password);
+    }
+}

@@ -1,0 +1,165 @@
+package wavetank.sim.scenario.conf;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import wavetank.sim.scenario.topology.AccountSpec;
+import wavetank.sim.scenario.topology.ClusterDefinition;
+import wavetank.sim.scenario.topology.Topology;
+
+/** The configuration files of all servers, joined to clusters. */
+public final class ClusterConfReader {
+    private final ConfWarnings warnings = new ConfWarnings();
+    private final List<ServerFile> files = new ArrayList<>();
+    private final List<ConfLocation> withoutJetStream = new ArrayList<>();
+
+    private ClusterConfReader() {}
+
+    /**
+     * Reads a file for each server.
+     *
+     * @param invocations how each one is started: {@code n1.conf}, {@code SERVER_NAME=n1 nats.conf}, {@code nats.conf --name n1}
+     * @param base the file that names them, to whose directory they are relative, or empty
+     * @throws wavetank.sim.scenario.ScenarioException at the first mistake, with its place
+     * @throws wavetank.sim.scenario.text.SyntaxException when a launch is none
+     */
+    public static ClusterDefinition read(List<String> invocations, String base, ConfEnvironment environment) {
+        ClusterConfReader reader = new ClusterConfReader();
+        for (String invocation : invocations) {
+            reader.add(
+                    ServerConfReader.read(ServerInvocation.parse(invocation).read(base, environment), reader.warnings));
+        }
+        return reader.buildDefinition();
+    }
+
+    private void add(ServerFile file) {
+        for (ServerFile other : files) {
+            if (other.server().name().equals(file.server().name())) {
+                throw file.location()
+                        .error("server '" + file.server().name() + "' is there twice (first at " + other.location()
+                                + "; '--name n2' behind a file gives it another)");
+            }
+        }
+        if (file.hasJetStream()) {
+            files.add(file);
+        } else {
+            withoutJetStream.add(file.location());
+            warnings.add(file.location(), "JetStream is off: the server is left out");
+        }
+    }
+
+    private ClusterDefinition buildDefinition() {
+        if (files.isEmpty()) {
+            throw withoutJetStream
+                    .get(0)
+                    .error("no server has JetStream; each one needs 'jetstream: enabled' or a block jetstream { }");
+        }
+        if (files.size() == 1) {
+            throw files.get(0)
+                    .location()
+                    .error("one server makes no JetStream cluster; each of its servers needs a file here");
+        }
+        Map<String, List<ServerFile>> clusters = new LinkedHashMap<>();
+        for (ServerFile file : files) {
+            clusters.computeIfAbsent(clusterName(file), name -> new ArrayList<>())
+                    .add(file);
+        }
+        checkGateways(clusters);
+        clusters.values().forEach(this::checkRoutes);
+        boolean clientPorts = hasDistinctPorts(Topology.Ports::clients);
+        boolean monitoringPorts = hasDistinctPorts(Topology.Ports::monitoring);
+        List<Topology.Cluster> created = new ArrayList<>();
+        clusters.forEach((name, members) -> created.add(new Topology.Cluster(
+                name,
+                members.stream()
+                        .map(file -> withPorts(file.server(), clientPorts, monitoringPorts))
+                        .toList())));
+        List<AccountSpec> accounts = accounts();
+        return new ClusterDefinition(
+                new Topology(created), accounts, AccountSpec.defaultUser(accounts), warnings.lines());
+    }
+
+    private static String clusterName(ServerFile file) {
+        return file.cluster().orElseThrow(() -> file.location()
+                .error("'" + file.server().name() + "' has no 'cluster'; with several servers each belongs to one"));
+    }
+
+    private void checkRoutes(List<ServerFile> members) {
+        for (ServerFile file : members) {
+            int routes = file.routes().count();
+            if (routes > members.size()) {
+                warnings.add(
+                        file.routes().location(),
+                        routes + " routes and files of " + members.size()
+                                + " servers: who has no file is not simulated");
+            }
+        }
+    }
+
+    /** Every two clusters are joined; a gateway of one side is enough, the other learns of it. */
+    private void checkGateways(Map<String, List<ServerFile>> clusters) {
+        for (ServerFile file : files) {
+            for (ServerFile.Gateway gateway : file.gateways()) {
+                if (!clusters.containsKey(gateway.cluster())) {
+                    warnings.add(
+                            gateway.location(),
+                            "cluster '" + gateway.cluster() + "' has no server here: it is not simulated");
+                }
+            }
+        }
+        List<String> names = new ArrayList<>(clusters.keySet());
+        for (String first : names) {
+            for (String other : names.subList(names.indexOf(first) + 1, names.size())) {
+                if (!hasGatewayTo(clusters, first, other) && !hasGatewayTo(clusters, other, first)) {
+                    throw files(clusters, other)
+                            .get(0)
+                            .location()
+                            .error("no gateway joins the clusters '" + first + "' and '" + other
+                                    + "'; one of them must name the other in gateway { gateways: [ ] }");
+                }
+            }
+        }
+    }
+
+    private static boolean hasGatewayTo(Map<String, List<ServerFile>> clusters, String from, String to) {
+        return files(clusters, from).stream()
+                .flatMap(file -> file.gateways().stream())
+                .anyMatch(gateway -> gateway.cluster().equals(to));
+    }
+
+    private static List<ServerFile> files(Map<String, List<ServerFile>> clusters, String name) {
+        return clusters.getOrDefault(name, List.of());
+    }
+
+    /** On one machine no two servers listen on the same port; where they would, their places in the topology decide. */
+    private boolean hasDistinctPorts(Function<Topology.Ports, OptionalInt> portOf) {
+        List<OptionalInt> ports =
+                files.stream().map(file -> portOf.apply(file.server().ports())).toList();
+        return ports.stream().allMatch(OptionalInt::isPresent)
+                && ports.stream().distinct().count() == ports.size();
+    }
+
+    private static Topology.Server withPorts(Topology.Server server, boolean clients, boolean monitoring) {
+        Topology.Ports ports = new Topology.Ports(
+                clients ? server.ports().clients() : OptionalInt.empty(),
+                monitoring ? server.ports().monitoring() : OptionalInt.empty());
+        return new Topology.Server(
+                server.name(), server.tags(), server.maxMemory(), server.maxFile(), server.config(), ports);
+    }
+
+    /** All servers have the accounts of the first one. */
+    private List<AccountSpec> accounts() {
+        ServerFile first = files.get(0);
+        for (ServerFile file : files) {
+            if (!file.accounts().all().equals(first.accounts().all())) {
+                warnings.add(
+                        file.accounts().location(),
+                        "accounts differ from those in " + first.location().file() + ", which all servers have here");
+            }
+        }
+        return first.accounts().all();
+    }
+}

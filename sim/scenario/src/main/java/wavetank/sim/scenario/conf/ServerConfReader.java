@@ -1,0 +1,222 @@
+package wavetank.sim.scenario.conf;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.scenario.conf.ConfSection.SectionValues;
+import wavetank.sim.scenario.conf.ConfValue.Block;
+import wavetank.sim.scenario.conf.ConfValue.BooleanValue;
+import wavetank.sim.scenario.conf.ConfValue.ListValue;
+import wavetank.sim.scenario.conf.ConfValue.StringValue;
+import wavetank.sim.scenario.phrase.NameParser;
+import wavetank.sim.scenario.text.SizeFormat;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.scenario.topology.ServerConfig.Sync;
+import wavetank.sim.scenario.topology.Topology;
+
+/** Takes what is simulated out of one server's configuration, and refuses what the server would (NATS {@code opts.go}, {@code validateOptions}). */
+final class ServerConfReader {
+    /** NATS {@code lame_duck_duration}: not shorter. */
+    private static final long MIN_LAME_DUCK_DURATION = 30 * Micros.SECOND;
+
+    private final ConfWarnings warnings;
+
+    private ServerConfReader(ConfWarnings warnings) {
+        this.warnings = warnings;
+    }
+
+    static ServerFile read(Block file, ConfWarnings warnings) {
+        return new ServerConfReader(warnings).readServer(file);
+    }
+
+    private ServerFile readServer(Block file) {
+        SectionValues top = ConfSchema.TOP.read(file, warnings);
+        String name = top.string("server_name").orElseThrow(() -> file.location()
+                .error("'server_name' is missing: a JetStream cluster tells its servers apart by it"));
+        SectionValues cluster = readSection(top, "cluster", ConfSchema.CLUSTER);
+        SectionValues gateway = readSection(top, "gateway", ConfSchema.GATEWAY);
+        SectionValues jetStream = readJetStream(top);
+        Topology.Server server = new Topology.Server(
+                validateName("server", name, top.location("server_name")),
+                top.strings("server_tags"),
+                readLimit(jetStream, "max_mem", Topology.DEFAULT_MAX_MEMORY),
+                readLimit(jetStream, "max_file", Topology.DEFAULT_MAX_FILE),
+                readConfig(top, jetStream),
+                new Topology.Ports(port(top, "listen", "port"), port(top, "http", "http_port")));
+        return new ServerFile(
+                top.location("server_name"),
+                server,
+                jetStream.bool("enabled").orElse(top.find("jetstream").isPresent()),
+                clusterName(top, cluster, gateway),
+                readRoutes(cluster),
+                readGateways(gateway),
+                new AccountReader(warnings).read(top));
+    }
+
+    /** A block within a block; without any values when it is not there. */
+    private SectionValues readSection(SectionValues outer, String key, ConfSection section) {
+        return section.read(outer.block(key).orElse(new Block(outer.location(), java.util.Map.of())), warnings);
+    }
+
+    private static String validateName(String kind, String name, ConfLocation location) {
+        if (name.contains(" ")) {
+            throw location.error("a " + kind + "'s name cannot have spaces: '" + name + "'");
+        }
+        try {
+            return NameParser.serverName(kind, name);
+        } catch (SyntaxException e) {
+            throw location.error(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<String> clusterName(SectionValues top, SectionValues cluster, SectionValues gateway) {
+        Optional<String> name = cluster.string("name");
+        Optional<String> gatewayName = gateway.string("name");
+        if (name.isPresent() && gatewayName.isPresent() && !name.equals(gatewayName)) {
+            throw gateway.location("name")
+                    .error("the gateway is called '" + gatewayName.get() + "' and the cluster '" + name.get()
+                            + "'; they must have one name");
+        }
+        boolean isClustered = top.find("cluster").isPresent();
+        if (isClustered && name.isEmpty() && gatewayName.isEmpty()) {
+            throw cluster.location().error("the cluster has no 'name'; JetStream needs one");
+        }
+        if (isClustered
+                && cluster.find("port").isEmpty()
+                && cluster.find("listen").isEmpty()) {
+            warnings.add(
+                    cluster.location(),
+                    "the cluster has no 'listen' or 'port': as it stands, the server would run alone");
+        }
+        ConfLocation location = name.isPresent() ? cluster.location("name") : gateway.location("name");
+        return name.or(() -> gatewayName).map(text -> validateName("cluster", text, location));
+    }
+
+    private static ServerFile.Routes readRoutes(SectionValues cluster) {
+        int count = cluster.find("routes")
+                .map(value -> Math.toIntExact(((ListValue) value)
+                        .values().stream()
+                                .map(ServerConfReader::address)
+                                .distinct()
+                                .count()))
+                .orElse(0);
+        return new ServerFile.Routes(cluster.location("routes"), count);
+    }
+
+    private static String address(ConfValue value) {
+        ConfType.URL.require("routes", value);
+        return ((StringValue) value).text().strip();
+    }
+
+    private List<ServerFile.Gateway> readGateways(SectionValues gateway) {
+        List<ServerFile.Gateway> gateways = new ArrayList<>();
+        List<ConfValue> values =
+                gateway.find("gateways").map(v -> ((ListValue) v).values()).orElse(List.of());
+        for (ConfValue value : values) {
+            ConfType.BLOCK.require("gateways", value);
+            SectionValues remote = ConfSchema.REMOTE.read((Block) value, warnings);
+            String name =
+                    remote.string("name").orElseThrow(() -> value.location().error("this gateway has no 'name'"));
+            if (remote.find("url").isEmpty() && remote.find("urls").isEmpty()) {
+                throw value.location().error("the gateway '" + name + "' has no 'url'");
+            }
+            remote.find("urls")
+                    .ifPresent(urls -> ((ListValue) urls).values().forEach(url -> ConfType.URL.require("urls", url)));
+            gateways.add(new ServerFile.Gateway(value.location(), name));
+        }
+        return gateways;
+    }
+
+    private static OptionalInt port(SectionValues top, String address, String number) {
+        int port =
+                top.find(number).or(() -> top.find(address)).map(ConfType::port).orElse(-1);
+        return port > 0 && port <= 65_535 ? OptionalInt.of(port) : OptionalInt.empty();
+    }
+
+    // ---- JetStream
+
+    /** {@code jetstream: enabled}, or a block, which enables too. */
+    private SectionValues readJetStream(SectionValues top) {
+        Optional<ConfValue> value = top.find("jetstream");
+        if (value.isPresent() && !(value.get() instanceof Block)) {
+            return new SectionValues(
+                    top.location("jetstream"),
+                    java.util.Map.of("enabled", new BooleanValue(value.get().location(), isEnabled(value.get()))));
+        }
+        return readSection(top, "jetstream", ConfSchema.JETSTREAM);
+    }
+
+    /** A switch that may be a word. */
+    static boolean isEnabled(ConfValue value) {
+        if (value instanceof BooleanValue flag) {
+            return flag.value();
+        }
+        return switch (value instanceof StringValue text ? text.text().toLowerCase(Locale.ROOT) : "") {
+            case "enabled", "enable" -> true;
+            case "disabled", "disable" -> false;
+            default ->
+                throw value.location()
+                        .error("'jetstream' is enabled, disabled or a block { }, not " + value.describe());
+        };
+    }
+
+    private long readLimit(SectionValues jetStream, String key, long defaultValue) {
+        Optional<Long> bytes = jetStream.bytes(key).filter(b -> b >= 0);
+        if (bytes.isEmpty()) {
+            warnings.add(
+                    jetStream.location(),
+                    "'" + key + "' is not set: " + SizeFormat.formatRounded(defaultValue)
+                            + " here (a real server takes three quarters of the machine's)");
+        }
+        return bytes.orElse(defaultValue);
+    }
+
+    private ServerConfig readConfig(SectionValues top, SectionValues jetStream) {
+        SectionValues limits = readSection(jetStream, "limits", ConfSchema.LIMITS);
+        ServerConfig config = new ServerConfig(
+                jetStream.find("sync_interval").map(ServerConfReader::readSync),
+                toOptionalLong(top.micros("ping_interval").filter(micros -> micros > 0)),
+                toOptionalLong(top.micros("lame_duck_duration")),
+                toOptionalLong(top.micros("lame_duck_grace_period")),
+                limits.integer("max_ha_assets")
+                        .map(n -> OptionalInt.of((int) Math.min(Math.max(n, 0), Integer.MAX_VALUE)))
+                        .orElse(OptionalInt.empty()),
+                jetStream
+                        .string("unique_tag")
+                        .map(tag -> tag.strip().toLowerCase(Locale.ROOT))
+                        .filter(tag -> !tag.isEmpty()),
+                toOptionalLong(jetStream.integer("meta_compact")),
+                toOptionalLong(jetStream.bytes("meta_compact_size")));
+        if (config.lameDuckDurationMicros().orElse(MIN_LAME_DUCK_DURATION) < MIN_LAME_DUCK_DURATION) {
+            throw top.location("lame_duck_duration").error("'lame_duck_duration' must be at least 30s");
+        }
+        config.validate().ifPresent(problem -> {
+            boolean grace = top.find("lame_duck_grace_period").isPresent();
+            throw top.location(grace ? "lame_duck_grace_period" : "lame_duck_duration")
+                    .error(problem);
+        });
+        return config;
+    }
+
+    private static Sync readSync(ConfValue value) {
+        if (value instanceof StringValue text
+                && text.text().toLowerCase(Locale.ROOT).equals("always")) {
+            return Sync.ALWAYS;
+        }
+        ConfType.DURATION.require("sync_interval", value);
+        long micros = ConfType.micros(value);
+        if (micros < Micros.MILLISECOND) {
+            throw value.location().error("'sync_interval' must be at least 1ms (\"always\" for every write)");
+        }
+        return new Sync(false, micros);
+    }
+
+    private static OptionalLong toOptionalLong(Optional<Long> value) {
+        return value.isPresent() ? OptionalLong.of(value.get()) : OptionalLong.empty();
+    }
+}

@@ -1,0 +1,361 @@
+package wavetank.sim.scenario.file;
+
+import com.google.common.collect.ImmutableMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.scenario.phrase.NameParser;
+import wavetank.sim.scenario.phrase.SelectorParser;
+import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.scenario.yaml.InputLine;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.NameKind;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/**
+ * Reads an entry of a timeline from one line, as people type it: {@code kill leader of ORDERS --for 10s}, {@code partition n1 n2 --from n3},
+ * {@code nats stream report}, {@code advance 5s}, {@code until ORDERS has a leader within 20s}. A verb, what it is done to, and after {@code --}
+ * the keys that would stand beside or inside the action in a file, hyphens for their spaces. It is turned into the map that a file would have and
+ * read by the same forms.
+ */
+public final class ActionLineParser {
+    /** What a line may name besides what its scenario says: what is there now. */
+    public record KnownAssets(List<String> streams, List<String> consumers) {
+        /** Nothing else. */
+        public static final KnownAssets NONE = new KnownAssets(List.of(), List.of());
+
+        public KnownAssets {
+            streams = List.copyOf(streams);
+            consumers = List.copyOf(consumers);
+        }
+    }
+
+    /** What was read. {@code node}: the entry as a file would have it. */
+    public record ParsedEntry(TimelineEntry parseEntry, YamlNode node) {}
+
+    private static final Pattern OPTION = Pattern.compile("\\s--([a-z][a-z-]*)(?:\\s+|$)");
+    private static final Pattern WITHIN = Pattern.compile("\\s+within\\s+(\\S+)\\s*$");
+    private static final Pattern ARROW = Pattern.compile("->");
+
+    /** Verbs that only the line has, and the keys that they stand for. */
+    private static final Map<String, String> VERB_ALIASES =
+            ImmutableMap.of("advance", "wait", "until", "when", "nats", "run");
+
+    /** Verbs whose rest is one text, dashes and all. */
+    private static final List<String> VERBATIM_VERBS = List.of("nats", "run", "show", "explain", "mark", "api");
+
+    /** What an action's value is called when it stands in a map. */
+    private static final Map<String, String> MAIN_KEYS =
+            ImmutableMap.of("partition", "groups", "drop", "messages", "add server", "name");
+
+    private final InputLine line;
+    private final String text;
+
+    private ActionLineParser(InputLine line) {
+        this.line = line;
+        this.text = line.text();
+    }
+
+    /**
+     * Reads a line.
+     *
+     * @param source what messages call the place, before the number of the line, from 1
+     * @param scenario the scenario with what has been played as its timeline
+     * @throws ScenarioException when it is none: what is wrong, where, and what would be right
+     */
+    public static ParsedEntry parse(String source, int number, String text, Scenario scenario, KnownAssets known) {
+        InputLine line = new InputLine(source, number, text);
+        declareNames(line, scenario, known);
+        YamlNode value = new ActionLineParser(line).parseEntry();
+        TimelineEntry entry = TimelineParser.ENTRY.parse(value);
+        line.context().runDeferredChecks(scenario);
+        return new ParsedEntry(entry, value);
+    }
+
+    /** Everything that a line can begin with, in the order of the documentation. */
+    public static List<String> verbs() {
+        List<String> verbs = new ArrayList<>(List.of("nats", "advance", "until"));
+        ActionParser.ALL.forEach(key -> verbs.add(key.name()));
+        verbs.removeAll(List.of("run", "wait"));
+        return verbs;
+    }
+
+    /** What an action is about, in a sentence; empty for what is none. */
+    public static Optional<String> describe(String verb) {
+        return ActionParser.ALL.stream()
+                .filter(key -> key.name().equals(verb))
+                .map(Key::description)
+                .findFirst();
+    }
+
+    private static void declareNames(InputLine line, Scenario scenario, KnownAssets known) {
+        for (Topology.Cluster cluster : scenario.topology().clusters()) {
+            declareIfAbsent(line, NameKind.CLUSTER, cluster.name());
+        }
+        scenario.topology().servers().forEach(server -> declareIfAbsent(line, NameKind.SERVER, server.name()));
+        scenario.accounts().forEach(account -> declareIfAbsent(line, NameKind.ACCOUNT, account.name()));
+        scenario.workloads().forEach(workload -> declareIfAbsent(line, NameKind.WORKLOAD, workload.name()));
+        known.streams().forEach(stream -> declareIfAbsent(line, NameKind.STREAM, stream));
+        known.consumers().forEach(consumer -> declareIfAbsent(line, NameKind.CONSUMER, consumer));
+        for (TimelineEntry entry : scenario.timeline()) {
+            entry.as().ifPresent(line.context().labels()::add);
+            if (entry.action().orElse(null) instanceof wavetank.sim.scenario.Action.AddServer added) {
+                declareIfAbsent(line, NameKind.SERVER, added.name());
+            }
+        }
+    }
+
+    private static void declareIfAbsent(InputLine line, NameKind kind, String name) {
+        if (!line.context().isDeclared(kind, name)) {
+            line.context().declare(kind, name, wavetank.sim.scenario.SourceLocation.UNKNOWN);
+        }
+    }
+
+    private YamlNode parseEntry() {
+        int start = indent();
+        String verb = findVerb(start);
+        int rest = start + verb.length();
+        if (verb.equals("nats")) {
+            return line.map(ImmutableMap.of("run", line.text(start, end())));
+        }
+        if (VERBATIM_VERBS.contains(verb)) {
+            return line.map(ImmutableMap.of(
+                    verb, verb.equals("api") ? parseRequest(rest) : line.text(skipWhitespace(rest), end())));
+        }
+        return parseWithOptions(verb, rest);
+    }
+
+    private int indent() {
+        int start = 0;
+        while (start < text.length() && Character.isWhitespace(text.charAt(start))) {
+            start++;
+        }
+        return start;
+    }
+
+    private int end() {
+        return text.stripTrailing().length();
+    }
+
+    private int skipWhitespace(int offset) {
+        int position = offset;
+        while (position < end() && Character.isWhitespace(text.charAt(position))) {
+            position++;
+        }
+        return position;
+    }
+
+    /** The longest verb that the line begins with. */
+    private String findVerb(int start) {
+        String best = "";
+        List<String> all = new ArrayList<>(verbs());
+        all.addAll(List.of("run", "wait"));
+        for (String verb : all) {
+            boolean matches = text.startsWith(verb, start)
+                    && (text.length() == start + verb.length()
+                            || Character.isWhitespace(text.charAt(start + verb.length())));
+            best = matches && verb.length() > best.length() ? verb : best;
+        }
+        if (best.isEmpty()) {
+            String word = text.substring(start).split("\\s", 2)[0];
+            String suggestion = SpellingSuggester.didYouMean(word, all);
+            throw line.error(
+                    start,
+                    "unknown action '" + word + "'" + (suggestion.isEmpty() ? " (help lists them)" : suggestion));
+        }
+        return best;
+    }
+
+    private YamlNode parseRequest(int rest) {
+        int from = skipWhitespace(rest);
+        if (from < end() && text.charAt(from) == '{') {
+            return line.value(from, end());
+        }
+        int space = from;
+        while (space < end() && !Character.isWhitespace(text.charAt(space))) {
+            space++;
+        }
+        Map<String, YamlNode> request = new LinkedHashMap<>();
+        request.put("subject", line.text(from, space));
+        if (skipWhitespace(space) < end()) {
+            request.put("body", line.text(skipWhitespace(space), end()));
+        }
+        return line.map(request);
+    }
+
+    /** {@code VERB WHAT --key value …}: keys of an entry stand beside, the others inside. */
+    private YamlNode parseWithOptions(String verb, int rest) {
+        Matcher option = OPTION.matcher(text);
+        boolean found = option.find(Math.max(rest - 1, 0));
+        int end = found ? option.start() : text.length();
+        Map<String, YamlNode> entryKeys = new LinkedHashMap<>();
+        Map<String, YamlNode> actionKeys = new LinkedHashMap<>();
+        while (found) {
+            String name = option.group(1).replace('-', ' ');
+            int from = option.end();
+            found = option.find();
+            int to = found ? option.start() : text.length();
+            if (text.substring(from, to).isBlank()) {
+                throw line.error(from, "'--" + name.replace(' ', '-') + "' has no value");
+            }
+            boolean isActionWithin = name.equals("within") && verb.equals("power off");
+            boolean isEntryKey = !isActionWithin
+                    && TimelineParser.ENTRY_OPTIONS.stream()
+                            .anyMatch(key -> key.name().equals(name));
+            if ((isEntryKey ? entryKeys : actionKeys).put(name, parseValue(verb, name, from, to)) != null) {
+                throw line.error(from, "'--" + name.replace(' ', '-') + "' is there twice");
+            }
+        }
+        String key = VERB_ALIASES.getOrDefault(verb, verb);
+        Map<String, YamlNode> entry = new LinkedHashMap<>();
+        if (verb.equals("until")) {
+            parseUntil(skipWhitespace(rest), end, entry);
+        } else {
+            entry.put(key, parseAction(verb, skipWhitespace(rest), Math.max(skipWhitespace(rest), end), actionKeys));
+        }
+        actionKeys.keySet().stream()
+                .filter(k -> verb.equals("until"))
+                .findFirst()
+                .ifPresent(k -> {
+                    throw line.error(rest, "unknown key '--" + k + "'");
+                });
+        entry.putAll(entryKeys);
+        return line.map(entry);
+    }
+
+    private void parseUntil(int from, int to, Map<String, YamlNode> entry) {
+        Matcher within = WITHIN.matcher(text).region(from, Math.max(from, to));
+        boolean hasTimeout = within.find();
+        entry.put(
+                "when",
+                line.text(
+                        from,
+                        hasTimeout
+                                ? within.start()
+                                : Math.max(
+                                        from,
+                                        text.substring(0, to).stripTrailing().length())));
+        if (hasTimeout) {
+            entry.put("within", line.text(within.start(1), within.end(1)));
+        }
+    }
+
+    private YamlNode parseAction(String verb, int from, int to, Map<String, YamlNode> actionKeys) {
+        boolean blank = text.substring(from, to).isBlank();
+        if (blank && (verb.equals("heal") || verb.endsWith(" workload"))) {
+            return line.text("all", from, to);
+        }
+        if (blank && actionKeys.isEmpty()) {
+            throw line.error(from, "'" + verb + "' needs to know " + describeMissingArgument(verb));
+        }
+        Map<String, YamlNode> fields = new LinkedHashMap<>();
+        if (verb.equals("partition") && actionKeys.containsKey("from")) {
+            YamlNode others = actionKeys.remove("from");
+            return parsePartition(List.of(parseServers(from, to), others), from, to, actionKeys);
+        }
+        if (!blank) {
+            String main = verb.equals("slow")
+                            && ARROW.matcher(text.substring(from, to)).find()
+                    ? "link"
+                    : mainKey(verb);
+            YamlNode target = parseValue(verb, main, from, to);
+            if (actionKeys.isEmpty() && !main.equals("link")) {
+                return target;
+            }
+            fields.put(main, target);
+        }
+        fields.putAll(actionKeys);
+        return line.map(fields);
+    }
+
+    private static String mainKey(String verb) {
+        boolean isDiskFault =
+                DiskActionParser.ALL.stream().anyMatch(key -> key.name().equals(verb));
+        return MAIN_KEYS.getOrDefault(verb, isDiskFault ? "servers" : "target");
+    }
+
+    private static String describeMissingArgument(String verb) {
+        return switch (verb) {
+            case "advance", "wait" -> "how long: '" + verb + " 5s'";
+            case "budget" -> "which: 'budget unrestricted'";
+            case "cut gateway" -> "between which clusters: 'cut gateway c1 c2'";
+            case "partition" -> "how: 'partition n1 n2 --from n3', 'partition halves'";
+            case "drop" -> "which messages: 'drop heartbeat --from n1'";
+            case "slow" -> "which link: 'slow n1 -> n3 --latency 200ms'";
+            default -> "which: '" + verb + " n1'";
+        };
+    }
+
+    private YamlNode parsePartition(List<YamlNode> groups, int from, int to, Map<String, YamlNode> actionKeys) {
+        YamlNode layout = line.list(groups, from, to);
+        if (actionKeys.isEmpty()) {
+            return layout;
+        }
+        Map<String, YamlNode> fields = new LinkedHashMap<>();
+        fields.put("groups", layout);
+        fields.putAll(actionKeys);
+        return line.map(fields);
+    }
+
+    private YamlNode parseValue(String verb, String key, int from, int to) {
+        int start = skipWhitespace(from);
+        if (key.equals("groups") && text.substring(start, to).contains("|")) {
+            List<YamlNode> groups = new ArrayList<>();
+            for (int position = start; position <= to; position = nextBar(position, to) + 1) {
+                groups.add(parseServers(position, nextBar(position, to)));
+            }
+            return line.list(groups, start, to);
+        }
+        if (verb.equals("cut gateway") && key.equals("target") || key.equals("messages")) {
+            return parseList(start, to);
+        }
+        boolean servers =
+                List.of("target", "servers", "groups", "from", "to", "via").contains(key) && !verb.equals("heal");
+        return servers ? parseServers(start, to) : line.value(start, to);
+    }
+
+    private int nextBar(int from, int to) {
+        int bar = text.indexOf('|', from);
+        return bar < 0 || bar > to ? to : bar;
+    }
+
+    /** A selector, or the names of several servers: {@code n1 n2}, {@code n1, n2}. */
+    private YamlNode parseServers(int from, int to) {
+        String argument = text.substring(from, to).strip();
+        boolean isNameList = argument.matches("\\S+?(\\s*,\\s*|\\s+)\\S.*")
+                && !isSelector(argument)
+                && List.of(argument.split("[\\s,]+")).stream().allMatch(NameParser::isServerName);
+        return isNameList ? parseList(from, to) : line.value(from, to);
+    }
+
+    private static boolean isSelector(String argument) {
+        try {
+            SelectorParser.parse(argument);
+            return true;
+        } catch (SyntaxException e) {
+            return SelectorParser.exampleStartingWith(argument.split("\\s", 2)[0])
+                    .isPresent();
+        }
+    }
+
+    private YamlNode parseList(int from, int to) {
+        if (skipWhitespace(from) < to && text.charAt(skipWhitespace(from)) == '[') {
+            return line.value(from, to);
+        }
+        List<YamlNode> words = new ArrayList<>();
+        Matcher word = Pattern.compile("[^\\s,]+").matcher(text).region(from, to);
+        while (word.find()) {
+            words.add(line.text(word.start(), word.end()));
+        }
+        return line.list(words, from, to);
+    }
+}

@@ -1,0 +1,220 @@
+package wavetank.sim.scenario.file;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import wavetank.sim.scenario.Condition;
+import wavetank.sim.scenario.NatsCommandLine;
+import wavetank.sim.scenario.Rate;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.TextTemplate;
+import wavetank.sim.scenario.phrase.ConditionParser;
+import wavetank.sim.scenario.phrase.LatencyParser;
+import wavetank.sim.scenario.phrase.NameParser;
+import wavetank.sim.scenario.phrase.PreloadParser;
+import wavetank.sim.scenario.phrase.RateParser;
+import wavetank.sim.scenario.phrase.SelectorParser;
+import wavetank.sim.scenario.phrase.TemplateParser;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.SizeFormat;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.topology.LatencySpec;
+import wavetank.sim.scenario.topology.ServerProfile;
+import wavetank.sim.scenario.yaml.NameKind;
+import wavetank.sim.scenario.yaml.NodeParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.NodeSchema;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/** Forms that many parts of the file use. Times are µs, sizes bytes. */
+final class CommonParsers {
+    static final NodeParser<Long> DURATION = NodeParsers.parsed(DurationFormat::parse, "5s", "250us", "1m30s");
+    static final NodeParser<Long> POSITIVE_DURATION =
+            NodeParsers.parsed(CommonParsers::parsePositiveDuration, "5s", "250us", "1m30s");
+    static final NodeParser<Long> SIGNED_DURATION = NodeParsers.parsed(DurationFormat::parseSigned, "3s", "-3s");
+    static final NodeParser<Long> SIZE = NodeParsers.parsed(SizeFormat::parse, "256B", "4KiB", "1MB");
+    static final NodeParser<Integer> MESSAGE_SIZE = NodeParsers.parsed(PreloadParser::parseMessageSize, "256B", "4KiB");
+    static final NodeParser<Long> BANDWIDTH = NodeParsers.parsed(SizeFormat::parseBandwidth, "1MB/s");
+    static final NodeParser<ServerProfile> PROFILE = NodeParsers.choice("server profile", ServerProfile.class);
+    static final NodeParser<Double> FRACTION = NodeParsers.doubleRange(0, 1);
+    static final NodeParser<Rate> RATE = NodeParsers.parsed(RateParser::parse, "100/s");
+
+    private static final Pattern SUBJECT = Pattern.compile("(?!\\.)[^\\s]*[^\\s.]");
+    static final NodeParser<String> SUBJECT_PATTERN = NodeParsers.parsed(CommonParsers::parseSubject, "orders.>");
+    static final NodeParser<Integer> MAX_INT = NodeParsers.intRange(-1, Integer.MAX_VALUE);
+
+    static final NodeParser<LatencySpec> LATENCY = NodeParsers.of(
+            CommonParsers::latency,
+            new NodeSchema.AnyOf(List.of(
+                    new NodeSchema.Text(
+                            List.of(), List.of("1ms", "1ms..3ms", "lognormal(1ms, 8ms)", "normal(5ms, 1ms)")),
+                    new NodeSchema.ListOf(DURATION.schema()))));
+
+    static final NodeParser<ServerSelector> SELECTOR = NodeParsers.of(
+            CommonParsers::selector,
+            new NodeSchema.AnyOf(List.of(
+                    new NodeSchema.Text(
+                            List.of(),
+                            List.of(
+                                    "one",
+                                    "minority",
+                                    "majority",
+                                    "all",
+                                    "leader of X",
+                                    "meta leader",
+                                    "one follower of X",
+                                    "followers of X",
+                                    "replicas of X",
+                                    "non-replicas of X",
+                                    "that server",
+                                    "all but n1")),
+                    new NodeSchema.ListOf(new NodeSchema.Text(List.of(), List.of())))));
+
+    static final NodeParser<Condition> CONDITION = NodeParsers.of(
+            CommonParsers::condition,
+            new NodeSchema.Text(
+                    List.of(),
+                    List.of(
+                            "X has a leader",
+                            "X has no leader",
+                            "X leader changed",
+                            "X is current",
+                            "workloads done")));
+
+    static final NodeParser<TextTemplate> TEMPLATE = NodeParsers.of(
+            value -> template(value, value.parse(templateParser(value)::parse)),
+            new NodeSchema.Text(List.of(), List.of()));
+
+    static final NodeParser<List<TextTemplate>> ARGUMENTS = NodeParsers.of(
+            value -> keywords(value, value.parse(templateParser(value)::parseArguments)),
+            new NodeSchema.Text(List.of(), List.of()));
+
+    static final NodeParser<NatsCommandLine> COMMAND = NodeParsers.of(
+            CommonParsers::command,
+            new NodeSchema.Text(List.of(), List.of("nats stream report", "nats server report jetstream")));
+
+    private CommonParsers() {}
+
+    @SafeVarargs
+    static <T> NodeParser<T> keywords(String kind, Map.Entry<String, T>... words) {
+        Map<String, T> ordered = new LinkedHashMap<>();
+        for (Map.Entry<String, T> word : words) {
+            ordered.put(word.getKey(), word.getValue());
+        }
+        return NodeParsers.choice(kind, ordered);
+    }
+
+    private static String parseSubject(String text) {
+        int wildcardIndex = text.indexOf('>');
+        boolean wildcardIsLast =
+                wildcardIndex < 0 || text.equals(">") || (wildcardIndex == text.length() - 1 && text.endsWith(".>"));
+        if (!SUBJECT.matcher(text).matches() || text.contains("..") || !wildcardIsLast) {
+            throw new SyntaxException(
+                    0, "bad subject '" + text + "' (tokens between dots, such as orders.new, orders.*, orders.>)");
+        }
+        return text;
+    }
+
+    static long toNanos(long micros) {
+        return micros * 1_000;
+    }
+
+    static TemplateParser templateParser(YamlNode value) {
+        return new TemplateParser(value.context().labels()::contains);
+    }
+
+    private static long parsePositiveDuration(String text) {
+        long micros = DurationFormat.parse(text);
+        if (micros == 0) {
+            throw new SyntaxException(0, "bad duration '" + text + "' (more than 0)");
+        }
+        return micros;
+    }
+
+    private static LatencySpec latency(YamlNode value) {
+        if (!value.isList()) {
+            return value.parse(LatencyParser::parse);
+        }
+        List<String> texts = value.list().stream().map(YamlNode::text).toList();
+        try {
+            return LatencyParser.parseQuantiles(texts);
+        } catch (SyntaxException e) {
+            throw value.error(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ServerSelector selector(YamlNode value) {
+        if (value.isList()) {
+            return new ServerSelector.Union(members(value));
+        }
+        if (!value.isScalar()) {
+            throw value.error("servers are wanted here, such as n1 or 'leader of ORDERS', not " + value.describeType());
+        }
+        ServerSelector selector = value.parse(SelectorParser::parse);
+        ReferenceChecker.forNode(value).checkSelector(selector);
+        return selector;
+    }
+
+    private static List<ServerSelector> members(YamlNode value) {
+        List<YamlNode> members = value.list();
+        if (members.isEmpty()) {
+            throw value.error("an empty list of servers");
+        }
+        return members.stream().map(CommonParsers::selector).toList();
+    }
+
+    private static Condition condition(YamlNode value) {
+        Condition condition = value.parse(ConditionParser::parse);
+        ReferenceChecker.forNode(value).checkCondition(condition);
+        return condition;
+    }
+
+    private static TextTemplate template(YamlNode value, TextTemplate template) {
+        ReferenceChecker.forNode(value).checkTemplate(template);
+        return template;
+    }
+
+    private static List<TextTemplate> keywords(YamlNode value, List<TextTemplate> words) {
+        words.forEach(word -> template(value, word));
+        return words;
+    }
+
+    private static NatsCommandLine command(YamlNode value) {
+        NatsCommandLine command = value.parse(templateParser(value)::parseCommand);
+        template(value, command.line());
+        return command;
+    }
+
+    /** A name that another part of the file must give. */
+    static NodeParser<String> nameReference(NameKind kind) {
+        return NodeParsers.of(
+                value -> {
+                    String name = value.text();
+                    value.context().requireDeclared(kind, name, value.location());
+                    return name;
+                },
+                new NodeSchema.Text(List.of(), List.of()));
+    }
+
+    /** The stream that a workload works on; a command may make it. */
+    static final NodeParser<String> STREAM = NodeParsers.of(
+            value -> {
+                String name = value.parse(text -> NameParser.assetName("stream", text));
+                ReferenceChecker.forNode(value).checkStream(name);
+                return name;
+            },
+            new NodeSchema.Text(List.of(), List.of()));
+
+    /** A name that this part of the file gives. */
+    static NodeParser<String> nameDeclaration(NameKind kind, Function<String, String> validator) {
+        return NodeParsers.of(
+                value -> {
+                    String name = value.parse(validator);
+                    value.context().declare(kind, name, value.location());
+                    return name;
+                },
+                new NodeSchema.Text(List.of(), List.of()));
+    }
+}

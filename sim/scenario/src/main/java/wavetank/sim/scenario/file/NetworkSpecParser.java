@@ -1,0 +1,141 @@
+package wavetank.sim.scenario.file;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.sim.scenario.topology.DiskSpec;
+import wavetank.sim.scenario.topology.LatencySpec;
+import wavetank.sim.scenario.topology.LinkRule;
+import wavetank.sim.scenario.topology.NetworkSpec;
+import wavetank.sim.scenario.topology.NetworkSpec.PairRule;
+import wavetank.sim.scenario.topology.NetworkSpec.Transport;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NameKind;
+import wavetank.sim.scenario.yaml.NodeParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.ParsedFields;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/** Links and disks. */
+final class NetworkSpecParser {
+    static final Key<LatencySpec> LATENCY = Key.optional("latency", CommonParsers.LATENCY, "How long a message takes.");
+    static final Key<Double> LOSS =
+            Key.optional("loss", CommonParsers.FRACTION, "Share of messages that are lost; with tcp they come late.");
+    static final Key<Long> BANDWIDTH = Key.optional("bandwidth", CommonParsers.BANDWIDTH, "Bytes per second.");
+    private static final Key<Double> DUPLICATE =
+            Key.optional("duplicate", CommonParsers.FRACTION, "Share of messages that come twice; datagram only.");
+    private static final Key<Double> REORDER =
+            Key.optional("reorder", CommonParsers.FRACTION, "Share of messages with an extra latency; datagram only.");
+    private static final Key<Long> CAPACITY = Key.optional(
+            "capacity",
+            NodeParsers.longRange(1, Long.MAX_VALUE),
+            "Datagrams that may wait to leave; with tcp all may.");
+    private static final MapParser<LinkRule> RULE =
+            MapParser.of(NetworkSpecParser::rule, LATENCY, LOSS, DUPLICATE, REORDER, BANDWIDTH, CAPACITY);
+
+    private static final Pattern PAIR = Pattern.compile("\\s*(\\S+?)\\s*(<?->)\\s*(\\S+?)\\s*");
+    private static final Key<LinkRule> ROUTE = Key.optional("route", RULE, "Links within a cluster.");
+    private static final Key<LinkRule> GATEWAY = Key.optional("gateway", RULE, "Links between clusters.");
+    private static final Key<LinkRule> CLIENT = Key.optional("client", RULE, "Links of clients; always tcp.");
+    private static final Key<Transport> TRANSPORT = Key.optional(
+            "transport",
+            NodeParsers.choice("transport", Transport.class),
+            "Default tcp; datagram: RAFT messages are lost, doubled, reordered.");
+    static final NodeParser<NetworkSpec> NETWORK = MapParser.of(
+                    NetworkSpecParser::network, ROUTE, GATEWAY, CLIENT, TRANSPORT)
+            .withPatternKeys(PAIR, "n1 -> n2", RULE);
+
+    private static final Key<LatencySpec> WRITE = Key.optional("write", CommonParsers.LATENCY, "Default 30us.");
+    private static final Key<LatencySpec> FSYNC =
+            Key.optional("fsync", CommonParsers.LATENCY, "Default lognormal(1600us, 13ms).");
+    private static final Key<LatencySpec> READ =
+            Key.optional("read", CommonParsers.LATENCY, "Per 64KiB, after a crash; default 50us.");
+    static final NodeParser<DiskSpec.Budget> BUDGET_KEYWORD = NodeParsers.choice("budget", DiskSpec.Budget.class);
+    private static final Key<DiskSpec.Budget> BUDGET =
+            Key.optional("budget", BUDGET_KEYWORD, "Whether a disk fault may hit the last good copy.");
+    static final NodeParser<DiskSpec> DISK = MapParser.of(NetworkSpecParser::disk, WRITE, FSYNC, READ, BUDGET);
+
+    private static final String NEEDS_DATAGRAM = " needs transport: datagram";
+    private static final String NEVER_DATAGRAM = " is for links between servers: clients always speak tcp";
+
+    private NetworkSpecParser() {}
+
+    private static LinkRule rule(ParsedFields f) {
+        return new LinkRule(
+                f.find(LATENCY),
+                optionalDouble(f, LOSS),
+                optionalDouble(f, DUPLICATE),
+                optionalDouble(f, REORDER),
+                TopologyParser.optionalLong(f, BANDWIDTH),
+                TopologyParser.optionalLong(f, CAPACITY));
+    }
+
+    static OptionalDouble optionalDouble(ParsedFields f, Key<Double> key) {
+        Optional<Double> value = f.find(key);
+        return value.isPresent() ? OptionalDouble.of(value.get()) : OptionalDouble.empty();
+    }
+
+    private static NetworkSpec network(ParsedFields f) {
+        Transport transport = f.get(TRANSPORT, Transport.TCP);
+        for (Key<LinkRule> kind : List.of(ROUTE, GATEWAY)) {
+            f.find(kind).ifPresent(rule -> checkTransport(kind.name(), transport, rule, f.nodeOf(kind)));
+        }
+        f.find(CLIENT).ifPresent(rule -> {
+            rejectOnTcp("clients", DUPLICATE, rule.duplicate(), f.nodeOf(CLIENT), NEVER_DATAGRAM);
+            rejectOnTcp("clients", REORDER, rule.reorder(), f.nodeOf(CLIENT), NEVER_DATAGRAM);
+        });
+        List<PairRule> pairs = new ArrayList<>();
+        for (ParsedFields.PatternField other : f.patternFields()) {
+            LinkRule rule = (LinkRule) other.parse();
+            checkTransport(other.key().keyText().replaceAll("\\s+", ""), transport, rule, other.nodeOf());
+            pairs.addAll(pairs(other.key(), rule));
+        }
+        return new NetworkSpec(
+                transport,
+                f.get(ROUTE, LinkRule.EMPTY).withDefaults(NetworkSpec.DEFAULT_ROUTE),
+                f.get(GATEWAY, LinkRule.EMPTY).withDefaults(NetworkSpec.DEFAULT_GATEWAY),
+                f.get(CLIENT, LinkRule.EMPTY).withDefaults(NetworkSpec.DEFAULT_CLIENT),
+                pairs);
+    }
+
+    private static List<PairRule> pairs(YamlNode key, LinkRule rule) {
+        Matcher pair = PAIR.matcher(key.keyText());
+        if (!pair.matches()) {
+            throw new AssertionError(key.keyText());
+        }
+        String from = pair.group(1);
+        String to = pair.group(3);
+        key.context().requireDeclared(NameKind.SERVER, from, key.locationAt(pair.start(1)));
+        key.context().requireDeclared(NameKind.SERVER, to, key.locationAt(pair.start(3)));
+        PairRule forward = new PairRule(from, to, rule);
+        return pair.group(2).equals("->") ? List.of(forward) : List.of(forward, new PairRule(to, from, rule));
+    }
+
+    private static void checkTransport(String link, Transport transport, LinkRule rule, YamlNode value) {
+        if (transport == Transport.TCP) {
+            rejectOnTcp("link " + link, DUPLICATE, rule.duplicate(), value, NEEDS_DATAGRAM);
+            rejectOnTcp("link " + link, REORDER, rule.reorder(), value, NEEDS_DATAGRAM);
+        }
+    }
+
+    /** What comes over TCP comes once, and in order. {@code suffix}: the end of the error. */
+    private static void rejectOnTcp(
+            String link, Key<Double> key, OptionalDouble fraction, YamlNode value, String suffix) {
+        if (fraction.orElse(0) > 0) {
+            throw value.find(key.name()).orElse(value).error(link + ": " + key.name() + suffix);
+        }
+    }
+
+    private static DiskSpec disk(ParsedFields f) {
+        DiskSpec defaults = DiskSpec.DEFAULT;
+        return new DiskSpec(
+                f.get(WRITE, defaults.write()),
+                f.get(FSYNC, defaults.fsync()),
+                f.get(READ, defaults.read()),
+                f.get(BUDGET, defaults.budget()));
+    }
+}

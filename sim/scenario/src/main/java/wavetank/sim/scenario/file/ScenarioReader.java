@@ -1,0 +1,80 @@
+package wavetank.sim.scenario.file;
+
+import java.util.List;
+import java.util.Optional;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.topology.AccountSpec;
+import wavetank.sim.scenario.topology.ClusterDefinition;
+import wavetank.sim.scenario.yaml.ParseContext;
+import wavetank.sim.scenario.yaml.YamlNode;
+import wavetank.sim.scenario.yaml.YamlReader;
+
+/** Reads scenario files. */
+public final class ScenarioReader {
+    private ScenarioReader() {}
+
+    /**
+     * Reads the text of a file.
+     *
+     * @param fileName as messages and output call it
+     * @throws ScenarioException at the first mistake, with its place in the file
+     */
+    public static Scenario read(String fileName, String text) {
+        return read(fileName, text, Optional.empty());
+    }
+
+    /**
+     * Reads the text of a file and puts other servers and accounts in place of its own.
+     *
+     * @throws ScenarioException at the first mistake, such as a server that is not among the others
+     */
+    public static Scenario read(String fileName, String text, Optional<ClusterDefinition> override) {
+        YamlNode root = YamlReader.read(fileName, text)
+                .filter(value -> !value.isNull())
+                .orElseThrow(() -> new ScenarioException(
+                        fileName,
+                        SourceLocation.UNKNOWN,
+                        "the file is empty; a scenario has at least 'scenario' and 'servers'"));
+        if (!root.isMap()) {
+            throw root.error("a scenario is a map with at least 'scenario' and 'servers', not " + root.describeType());
+        }
+        override.or(() -> root.find(ScenarioSchema.SERVERS.name()).flatMap(TopologyParser::readConfFiles))
+                .ifPresent(root.context()::setClusterDefinition);
+        prescan(root);
+        Scenario scenario = ScenarioSchema.SCENARIO.parse(root);
+        root.context().runDeferredChecks(scenario);
+        return scenario;
+    }
+
+    /** What earlier parts of a file must know of later ones; complaints wait until those parts are read. */
+    private static void prescan(YamlNode root) {
+        ParseContext context = root.context();
+        context.setFirstAccount(AccountSpec.APP);
+        root.find(ScenarioSchema.ACCOUNTS.name())
+                .ifPresent(accounts -> context.setFirstAccount(firstAccountName(accounts)));
+        context.clusterDefinition()
+                .ifPresent(f -> context.setFirstAccount(f.accounts().get(0).name()));
+        root.find(ScenarioSchema.TIMELINE.name()).filter(YamlNode::isList).ifPresent(timeline -> timeline.list()
+                .forEach(ScenarioReader::registerEntry));
+    }
+
+    private static String firstAccountName(YamlNode accounts) {
+        List<YamlNode> all = accounts.isList() ? accounts.list() : List.of(accounts);
+        return all.stream()
+                .map(account -> account.find("name").orElse(account))
+                .filter(YamlNode::isScalar)
+                .map(YamlNode::text)
+                .filter(name -> !name.equals(AccountSpec.SYSTEM))
+                .findFirst()
+                .orElse(AccountSpec.APP);
+    }
+
+    private static void registerEntry(YamlNode entry) {
+        entry.context().entrySpans().add(new ParseContext.Span(entry.location(), entry.endLocation()));
+        entry.find("as")
+                .filter(YamlNode::isScalar)
+                .ifPresent(as -> entry.context().labels().add(as.text()));
+    }
+}

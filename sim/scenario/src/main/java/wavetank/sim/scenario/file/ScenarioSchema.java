@@ -1,0 +1,261 @@
+package wavetank.sim.scenario.file;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import wavetank.sim.scenario.AllowedAnomaly;
+import wavetank.sim.scenario.CheckSettings;
+import wavetank.sim.scenario.DeclaredExpectation;
+import wavetank.sim.scenario.NatsCommandLine;
+import wavetank.sim.scenario.NemesisSpec;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.Seeds;
+import wavetank.sim.scenario.SettleSpec;
+import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.scenario.TimelineEntry;
+import wavetank.sim.scenario.WorkloadSpec;
+import wavetank.sim.scenario.phrase.SeedRangeParser;
+import wavetank.sim.scenario.phrase.TopologySpecParser;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.topology.AccountSpec;
+import wavetank.sim.scenario.topology.ClusterDefinition;
+import wavetank.sim.scenario.topology.DiskSpec;
+import wavetank.sim.scenario.topology.NetworkSpec;
+import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.scenario.topology.ServerProfile;
+import wavetank.sim.scenario.topology.TimingProfile;
+import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NameKind;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.ParseContext;
+import wavetank.sim.scenario.yaml.ParsedFields;
+
+/** The table of a scenario file's top-level keys, in their usual order. */
+final class ScenarioSchema {
+    private static final Key<String> TITLE = Key.required("scenario", NodeParsers.text(), "One-line title.");
+    private static final Key<String> ABOUT = Key.optional("about", NodeParsers.text(), "Why it is interesting.");
+    private static final Key<String> VERSION = Key.optional(
+            "version", NodeParsers.parsed(ScenarioSchema::version, "1"), "Version of this format; default 1.");
+    private static final Key<ServerProfile> SERVER =
+            Key.optional("server", CommonParsers.PROFILE, "Whose behaviour is shown; default 2.14.5.");
+    private static final Key<TimingProfile> TIMING =
+            Key.optional("timing", NodeParsers.choice("timing", TimingProfile.class), "Default production.");
+    private static final Key<Seeds> SEED = Key.optional(
+            "seed",
+            NodeParsers.map(
+                    NodeParsers.oneOrMore(NodeParsers.parsed(SeedRangeParser::parse, "42", "1..100")), Seeds::new),
+            "A number, a list or a range; default 1.");
+    private static final Key<Instant> EPOCH = Key.optional(
+            "epoch",
+            NodeParsers.parsed(ScenarioSchema::epoch, "2026-01-01T00:00:00Z"),
+            "Wall clock at virtual time 0.");
+    private static final Key<ZoneId> ZONE = Key.optional(
+            "zone", NodeParsers.parsed(ScenarioSchema::zone, "UTC", "Europe/Vienna"), "Local zone of reports.");
+    static final Key<TopologyParser.ServerList> SERVERS = Key.optional(
+            "servers",
+            TopologyParser.SERVERS_OR_FILES,
+            "How many servers, a list of them, or their configuration files.");
+    private static final Key<String> CLUSTER =
+            Key.optional("cluster", TopologyParser.CLUSTER_NAME, "Name of the cluster; default C1.");
+    private static final Key<List<Topology.Cluster>> CLUSTERS =
+            Key.optional("clusters", TopologyParser.CLUSTERS, "Several clusters, instead of servers.");
+    private static final Key<String> META_LEADER = Key.optional(
+            "meta leader", CommonParsers.nameReference(NameKind.SERVER), "Who leads the meta group at t0.");
+    static final Key<List<AccountSpec>> ACCOUNTS =
+            Key.optional("accounts", AccountParser.ACCOUNTS, "Default APP; $SYS always exists.");
+    private static final Key<String> USER = Key.optional(
+            "user",
+            NodeParsers.text("app"),
+            "Who runs commands that name nobody; default the first account's first user.");
+    private static final Key<ServerConfig> CONFIG =
+            Key.optional("config", NodeParsers.lazy(() -> ServerConfigParser.CONFIG), "Options of the servers.");
+    private static final Key<NetworkSpec> NETWORK =
+            Key.optional("network", NodeParsers.lazy(() -> NetworkSpecParser.NETWORK), "Links.");
+    private static final Key<DiskSpec> DISK =
+            Key.optional("disk", NodeParsers.lazy(() -> NetworkSpecParser.DISK), "Disks.");
+    private static final Key<List<StreamSpec>> STREAMS =
+            Key.optional("streams", NodeParsers.lazy(() -> StreamSpecParser.STREAMS), "Streams that exist before t0.");
+    private static final Key<List<WorkloadSpec>> WORKLOAD =
+            Key.optional("workload", NodeParsers.lazy(() -> WorkloadParser.WORKLOADS), "What clients do.");
+    static final Key<List<TimelineEntry>> TIMELINE =
+            Key.optional("timeline", NodeParsers.lazy(() -> TimelineParser.TIMELINE), "What happens.");
+    private static final Key<List<TimelineEntry>> FAULTS = Key.optional(
+            "faults", NodeParsers.lazy(() -> TimelineParser.FAULTS), "Faults at set times, beside the timeline.");
+    private static final Key<NemesisSpec> NEMESIS =
+            Key.optional("nemesis", NodeParsers.lazy(() -> VerificationParser.NEMESIS), "Faults by chance.");
+    private static final Key<Long> RUN_FOR = Key.optional(
+            "run for", CommonParsers.POSITIVE_DURATION, "How long, timeline included; default the last entry + 30s.");
+    private static final Key<SettleSpec> SETTLE =
+            Key.optional("settle", NodeParsers.lazy(() -> VerificationParser.SETTLE), "What is healed at the end.");
+    private static final Key<CheckSettings> CHECKS =
+            Key.optional("checks", NodeParsers.lazy(() -> VerificationParser.CHECKS), "Which checkers run.");
+    private static final Key<List<AllowedAnomaly>> ALLOW = Key.optional(
+            "allow", NodeParsers.lazy(() -> VerificationParser.ALLOW), "Anomalies that do not fail the run.");
+    private static final Key<List<DeclaredExpectation>> EXPECT =
+            Key.optional("expect", NodeParsers.lazy(() -> VerificationParser.EXPECT), "What must come out.");
+    private static final Key<List<NatsCommandLine>> SHOW =
+            Key.optional("show", NodeParsers.oneOrMore(CommonParsers.COMMAND), "Commands at the end.");
+
+    static final MapParser<Scenario> SCENARIO = MapParser.of(
+                    ScenarioSchema::scenario,
+                    TITLE,
+                    ABOUT,
+                    VERSION,
+                    SERVER,
+                    TIMING,
+                    SEED,
+                    EPOCH,
+                    ZONE,
+                    SERVERS,
+                    CLUSTER,
+                    CLUSTERS,
+                    META_LEADER,
+                    ACCOUNTS,
+                    USER,
+                    CONFIG,
+                    NETWORK,
+                    DISK,
+                    STREAMS,
+                    WORKLOAD,
+                    TIMELINE,
+                    FAULTS,
+                    NEMESIS,
+                    RUN_FOR,
+                    SETTLE,
+                    CHECKS,
+                    ALLOW,
+                    EXPECT,
+                    SHOW)
+            .hint("seeds", "here it is called 'seed', ranges too")
+            .hint("name", "the title is called 'scenario'")
+            .hint("title", "the title is called 'scenario'");
+
+    private ScenarioSchema() {}
+
+    private static Scenario scenario(ParsedFields f) {
+        Topology topology = f.context()
+                .clusterDefinition()
+                .map(definition -> externalTopology(f, definition))
+                .orElseGet(() -> topology(f));
+        TopologySpecParser.checkSize(topology).ifPresent(problem -> {
+            throw f.error(f.has(CLUSTERS) ? CLUSTERS : SERVERS, problem);
+        });
+        Scenario.Builder builder = Scenario.builder(f.get(TITLE), topology);
+        builder.file = f.context().file();
+        builder.description = f.get(ABOUT, builder.description);
+        builder.profile = f.get(SERVER, builder.profile);
+        builder.timing = f.get(TIMING, builder.timing);
+        builder.seeds = f.get(SEED, builder.seeds);
+        builder.epoch = f.get(EPOCH, builder.epoch);
+        builder.zone = f.get(ZONE, builder.zone);
+        builder.metaLeader = f.find(META_LEADER);
+        builder.accounts = accounts(f);
+        builder.user = user(f, builder.accounts);
+        builder.warnings =
+                f.context().clusterDefinition().map(ClusterDefinition::warnings).orElse(List.of());
+        builder.config = f.get(CONFIG, builder.config);
+        builder.network = f.get(NETWORK, builder.network);
+        builder.disk = f.get(DISK, builder.disk);
+        builder.streams = f.get(STREAMS, builder.streams);
+        builder.workloads = f.get(WORKLOAD, builder.workloads);
+        builder.timeline = f.get(TIMELINE, builder.timeline);
+        builder.faults = f.get(FAULTS, builder.faults);
+        builder.nemesis = f.find(NEMESIS);
+        builder.runForMicros = TopologyParser.optionalLong(f, RUN_FOR);
+        builder.settle = f.get(SETTLE, builder.settle);
+        builder.checks = f.get(CHECKS, builder.checks);
+        builder.allow = f.get(ALLOW, builder.allow);
+        builder.expect = f.get(EXPECT, builder.expect);
+        builder.show = f.get(SHOW, builder.show);
+        return builder.build();
+    }
+
+    private static Topology topology(ParsedFields f) {
+        f.requireExclusive(SERVERS, CLUSTERS, " (the servers of a cluster stand inside it)");
+        f.requireExclusive(CLUSTER, CLUSTERS, "");
+        if (f.has(CLUSTERS)) {
+            if (f.get(CLUSTERS).isEmpty()) {
+                throw f.error(CLUSTERS, "at least one cluster is needed");
+            }
+            return new Topology(f.get(CLUSTERS));
+        }
+        if (!f.has(SERVERS)) {
+            throw f.node().error("'servers' (or 'clusters') is missing");
+        }
+        String cluster = f.get(CLUSTER, "C1");
+        f.context().declare(NameKind.CLUSTER, cluster, f.location(CLUSTER));
+        return TopologyParser.singleCluster(cluster, f.get(SERVERS));
+    }
+
+    /** Servers that others than the file itself say; its {@code config} wins over theirs. */
+    private static Topology externalTopology(ParsedFields f, ClusterDefinition definition) {
+        ParseContext context = f.context();
+        boolean isFromFiles = f.has(SERVERS) && f.nodeOf(SERVERS).isMap();
+        for (Key<?> key : List.of(SERVERS, CLUSTER, CLUSTERS, ACCOUNTS)) {
+            if (isFromFiles && !key.equals(SERVERS)) {
+                f.requireExclusive(SERVERS, key, " (the configuration files say it)");
+            }
+            if (f.has(key)) {
+                context.undeclareWithin(new ParseContext.Span(
+                        f.nodeOf(key).location(), f.nodeOf(key).endLocation()));
+            }
+        }
+        for (Topology.Cluster cluster : definition.topology().clusters()) {
+            context.declare(NameKind.CLUSTER, cluster.name(), f.location(SERVERS));
+            cluster.servers().forEach(s -> context.declare(NameKind.SERVER, s.name(), f.location(SERVERS)));
+        }
+        definition.accounts().forEach(a -> context.declare(NameKind.ACCOUNT, a.name(), f.location(SERVERS)));
+        return definition.topology().withOverrides(f.get(CONFIG, ServerConfig.NONE));
+    }
+
+    private static String user(ParsedFields f, List<AccountSpec> accounts) {
+        String defaultUser = f.context()
+                .clusterDefinition()
+                .map(ClusterDefinition::user)
+                .orElseGet(() -> AccountSpec.defaultUser(accounts));
+        String user = f.get(USER, defaultUser);
+        if (f.has(USER)) {
+            AccountParser.checkUser(accounts, user).ifPresent(problem -> {
+                throw f.error(USER, problem);
+            });
+        }
+        return user;
+    }
+
+    private static List<AccountSpec> accounts(ParsedFields f) {
+        if (!f.context().isDeclared(NameKind.ACCOUNT, AccountSpec.APP)) {
+            f.context().declare(NameKind.ACCOUNT, AccountSpec.APP, f.location(ACCOUNTS));
+        }
+        return AccountParser.withDefaultAccount(f.context()
+                .clusterDefinition()
+                .map(ClusterDefinition::accounts)
+                .orElseGet(() -> f.get(ACCOUNTS, List.of())));
+    }
+
+    private static String version(String text) {
+        if (!text.equals("1")) {
+            throw new SyntaxException(0, "version " + text + " of the format is not known (this is version 1)");
+        }
+        return text;
+    }
+
+    private static Instant epoch(String text) {
+        try {
+            return OffsetDateTime.parse(text).toInstant();
+        } catch (DateTimeException e) {
+            throw new SyntaxException(0, "bad time '" + text + "' (RFC 3339, such as 2026-01-01T00:00:00Z)");
+        }
+    }
+
+    private static ZoneId zone(String text) {
+        try {
+            return ZoneId.of(text);
+        } catch (DateTimeException e) {
+            throw new SyntaxException(0, "unknown zone '" + text + "' (such as UTC or Europe/Vienna)");
+        }
+    }
+}

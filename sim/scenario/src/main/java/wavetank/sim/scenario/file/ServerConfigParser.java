@@ -1,0 +1,80 @@
+package wavetank.sim.scenario.file;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.scenario.topology.ServerConfig.Sync;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NodeParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.ParsedFields;
+
+/** Options of servers, of all or of one. */
+final class ServerConfigParser {
+    private static final Key<Sync> SYNC_INTERVAL = Key.optional(
+            "sync_interval",
+            NodeParsers.parsed(ServerConfigParser::parseSync, "2m", "always"),
+            "Between two syncs; default 2m.");
+    private static final Key<Long> PING_INTERVAL =
+            Key.optional("ping_interval", CommonParsers.POSITIVE_DURATION, "Between two pings; default 2m.");
+    private static final Key<Long> LAME_DUCK_DURATION = Key.optional(
+            "lame_duck_duration", CommonParsers.POSITIVE_DURATION, "Within which clients are closed; default 2m.");
+    private static final Key<Long> LAME_DUCK_GRACE_PERIOD = Key.optional(
+            "lame_duck_grace_period", CommonParsers.DURATION, "Before the first of them is closed; default 10s.");
+    private static final Key<Integer> MAX_HA_ASSETS =
+            Key.optional("max_ha_assets", NodeParsers.intRange(0, Integer.MAX_VALUE), "Replicated assets per server.");
+    private static final Key<String> UNIQUE_TAG =
+            Key.optional("unique_tag", NodeParsers.text("az:"), "Prefix of the tag that tells failure zones apart.");
+    private static final Key<Long> META_COMPACT = Key.optional(
+            "meta_compact", NodeParsers.longRange(0, Long.MAX_VALUE), "Entries of the meta group before a snapshot.");
+    private static final Key<Long> META_COMPACT_SIZE =
+            Key.optional("meta_compact_size", CommonParsers.SIZE, "Bytes of them before a snapshot.");
+
+    static final NodeParser<ServerConfig> CONFIG = MapParser.of(
+            ServerConfigParser::config,
+            SYNC_INTERVAL,
+            PING_INTERVAL,
+            LAME_DUCK_DURATION,
+            LAME_DUCK_GRACE_PERIOD,
+            MAX_HA_ASSETS,
+            UNIQUE_TAG,
+            META_COMPACT,
+            META_COMPACT_SIZE);
+
+    private ServerConfigParser() {}
+
+    /** {@code always}, or how long between two syncs. */
+    private static Sync parseSync(String text) {
+        if (text.equals("always")) {
+            return Sync.ALWAYS;
+        }
+        long micros = DurationFormat.parse(text);
+        if (micros < Micros.MILLISECOND) {
+            throw new SyntaxException(0, "bad sync_interval '" + text + "' (at least 1ms; 'always' for every write)");
+        }
+        return new Sync(false, micros);
+    }
+
+    private static ServerConfig config(ParsedFields f) {
+        OptionalLong duration = TopologyParser.optionalLong(f, LAME_DUCK_DURATION);
+        OptionalLong grace = TopologyParser.optionalLong(f, LAME_DUCK_GRACE_PERIOD);
+        ServerConfig config = new ServerConfig(
+                f.find(SYNC_INTERVAL),
+                TopologyParser.optionalLong(f, PING_INTERVAL),
+                duration,
+                grace,
+                TopologyParser.optionalInt(f, MAX_HA_ASSETS),
+                f.find(UNIQUE_TAG),
+                TopologyParser.optionalLong(f, META_COMPACT),
+                TopologyParser.optionalLong(f, META_COMPACT_SIZE));
+        Optional<String> problem = config.validate();
+        if (problem.isPresent()) {
+            throw f.error(grace.isPresent() ? LAME_DUCK_GRACE_PERIOD : LAME_DUCK_DURATION, problem.get());
+        }
+        return config;
+    }
+}

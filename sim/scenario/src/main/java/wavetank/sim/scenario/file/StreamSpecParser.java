@@ -1,0 +1,364 @@
+package wavetank.sim.scenario.file;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import wavetank.core.api.common.ApiTime;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.stream.ConsumerLimits;
+import wavetank.core.api.stream.Discard;
+import wavetank.core.api.stream.ExternalStream;
+import wavetank.core.api.stream.Republish;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.api.stream.Storage;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamSource;
+import wavetank.core.api.subject.SubjectTransform;
+import wavetank.sim.scenario.ConsumerSpec;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.scenario.phrase.NameParser;
+import wavetank.sim.scenario.phrase.PreloadParser;
+import wavetank.sim.scenario.text.SizeFormat;
+import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NameKind;
+import wavetank.sim.scenario.yaml.NodeParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.NodeSchema;
+import wavetank.sim.scenario.yaml.ParsedFields;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/** Streams; keys with the API's names go into the API's configuration. */
+final class StreamSpecParser {
+    /** A key of the API's stream configuration and where its value goes. */
+    private record Setting<T>(Key<T> key, BiConsumer<StreamConfig.Builder, T> setter) {
+        void apply(ParsedFields f, StreamConfig.Builder builder) {
+            f.find(key).ifPresent(value -> setter.accept(builder, value));
+        }
+    }
+
+    /** Bytes that a stored message takes besides its payload, at least. */
+    private static final int MESSAGE_OVERHEAD = 30;
+
+    private static final NodeParser<Long> MAX_LONG = NodeParsers.longRange(-1, Long.MAX_VALUE);
+    private static final NodeParser<Long> MAX_SIZE =
+            NodeParsers.parsed(text -> text.equals("-1") ? -1 : SizeFormat.parse(text), "1GiB", "-1");
+    private static final NodeParser<Long> NANOS = NodeParsers.map(CommonParsers.DURATION, CommonParsers::toNanos);
+    private static final NodeParser<Integer> REPLICA_COUNT = NodeParsers.intRange(1, 5);
+
+    private static final Key<String> SRC = Key.required("src", NodeParsers.text(), "Subjects that are taken.");
+    private static final Key<String> DEST = Key.optional("dest", NodeParsers.text(), "What they become.");
+    private static final Key<Boolean> HEADERS_ONLY = Key.optional("headers_only", NodeParsers.yesNo(), "No payloads.");
+    private static final NodeParser<SubjectTransform> TRANSFORM =
+            MapParser.of(f -> new SubjectTransform(f.get(SRC), f.get(DEST, "")), SRC, DEST);
+    private static final NodeParser<Republish> REPUBLISH = MapParser.of(
+            f -> new Republish(f.get(SRC), f.get(DEST, ""), f.get(HEADERS_ONLY, false)), SRC, DEST, HEADERS_ONLY);
+
+    private static final Key<String> SOURCE = Key.required("name", CommonParsers.STREAM, "The stream that is copied.");
+    private static final Key<Long> START =
+            Key.optional("opt_start_seq", NodeParsers.longRange(0, Long.MAX_VALUE), "First sequence that is copied.");
+    private static final Key<String> SOURCE_FILTER =
+            Key.optional("filter_subject", CommonParsers.SUBJECT_PATTERN, "Subjects that are copied.");
+    private static final Key<List<SubjectTransform>> TRANSFORMS =
+            Key.optional("subject_transforms", NodeParsers.list(TRANSFORM), "New subjects of the copies.");
+    private static final Key<String> EXTERNAL_API = Key.required("api", NodeParsers.text(), "Prefix of its API.");
+    private static final Key<String> EXTERNAL_DELIVER =
+            Key.optional("deliver", NodeParsers.text(), "Prefix of deliveries.");
+    private static final Key<ExternalStream> EXTERNAL = Key.optional(
+            "external",
+            MapParser.of(
+                    f -> new ExternalStream(f.get(EXTERNAL_API), f.get(EXTERNAL_DELIVER, "")),
+                    EXTERNAL_API,
+                    EXTERNAL_DELIVER),
+            "A stream of another account.");
+    private static final NodeParser<StreamSource> STREAM_SOURCE = MapParser.of(
+                    StreamSpecParser::source, SOURCE, START, SOURCE_FILTER, TRANSFORMS, EXTERNAL)
+            .withShorthand(SOURCE);
+
+    private static final Key<String> PLACEMENT_CLUSTER =
+            Key.optional("cluster", CommonParsers.nameReference(NameKind.CLUSTER), "Where the replicas live.");
+    private static final Key<List<String>> PLACEMENT_TAGS =
+            Key.optional("tags", TopologyParser.TAGS, "Tags that its servers have.");
+    private static final NodeParser<Placement> PLACEMENT = MapParser.of(
+            f -> new Placement(f.get(PLACEMENT_CLUSTER, ""), f.get(PLACEMENT_TAGS, List.of()), ""),
+            PLACEMENT_CLUSTER,
+            PLACEMENT_TAGS);
+    private static final Key<Long> INACTIVE = Key.optional("inactive_threshold", NANOS, "Idle time of an ephemeral.");
+    private static final Key<Integer> MAX_ACK_PENDING =
+            Key.optional("max_ack_pending", CommonParsers.MAX_INT, "Unacknowledged messages.");
+    private static final NodeParser<ConsumerLimits> LIMITS = MapParser.of(
+            f -> new ConsumerLimits(f.get(INACTIVE, 0L), f.get(MAX_ACK_PENDING, 0)), INACTIVE, MAX_ACK_PENDING);
+
+    private static final Key<String> NAME = Key.required(
+            "name",
+            CommonParsers.nameDeclaration(NameKind.STREAM, text -> NameParser.assetName("stream", text)),
+            "Name of the stream.");
+    private static final Key<Integer> REPLICAS = Key.optional("replicas", REPLICA_COUNT, "1 to 5; default 1.");
+    private static final Key<Placement> PLACEMENT_KEY =
+            Key.optional("placement", PLACEMENT, "Where replicas may live.");
+
+    private static final List<Setting<?>> SETTINGS = List.of(
+            setting(
+                    "subjects",
+                    NodeParsers.oneOrMore(CommonParsers.SUBJECT_PATTERN),
+                    "What it captures.",
+                    (c, v) -> c.subjects = v),
+            new Setting<>(REPLICAS, (c, v) -> c.numReplicas = v),
+            setting(
+                    "storage",
+                    CommonParsers.keywords(
+                            "storage", Map.entry("file", Storage.FILE), Map.entry("memory", Storage.MEMORY)),
+                    "Default file.",
+                    (c, v) -> c.storage = v),
+            setting(
+                    "retention",
+                    CommonParsers.keywords(
+                            "retention",
+                            Map.entry("limits", Retention.LIMITS),
+                            Map.entry("interest", Retention.INTEREST),
+                            Map.entry("workqueue", Retention.WORK_QUEUE)),
+                    "Default limits.",
+                    (c, v) -> c.retention = v),
+            setting(
+                    "discard",
+                    CommonParsers.keywords("discard", Map.entry("old", Discard.OLD), Map.entry("new", Discard.NEW)),
+                    "What a full stream refuses; default old.",
+                    (c, v) -> c.discard = v),
+            setting("max_msgs", MAX_LONG, "Messages it keeps.", (c, v) -> c.maxMsgs = v),
+            setting("max_bytes", MAX_SIZE, "Bytes it keeps.", (c, v) -> c.maxBytes = v),
+            setting("max_age", NANOS, "How long it keeps them.", (c, v) -> c.maxAgeNanos = v),
+            setting("max_msgs_per_subject", MAX_LONG, "Messages per subject.", (c, v) -> c.maxMsgsPerSubject = v),
+            setting("max_msg_size", CommonParsers.MESSAGE_SIZE, "Largest message.", (c, v) -> c.maxMsgSize = v),
+            setting("max_consumers", CommonParsers.MAX_INT, "Consumers it may have.", (c, v) -> c.maxConsumers = v),
+            setting("duplicate_window", NANOS, "How long ids are kept.", (c, v) -> c.duplicateWindowNanos = v),
+            setting("description", NodeParsers.text(), "Words about it.", (c, v) -> c.description = v),
+            setting("mirror", STREAM_SOURCE, "The stream it mirrors.", (c, v) -> c.mirror = v),
+            setting(
+                    "sources",
+                    NodeParsers.oneOrMore(STREAM_SOURCE),
+                    "The streams it copies from.",
+                    (c, v) -> c.sources = v),
+            new Setting<>(PLACEMENT_KEY, (c, v) -> c.placement = v),
+            setting(
+                    "compression",
+                    CommonParsers.keywords("compression", Map.entry("none", "none"), Map.entry("s2", "s2")),
+                    "Of message blocks.",
+                    (c, v) -> c.compression = v),
+            setting("first_seq", NodeParsers.longRange(0, Long.MAX_VALUE), "First sequence.", (c, v) -> c.firstSeq = v),
+            setting("subject_transform", TRANSFORM, "New subjects.", (c, v) -> c.subjectTransform = v),
+            setting("republish", REPUBLISH, "Published again.", (c, v) -> c.republish = v),
+            flag("no_ack", "No publish acknowledgements.", (c, v) -> c.noAck = v),
+            flag("allow_direct", "Gets from any replica.", (c, v) -> c.allowDirect = v),
+            flag("mirror_direct", "Gets from the mirror.", (c, v) -> c.mirrorDirect = v),
+            flag("discard_new_per_subject", "Refuse per subject.", (c, v) -> c.discardNewPerSubject = v),
+            flag("deny_delete", "No deletions.", (c, v) -> c.denyDelete = v),
+            flag("deny_purge", "No purges.", (c, v) -> c.denyPurge = v),
+            flag("allow_rollup_hdrs", "Roll-ups.", (c, v) -> c.allowRollup = v),
+            flag("allow_msg_ttl", "Time to live per message.", (c, v) -> c.allowMsgTtl = v),
+            flag("allow_atomic", "Atomic batches.", (c, v) -> c.allowAtomic = v),
+            flag("allow_msg_counter", "Counters.", (c, v) -> c.allowMsgCounter = v),
+            flag("allow_msg_schedules", "Scheduled messages.", (c, v) -> c.allowMsgSchedules = v),
+            flag("allow_batched", "Fast batches.", (c, v) -> c.allowBatched = v),
+            setting(
+                    "subject_delete_marker_ttl",
+                    NANOS,
+                    "Life of markers.",
+                    (c, v) -> c.subjectDeleteMarkerTtlNanos = v),
+            setting(
+                    "persist_mode",
+                    CommonParsers.keywords(
+                            "persist_mode", Map.entry("default", "default"), Map.entry("async", "async")),
+                    "async ignores sync_interval: always.",
+                    (c, v) -> c.persistMode = v),
+            setting("consumer_limits", LIMITS, "Limits of its consumers.", (c, v) -> c.consumerLimits = v),
+            setting(
+                    "metadata",
+                    NodeParsers.of(StreamSpecParser::metadata, new NodeSchema.Any()),
+                    "Keys and texts.",
+                    (c, v) -> c.metadata = v));
+
+    private static final Key<String> ACCOUNT =
+            Key.optional("account", CommonParsers.nameReference(NameKind.ACCOUNT), "Default the first account.");
+    private static final Key<StreamSpec.Preload> MESSAGES = Key.optional(
+            "messages", NodeParsers.parsed(PreloadParser::parse, "1385 x 9KiB"), "Messages that it has before t0.");
+    private static final Key<List<String>> PLACED_ON = Key.optional(
+            "placed on", NodeParsers.list(CommonParsers.nameReference(NameKind.SERVER)), "Exactly these servers.");
+    private static final Key<String> LEADER =
+            Key.optional("leader", CommonParsers.nameReference(NameKind.SERVER), "Who leads at t0.");
+
+    private static final Key<List<ConsumerSpec>> CONSUMERS =
+            Key.optional("consumers", NodeParsers.list(ConsumerSpecParser.CONSUMER), "Its consumers before t0.");
+
+    static final NodeParser<List<StreamSpec>> STREAMS =
+            NodeParsers.list(MapParser.of(StreamSpecParser::stream, streamKeys())
+                    .hint("num_replicas", "here it is called 'replicas'")
+                    .hint("cluster", "it belongs into placement: {cluster: …}")
+                    .hint("tags", "they belong into placement: {tags: …}"));
+
+    private StreamSpecParser() {}
+
+    private static List<Key<?>> streamKeys() {
+        List<Key<?>> keys = new ArrayList<>();
+        keys.add(NAME);
+        SETTINGS.forEach(setting -> keys.add(setting.key()));
+        keys.addAll(List.of(ACCOUNT, MESSAGES, PLACED_ON, LEADER, CONSUMERS));
+        return keys;
+    }
+
+    /** Names of all keys of a stream. */
+    static List<String> keys() {
+        return streamKeys().stream().map(Key::name).toList();
+    }
+
+    private static <T> Setting<T> setting(
+            String name, NodeParser<T> parser, String description, BiConsumer<StreamConfig.Builder, T> setter) {
+        return new Setting<>(Key.optional(name, parser, description), setter);
+    }
+
+    private static Setting<Boolean> flag(
+            String name, String description, BiConsumer<StreamConfig.Builder, Boolean> setter) {
+        return setting(name, NodeParsers.yesNo(), description, setter);
+    }
+
+    private static SortedMap<String, String> metadata(YamlNode value) {
+        SortedMap<String, String> metadata = new TreeMap<>();
+        value.pairs()
+                .forEach(pair -> metadata.put(pair.key().keyText(), pair.value().text()));
+        return metadata;
+    }
+
+    private static StreamSource source(ParsedFields f) {
+        return new StreamSource(
+                f.get(SOURCE),
+                f.get(START, 0L),
+                ApiTime.ZERO,
+                f.get(SOURCE_FILTER, ""),
+                f.get(TRANSFORMS, List.of()),
+                f.find(EXTERNAL).orElse(null));
+    }
+
+    private static StreamSpec stream(ParsedFields f) {
+        StreamConfig.Builder builder = StreamConfig.builder();
+        builder.name = f.get(NAME);
+        builder.numReplicas = 1;
+        SETTINGS.forEach(setting -> setting.apply(f, builder));
+        StreamSpec stream = new StreamSpec(
+                f.node().location(),
+                f.get(ACCOUNT, f.context().firstAccount()),
+                builder.build(),
+                f.find(MESSAGES),
+                f.get(PLACED_ON, List.of()),
+                f.find(LEADER),
+                f.get(CONSUMERS, List.of()));
+        checkPlacedOn(f, stream);
+        checkReplicaCount(f, stream);
+        checkMessages(f, stream);
+        checkUnprocessed(f, stream);
+        declareConsumers(f, stream);
+        return stream;
+    }
+
+    private static void checkUnprocessed(ParsedFields f, StreamSpec stream) {
+        boolean hasUnprocessed =
+                stream.consumers().stream().anyMatch(c -> c.unprocessed().isPresent());
+        if (hasUnprocessed && stream.config().retention() != Retention.LIMITS) {
+            throw f.error(
+                    CONSUMERS,
+                    "'unprocessed' needs retention: limits; other streams keep only what is left for somebody");
+        }
+    }
+
+    private static void checkPlacedOn(ParsedFields f, StreamSpec stream) {
+        List<String> placed = stream.placedOn();
+        if (!f.has(PLACED_ON)) {
+            return;
+        }
+        if (new LinkedHashSet<>(placed).size() < placed.size()) {
+            throw f.error(PLACED_ON, "'placed on' names a server twice");
+        }
+        int replicas = stream.config().numReplicas();
+        if (placed.size() != replicas) {
+            throw f.error(PLACED_ON, "'placed on' names " + placed.size() + " servers for replicas: " + replicas);
+        }
+        stream.leader().filter(leader -> !placed.contains(leader)).ifPresent(leader -> {
+            throw f.error(LEADER, "leader " + leader + " is not among 'placed on'");
+        });
+        f.context()
+                .defer(
+                        f.nodeOf(PLACED_ON).location(),
+                        s -> ReferenceChecker.problemIf(
+                                placed.stream()
+                                                .flatMap(server -> s.topology().clusterOf(server).stream())
+                                                .distinct()
+                                                .count()
+                                        > 1,
+                                "'placed on' names servers of several clusters: the replicas of a stream live in one"));
+    }
+
+    private static void checkReplicaCount(ParsedFields f, StreamSpec stream) {
+        int replicas = stream.config().numReplicas();
+        f.context().defer(f.nodeOf(REPLICAS).location(), s -> {
+            int largestCluster = s.topology().clusters().stream()
+                    .filter(cluster -> isEligible(stream, cluster))
+                    .mapToInt(cluster -> cluster.servers().size())
+                    .max()
+                    .orElse(replicas);
+            return ReferenceChecker.problemIf(
+                    replicas > largestCluster,
+                    "replicas: " + replicas + ", but " + describeEligibleClusters(s, stream) + " has " + largestCluster
+                            + " servers");
+        });
+    }
+
+    /** Messages that nobody takes would never be stored; those that no server has room for would be published for hours. */
+    private static void checkMessages(ParsedFields f, StreamSpec stream) {
+        if (f.has(MESSAGES) && stream.effectiveSubjects().isEmpty()) {
+            throw f.error(
+                    MESSAGES,
+                    stream.name()
+                            + (stream.config().mirror() == null
+                                    ? " has no subjects: all its messages come from its sources"
+                                    : " is a mirror: all its messages come from the stream that it mirrors"));
+        }
+        boolean isFile = stream.config().storage() == Storage.FILE;
+        stream.messages()
+                .ifPresent(preload -> f.context().defer(f.nodeOf(MESSAGES).location(), s -> {
+                    long capacity = s.topology().servers().stream()
+                            .mapToLong(server -> isFile ? server.maxFile() : server.maxMemory())
+                            .max()
+                            .orElse(Long.MAX_VALUE);
+                    return ReferenceChecker.problemIf(
+                            preload.count() > capacity / (preload.sizeBytes() + MESSAGE_OVERHEAD),
+                            "more messages than fit into the " + SizeFormat.format(capacity) + " that a server has ("
+                                    + (isFile ? "max_file" : "max_memory") + ")");
+                }));
+    }
+
+    private static boolean isEligible(StreamSpec stream, Topology.Cluster cluster) {
+        Placement placement = stream.config().placement();
+        return placement == null
+                || placement.cluster().isEmpty()
+                || placement.cluster().equals(cluster.name());
+    }
+
+    private static String describeEligibleClusters(Scenario scenario, StreamSpec stream) {
+        List<String> clusters = scenario.topology().clusters().stream()
+                .filter(cluster -> isEligible(stream, cluster))
+                .map(Topology.Cluster::name)
+                .toList();
+        return clusters.size() == 1 ? "cluster " + clusters.get(0) : "the largest cluster";
+    }
+
+    private static void declareConsumers(ParsedFields f, StreamSpec stream) {
+        for (ConsumerSpec consumer : stream.consumers()) {
+            String name = stream.name() + " > " + consumer.name();
+            f.context().declare(NameKind.CONSUMER, name, f.nodeOf(CONSUMERS).location());
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package wavetank.sim.scenario.file;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.common.Placement;
+import wavetank.core.api.consumer.AckPolicy;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.stream.ConsumerLimits;
+import wavetank.core.api.stream.ExternalStream;
+import wavetank.core.api.stream.Republish;
+import wavetank.core.api.stream.Retention;
+import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamSource;
+import wavetank.core.api.subject.SubjectTransform;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.scenario.ConsumerSpec;
+import wavetank.sim.scenario.StreamSpec;
+import wavetank.sim.scenario.text.DurationFormat;
+import wavetank.sim.scenario.text.SizeFormat;
+
+/** Writes streams and their consumers as {@link StreamSpecParser} reads them. What servers take for granted is left out. */
+final class StreamWriter {
+    /** A key and its value in a file; empty: the value need not be said. */
+    private record KeyWriter(String key, Function<StreamConfig, String> value) {}
+
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final long DEFAULT_DUPLICATE_WINDOW = 2 * Micros.MINUTE * NANOS_PER_MICRO;
+
+    private static final List<KeyWriter> KEY_WRITERS = List.of(
+            new KeyWriter("subjects", c -> strings(c.subjects())),
+            number("replicas", StreamConfig::numReplicas, 1),
+            new KeyWriter("storage", c -> omitDefault(keyword(c.storage()), "file")),
+            new KeyWriter("retention", c -> omitDefault(retention(c.retention()), "limits")),
+            new KeyWriter("discard", c -> omitDefault(keyword(c.discard()), "old")),
+            number("max_msgs", StreamConfig::maxMsgs, -1),
+            new KeyWriter("max_bytes", c -> size(c.maxBytes())),
+            new KeyWriter("max_age", c -> duration(c.maxAgeNanos())),
+            number("max_msgs_per_subject", StreamConfig::maxMsgsPerSubject, -1),
+            new KeyWriter("max_msg_size", c -> size(c.maxMsgSize())),
+            number("max_consumers", StreamConfig::maxConsumers, -1),
+            new KeyWriter(
+                    "duplicate_window",
+                    c -> omitDefault(duration(c.duplicateWindowNanos()), defaultDuplicateWindow(c))),
+            new KeyWriter("description", c -> string(c.description())),
+            new KeyWriter("mirror", c -> source(c.mirror())),
+            new KeyWriter("sources", c -> items(c.sources(), StreamWriter::source)),
+            new KeyWriter("placement", c -> placement(c.placement())),
+            new KeyWriter("compression", c -> omitDefault(c.compression(), "none")),
+            number("first_seq", StreamConfig::firstSeq, 0),
+            new KeyWriter("subject_transform", c -> transform(c.subjectTransform())),
+            new KeyWriter("republish", c -> republish(c.republish())),
+            flag("no_ack", StreamConfig::noAck),
+            flag("allow_direct", StreamConfig::allowDirect),
+            flag("mirror_direct", StreamConfig::mirrorDirect),
+            flag("discard_new_per_subject", StreamConfig::discardNewPerSubject),
+            flag("deny_delete", StreamConfig::denyDelete),
+            flag("deny_purge", StreamConfig::denyPurge),
+            flag("allow_rollup_hdrs", StreamConfig::allowRollup),
+            flag("allow_msg_ttl", StreamConfig::allowMsgTtl),
+            flag("allow_atomic", StreamConfig::allowAtomic),
+            flag("allow_msg_counter", StreamConfig::allowMsgCounter),
+            flag("allow_msg_schedules", StreamConfig::allowMsgSchedules),
+            flag("allow_batched", StreamConfig::allowBatched),
+            new KeyWriter("subject_delete_marker_ttl", c -> duration(c.subjectDeleteMarkerTtlNanos())),
+            new KeyWriter("persist_mode", c -> omitDefault(c.persistMode(), "default")),
+            new KeyWriter("consumer_limits", c -> limits(c.consumerLimits())),
+            new KeyWriter("metadata", StreamWriter::metadata));
+
+    private StreamWriter() {}
+
+    /** Lines of an item of a list, indented by two; {@code defaultAccount} need not be named. */
+    static String formatItem(StreamSpec stream, String defaultAccount, CommentSource comments) {
+        List<String> lines = new ArrayList<>();
+        lines.add("name: " + TopologyWriter.quote(stream.name()) + comment(comments.inline(stream.name())));
+        if (!stream.account().equals(defaultAccount)) {
+            lines.add("account: " + TopologyWriter.quote(stream.account()));
+        }
+        for (KeyWriter entry : KEY_WRITERS) {
+            add(lines, entry.key(), entry.value().apply(stream.config()));
+        }
+        stream.messages()
+                .ifPresent(preload ->
+                        lines.add("messages: " + preload.count() + " x " + SizeFormat.format(preload.sizeBytes())
+                                + comment(comments.inline("messages of " + stream.name()))));
+        add(lines, "placed on", strings(stream.placedOn()));
+        stream.leader().ifPresent(leader -> lines.add("leader: " + TopologyWriter.quote(leader)));
+        if (!stream.consumers().isEmpty()) {
+            lines.add("consumers:");
+            for (ConsumerSpec consumer : stream.consumers()) {
+                String comment = comment(comments.inline(stream.name() + " > " + consumer.name()));
+                lines.add("  - " + consumer(consumer) + comment);
+            }
+        }
+        return "  - " + String.join("\n    ", lines) + "\n";
+    }
+
+    private static String comment(String text) {
+        return text.isEmpty() ? "" : " # " + text.replaceAll("\\s+", " ");
+    }
+
+    private static void add(List<String> parts, String key, String value) {
+        if (!value.isEmpty()) {
+            parts.add(key + ": " + value);
+        }
+    }
+
+    private static String consumer(ConsumerSpec consumer) {
+        ConsumerConfig config = consumer.config();
+        List<String> parts = new ArrayList<>();
+        parts.add("name: " + TopologyWriter.quote(consumer.name()));
+        add(parts, "ack", config.ackPolicy() == AckPolicy.EXPLICIT ? "" : keyword(config.ackPolicy()));
+        add(parts, "replicas", config.numReplicas() == 0 ? "" : String.valueOf(config.numReplicas()));
+        add(parts, "ephemeral", config.isDurable() ? "" : "yes");
+        add(parts, "push", config.isPull() ? "" : "yes");
+        List<String> filters = config.filters();
+        add(parts, "filter", filters.size() == 1 ? string(filters.get(0)) : strings(filters));
+        add(parts, "ack wait", duration(config.ackWaitNanos()));
+        add(parts, "backoff", items(config.backoffNanos(), StreamWriter::duration));
+        add(parts, "max deliver", config.maxDeliver() <= 0 ? "" : String.valueOf(config.maxDeliver()));
+        add(parts, "max ack pending", config.maxAckPending() == 0 ? "" : String.valueOf(config.maxAckPending()));
+        add(parts, "leader", string(consumer.leader().orElse("")));
+        add(parts, "unprocessed", consumer.unprocessed().map(String::valueOf).orElse(""));
+        return parts.size() == 1 ? TopologyWriter.quote(consumer.name()) : TopologyWriter.flowMap(parts);
+    }
+
+    // ---- values
+
+    private static KeyWriter number(String key, ToLongFunction<StreamConfig> value, long defaultValue) {
+        return new KeyWriter(key, c -> {
+            long number = value.applyAsLong(c);
+            return number == defaultValue || number == 0 ? "" : String.valueOf(number);
+        });
+    }
+
+    private static KeyWriter flag(String key, Predicate<StreamConfig> isSet) {
+        return new KeyWriter(key, c -> isSet.test(c) ? "yes" : "");
+    }
+
+    private static String omitDefault(String value, String defaultValue) {
+        return value.equals(defaultValue) ? "" : value;
+    }
+
+    private static String keyword(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String retention(Retention retention) {
+        return retention == Retention.WORK_QUEUE ? "workqueue" : keyword(retention);
+    }
+
+    private static String size(long bytes) {
+        return bytes <= 0 ? "" : SizeFormat.format(bytes);
+    }
+
+    private static String duration(long nanos) {
+        return nanos <= 0 ? "" : DurationFormat.formatCompact(Math.max(1, nanos / NANOS_PER_MICRO));
+    }
+
+    /** NATS {@code StreamDefaultDuplicatesWindow}, or the age that messages reach, if that is less. */
+    private static String defaultDuplicateWindow(StreamConfig config) {
+        long age = config.maxAgeNanos();
+        return duration(age > 0 ? Math.min(age, DEFAULT_DUPLICATE_WINDOW) : DEFAULT_DUPLICATE_WINDOW);
+    }
+
+    private static String string(String text) {
+        return text.isEmpty() ? "" : TopologyWriter.quote(text);
+    }
+
+    private static String strings(List<String> strings) {
+        return items(strings, TopologyWriter::quote);
+    }
+
+    private static <T> String items(List<T> items, Function<T, String> formatter) {
+        return items.isEmpty()
+                ? ""
+                : TopologyWriter.flowList(items.stream().map(formatter).toList());
+    }
+
+    private static String source(@Nullable StreamSource source) {
+        if (source == null) {
+            return "";
+        }
+        List<String> parts = new ArrayList<>();
+        add(parts, "name", string(source.name()));
+        add(parts, "opt_start_seq", source.startSeq() == 0 ? "" : String.valueOf(source.startSeq()));
+        add(parts, "filter_subject", string(source.filterSubject()));
+        add(parts, "subject_transforms", items(source.subjectTransforms(), StreamWriter::transform));
+        add(parts, "external", external(source.external()));
+        return parts.size() == 1 ? TopologyWriter.quote(source.name()) : TopologyWriter.flowMap(parts);
+    }
+
+    private static String external(@Nullable ExternalStream external) {
+        if (external == null) {
+            return "";
+        }
+        List<String> parts = new ArrayList<>();
+        add(parts, "api", string(external.api()));
+        add(parts, "deliver", string(external.deliver()));
+        return TopologyWriter.flowMap(parts);
+    }
+
+    private static String transform(@Nullable SubjectTransform transform) {
+        if (transform == null) {
+            return "";
+        }
+        List<String> parts = new ArrayList<>();
+        parts.add("src: " + TopologyWriter.quote(transform.src()));
+        add(parts, "dest", string(transform.dest()));
+        return TopologyWriter.flowMap(parts);
+    }
+
+    private static String republish(@Nullable Republish republish) {
+        if (republish == null) {
+            return "";
+        }
+        List<String> parts = new ArrayList<>();
+        parts.add("src: " + TopologyWriter.quote(republish.src()));
+        add(parts, "dest", string(republish.dest()));
+        add(parts, "headers_only", republish.headersOnly() ? "yes" : "");
+        return TopologyWriter.flowMap(parts);
+    }
+
+    private static String placement(@Nullable Placement placement) {
+        if (placement == null
+                || (placement.cluster().isEmpty() && placement.tags().isEmpty())) {
+            return "";
+        }
+        List<String> parts = new ArrayList<>();
+        add(parts, "cluster", string(placement.cluster()));
+        add(parts, "tags", strings(placement.tags()));
+        return TopologyWriter.flowMap(parts);
+    }
+
+    private static String limits(ConsumerLimits limits) {
+        List<String> parts = new ArrayList<>();
+        add(parts, "inactive_threshold", duration(limits.inactiveThresholdNanos()));
+        add(parts, "max_ack_pending", limits.maxAckPending() == 0 ? "" : String.valueOf(limits.maxAckPending()));
+        return parts.isEmpty() ? "" : TopologyWriter.flowMap(parts);
+    }
+
+    private static String metadata(StreamConfig config) {
+        List<String> parts = config.metadata().entrySet().stream()
+                .map(pair -> TopologyWriter.quote(pair.getKey()) + ": " + TopologyWriter.quote(pair.getValue()))
+                .toList();
+        return parts.isEmpty() ? "" : TopologyWriter.flowMap(parts);
+    }
+}

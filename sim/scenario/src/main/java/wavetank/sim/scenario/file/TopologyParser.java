@@ -1,0 +1,158 @@
+package wavetank.sim.scenario.file;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import wavetank.sim.scenario.conf.ClusterConfReader;
+import wavetank.sim.scenario.conf.ConfEnvironment;
+import wavetank.sim.scenario.phrase.NameParser;
+import wavetank.sim.scenario.phrase.TopologySpecParser;
+import wavetank.sim.scenario.text.SyntaxException;
+import wavetank.sim.scenario.topology.ClusterDefinition;
+import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.scenario.yaml.Key;
+import wavetank.sim.scenario.yaml.MapParser;
+import wavetank.sim.scenario.yaml.NameKind;
+import wavetank.sim.scenario.yaml.NodeParser;
+import wavetank.sim.scenario.yaml.NodeParsers;
+import wavetank.sim.scenario.yaml.NodeSchema;
+import wavetank.sim.scenario.yaml.ParsedFields;
+import wavetank.sim.scenario.yaml.YamlNode;
+
+/** Servers, clusters, accounts and the servers' options. */
+final class TopologyParser {
+    /** Servers before they have names: a number, or a list. */
+    record ServerList(int count, List<Topology.Server> named, YamlNode node) {}
+
+    private static final int MAX_PORT = 65_535;
+
+    private static final NodeParser<String> SERVER_NAME =
+            CommonParsers.nameDeclaration(NameKind.SERVER, text -> NameParser.serverName("server", text));
+    static final NodeParser<List<String>> TAGS = NodeParsers.oneOrMore(NodeParsers.text("ssd", "az:a"));
+
+    private static final Key<String> NAME = Key.required("name", SERVER_NAME, "Name of the server.");
+    private static final Key<List<String>> TAG_LIST = Key.optional("tags", TAGS, "Tags for placement.");
+    private static final Key<Long> MAX_MEMORY =
+            Key.optional("max_memory", CommonParsers.SIZE, "JetStream's memory; default 1GiB.");
+    private static final Key<Long> MAX_FILE =
+            Key.optional("max_file", CommonParsers.SIZE, "JetStream's disk; default 10GiB.");
+
+    private static final Key<ServerConfig> CONFIG =
+            Key.optional("config", ServerConfigParser.CONFIG, "Options of this server; they win over those of all.");
+    private static final Key<Integer> PORT =
+            Key.optional("port", NodeParsers.intRange(1, MAX_PORT), "For clients, when it is served.");
+    private static final Key<Integer> HTTP =
+            Key.optional("http", NodeParsers.intRange(1, MAX_PORT), "For monitoring, when it is served.");
+
+    private static final MapParser<Topology.Server> SERVER = MapParser.of(
+                    f -> new Topology.Server(
+                            f.get(NAME),
+                            f.get(TAG_LIST, List.of()),
+                            f.get(MAX_MEMORY, Topology.DEFAULT_MAX_MEMORY),
+                            f.get(MAX_FILE, Topology.DEFAULT_MAX_FILE),
+                            f.get(CONFIG, ServerConfig.NONE),
+                            new Topology.Ports(optionalInt(f, PORT), optionalInt(f, HTTP))),
+                    NAME,
+                    TAG_LIST,
+                    MAX_MEMORY,
+                    MAX_FILE,
+                    CONFIG,
+                    PORT,
+                    HTTP)
+            .withShorthand(NAME);
+
+    private static final NodeParser<List<Topology.Server>> SERVER_LIST = NodeParsers.list(SERVER);
+    private static final NodeParser<Integer> SERVER_COUNT = NodeParsers.intRange(1, TopologySpecParser.MAX_SERVERS);
+
+    static final NodeParser<ServerList> SERVERS = NodeParsers.of(
+            TopologyParser::servers, new NodeSchema.AnyOf(List.of(SERVER_COUNT.schema(), SERVER_LIST.schema())));
+
+    private static final Key<List<String>> CONFIG_FILES = Key.required(
+            "config",
+            NodeParsers.oneOrMore(NodeParsers.text("n1.conf", "SERVER_NAME=n1 nats.conf")),
+            "Configuration files of real servers, one a server.");
+    private static final MapParser<List<String>> FILES = MapParser.of(f -> f.get(CONFIG_FILES), CONFIG_FILES);
+
+    /** Servers of a scenario: their number, a list, or their configuration files, which {@link #readConfFiles} reads. */
+    static final NodeParser<ServerList> SERVERS_OR_FILES =
+            NodeParsers.mapOr(NodeParsers.of(value -> new ServerList(0, List.of(), value), FILES.schema()), SERVERS);
+
+    static final NodeParser<String> CLUSTER_NAME =
+            NodeParsers.parsed(text -> NameParser.serverName("cluster", text), "C1");
+    private static final Key<String> CLUSTER = Key.required(
+            "name",
+            CommonParsers.nameDeclaration(NameKind.CLUSTER, text -> NameParser.serverName("cluster", text)),
+            "Name of the cluster.");
+    private static final Key<ServerList> CLUSTER_SERVERS =
+            Key.required("servers", SERVERS, "How many servers, or a list of them.");
+    static final NodeParser<List<Topology.Cluster>> CLUSTERS =
+            NodeParsers.list(MapParser.of(TopologyParser::cluster, CLUSTER, CLUSTER_SERVERS));
+
+    private TopologyParser() {}
+
+    private static ServerList servers(YamlNode value) {
+        if (value.isScalar()) {
+            return new ServerList(SERVER_COUNT.parse(value), List.of(), value);
+        }
+        List<Topology.Server> named = SERVER_LIST.parse(value);
+        if (named.isEmpty()) {
+            throw value.error("at least one server is needed");
+        }
+        return new ServerList(0, named, value);
+    }
+
+    /** A lone cluster with servers n1, n2, …. */
+    static Topology singleCluster(String cluster, ServerList servers) {
+        List<Topology.Server> created = servers.named();
+        if (created.isEmpty()) {
+            created = Topology.ofServers(servers.count()).servers();
+            declare(created, servers.node());
+        }
+        return new Topology(List.of(new Topology.Cluster(cluster, created)));
+    }
+
+    private static Topology.Cluster cluster(ParsedFields f) {
+        ServerList servers = f.get(CLUSTER_SERVERS);
+        if (!servers.named().isEmpty()) {
+            return new Topology.Cluster(f.get(CLUSTER), servers.named());
+        }
+        Topology.Cluster cluster = Topology.cluster(f.get(CLUSTER), servers.count());
+        declare(cluster.servers(), f.nodeOf(CLUSTER));
+        return cluster;
+    }
+
+    /** What the configuration files say that {@code servers} names, if it names any. */
+    static Optional<ClusterDefinition> readConfFiles(YamlNode servers) {
+        if (!servers.isMap()) {
+            return Optional.empty();
+        }
+        List<String> invocations = FILES.parse(servers);
+        if (invocations.isEmpty()) {
+            throw servers.error("at least one file is needed");
+        }
+        try {
+            ConfEnvironment environment = ConfEnvironment.onDisk(new TreeMap<>());
+            return Optional.of(
+                    ClusterConfReader.read(invocations, servers.context().file(), environment));
+        } catch (SyntaxException e) {
+            throw servers.error(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void declare(List<Topology.Server> servers, YamlNode value) {
+        servers.forEach(s -> value.context().declare(NameKind.SERVER, s.name(), value.location()));
+    }
+
+    static OptionalLong optionalLong(ParsedFields f, Key<Long> key) {
+        Optional<Long> value = f.find(key);
+        return value.isPresent() ? OptionalLong.of(value.get()) : OptionalLong.empty();
+    }
+
+    static OptionalInt optionalInt(ParsedFields f, Key<Integer> key) {
+        Optional<Integer> value = f.find(key);
+        return value.isPresent() ? OptionalInt.of(value.get()) : OptionalInt.empty();
+    }
+}

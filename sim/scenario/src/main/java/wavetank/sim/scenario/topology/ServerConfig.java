@@ -1,0 +1,89 @@
+package wavetank.sim.scenario.topology;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.scenario.text.DurationFormat;
+
+/**
+ * Servers' own options; names as in the server's configuration. What is absent is not set.
+ *
+ * @param uniqueTag prefix such as {@code az:}
+ * @param metaCompact entries in the meta group's log before a snapshot
+ * @param metaCompactSize bytes of them
+ */
+public record ServerConfig(
+        Optional<Sync> sync,
+        OptionalLong pingIntervalMicros,
+        OptionalLong lameDuckDurationMicros,
+        OptionalLong lameDuckGracePeriodMicros,
+        OptionalInt maxHaAssets,
+        Optional<String> uniqueTag,
+        OptionalLong metaCompact,
+        OptionalLong metaCompactSize) {
+    /** When stores are synced: after every write, or so often. */
+    public record Sync(boolean always, long intervalMicros) {
+        public static final Sync ALWAYS = new Sync(true, 2 * Micros.MINUTE);
+    }
+
+    /** NATS {@code DEFAULT_LAME_DUCK_DURATION}, {@code DEFAULT_LAME_DUCK_GRACE_PERIOD}. */
+    public static final long DEFAULT_LAME_DUCK_DURATION = 2 * Micros.MINUTE;
+
+    public static final long DEFAULT_LAME_DUCK_GRACE_PERIOD = 10 * Micros.SECOND;
+
+    /** Nothing is set. */
+    public static final ServerConfig NONE = new ServerConfig(
+            Optional.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty(),
+            OptionalInt.empty(),
+            Optional.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty());
+
+    /** What cannot be together. */
+    public Optional<String> validate() {
+        long duration = lameDuckDurationMicros.orElse(DEFAULT_LAME_DUCK_DURATION);
+        long grace = lameDuckGracePeriodMicros.orElse(DEFAULT_LAME_DUCK_GRACE_PERIOD);
+        return grace < duration
+                ? Optional.empty()
+                : Optional.of("lame_duck_grace_period " + DurationFormat.format(grace)
+                        + " must be shorter than lame_duck_duration " + DurationFormat.format(duration));
+    }
+
+    /** What this one sets, and of the rest what the other one does. */
+    public ServerConfig withDefaults(ServerConfig other) {
+        return new ServerConfig(
+                sync.or(() -> other.sync),
+                firstPresent(pingIntervalMicros, other.pingIntervalMicros),
+                firstPresent(lameDuckDurationMicros, other.lameDuckDurationMicros),
+                firstPresent(lameDuckGracePeriodMicros, other.lameDuckGracePeriodMicros),
+                maxHaAssets.isPresent() ? maxHaAssets : other.maxHaAssets,
+                uniqueTag.or(() -> other.uniqueTag),
+                firstPresent(metaCompact, other.metaCompact),
+                firstPresent(metaCompactSize, other.metaCompactSize));
+    }
+
+    /** What this one sets otherwise than the other does. */
+    public ServerConfig difference(ServerConfig other) {
+        return new ServerConfig(
+                sync.filter(value -> !sync.equals(other.sync)),
+                ifDifferent(pingIntervalMicros, other.pingIntervalMicros),
+                ifDifferent(lameDuckDurationMicros, other.lameDuckDurationMicros),
+                ifDifferent(lameDuckGracePeriodMicros, other.lameDuckGracePeriodMicros),
+                maxHaAssets.equals(other.maxHaAssets) ? OptionalInt.empty() : maxHaAssets,
+                uniqueTag.filter(value -> !uniqueTag.equals(other.uniqueTag)),
+                ifDifferent(metaCompact, other.metaCompact),
+                ifDifferent(metaCompactSize, other.metaCompactSize));
+    }
+
+    private static OptionalLong ifDifferent(OptionalLong value, OptionalLong other) {
+        return value.equals(other) ? OptionalLong.empty() : value;
+    }
+
+    private static OptionalLong firstPresent(OptionalLong preferred, OptionalLong other) {
+        return preferred.isPresent() ? preferred : other;
+    }
+}

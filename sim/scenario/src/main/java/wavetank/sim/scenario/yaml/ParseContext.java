@@ -1,0 +1,161 @@
+package wavetank.sim.scenario.yaml;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.SourceLocation;
+import wavetank.sim.scenario.text.SpellingSuggester;
+import wavetank.sim.scenario.topology.ClusterDefinition;
+
+/** What one reading of a file knows so far: its text, the names it gives, and what must be checked at its end. */
+public final class ParseContext {
+    /** Looks at the whole; gives what is wrong, if anything. */
+    @FunctionalInterface
+    public interface DeferredCheck {
+        Optional<String> findProblem(Scenario scenario);
+    }
+
+    /** The part of a file that something takes up; {@code end} is behind it. */
+    public record Span(SourceLocation start, SourceLocation end) {
+        public boolean contains(SourceLocation location) {
+            return start.compareTo(location) <= 0 && location.compareTo(end) < 0;
+        }
+    }
+
+    private record PendingCheck(SourceLocation location, DeferredCheck check) {}
+
+    private final String file;
+    private final List<String> lines;
+    private final Map<NameKind, Map<String, SourceLocation>> names = new EnumMap<>(NameKind.class);
+    private final Set<String> labels = new LinkedHashSet<>();
+    private final List<Span> entrySpans = new ArrayList<>();
+    private String firstAccount = "";
+    private Optional<ClusterDefinition> clusterDefinition = Optional.empty();
+    private final List<PendingCheck> pendingChecks = new ArrayList<>();
+
+    ParseContext(String file, String text) {
+        this.file = file;
+        this.lines = List.of(text.split("\r\n|\r|\n", -1));
+    }
+
+    public String file() {
+        return file;
+    }
+
+    /** A line of the text, from 1. */
+    String line(int number) {
+        return lines.get(number - 1);
+    }
+
+    public ScenarioException error(SourceLocation location, String problem) {
+        return new ScenarioException(file, clamp(location), problem);
+    }
+
+    /** The parser counts an end it does not see, so its last place may be behind the text. */
+    private SourceLocation clamp(SourceLocation location) {
+        int line = Math.min(location.line(), lines.size());
+        String text = line(line);
+        return new SourceLocation(line, Math.min(location.column(), text.codePointCount(0, text.length()) + 1));
+    }
+
+    /** Names that {@code as} gives anywhere in the file. */
+    public Set<String> labels() {
+        return labels;
+    }
+
+    /** The entries of the timeline, in order. */
+    public List<Span> entrySpans() {
+        return entrySpans;
+    }
+
+    /** The account of what names none. */
+    public String firstAccount() {
+        return firstAccount;
+    }
+
+    public void setFirstAccount(String name) {
+        firstAccount = name;
+    }
+
+    /** The servers and accounts, where others than the file itself say them. */
+    public Optional<ClusterDefinition> clusterDefinition() {
+        return clusterDefinition;
+    }
+
+    public void setClusterDefinition(ClusterDefinition definition) {
+        clusterDefinition = Optional.of(definition);
+    }
+
+    /** The names that are given there are nobody's. */
+    public void undeclareWithin(Span span) {
+        names.values().forEach(locations -> locations.values().removeIf(span::contains));
+    }
+
+    /** Gives a name; twice is an error. */
+    public void declare(NameKind kind, String name, SourceLocation location) {
+        SourceLocation other = namesOf(kind).putIfAbsent(name, location);
+        if (other != null) {
+            SourceLocation first = location.compareTo(other) < 0 ? location : other;
+            SourceLocation second = first.equals(other) ? location : other;
+            throw error(second, kind.keyword() + " '" + name + "' is there twice (first in line " + first.line() + ")");
+        }
+    }
+
+    public boolean isDeclared(NameKind kind, String name) {
+        return namesOf(kind).containsKey(name);
+    }
+
+    public Collection<String> declared(NameKind kind) {
+        return namesOf(kind).keySet();
+    }
+
+    private Map<String, SourceLocation> namesOf(NameKind kind) {
+        return names.computeIfAbsent(kind, k -> new LinkedHashMap<>());
+    }
+
+    /** Uses a name, which must have been given when the file ends. */
+    public void requireDeclared(NameKind kind, String name, SourceLocation location) {
+        defer(
+                location,
+                scenario -> isDeclared(kind, name) ? Optional.empty() : Optional.of(unknownNameMessage(kind, name)));
+    }
+
+    /** The complaint about a name that nobody gives. */
+    public String unknownNameMessage(NameKind kind, String name) {
+        Collection<String> known = declared(kind);
+        String suggestion = SpellingSuggester.didYouMean(name, known);
+        return "unknown " + kind.keyword() + " '" + name + "'"
+                + (suggestion.isEmpty() ? formatKnownNames(kind, known) : suggestion);
+    }
+
+    private static String formatKnownNames(NameKind kind, Collection<String> known) {
+        if (known.isEmpty()) {
+            return " (the file has no " + kind.keyword() + ")";
+        }
+        String listed = String.join(", ", known.stream().limit(8).toList());
+        return " (known: " + listed + (known.size() > 8 ? ", …" : "") + ")";
+    }
+
+    /** Checks something once the whole file is known. */
+    public void defer(SourceLocation location, DeferredCheck check) {
+        pendingChecks.add(new PendingCheck(location, check));
+    }
+
+    /** Runs the checks in the order of the file. */
+    public void runDeferredChecks(Scenario scenario) {
+        pendingChecks.sort((a, b) -> a.location().compareTo(b.location()));
+        for (PendingCheck pending : pendingChecks) {
+            pending.check.findProblem(scenario).ifPresent(problem -> {
+                throw error(pending.location, problem);
+            });
+        }
+    }
+}

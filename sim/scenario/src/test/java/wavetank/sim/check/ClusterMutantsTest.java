@@ -1,0 +1,165 @@
+package wavetank.sim.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Mistakes above RAFT, each caught by the rule that it breaks. All are in one product, which is compiled and loaded once; a system property says which
+ * one is made.
+ */
+@Tag("slow")
+class ClusterMutantsTest {
+    private static final String MUTANT_PROPERTY = "wavetank.mistake";
+
+    private static final String CLUSTER =
+            """
+            scenario: A cluster in which a little of everything happens
+            servers: 5
+            streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, allow_direct: yes, consumers: [{name: WORK}]}]
+            workload:
+              - publish: {to: orders.new, rate: 2/s}
+              - consume: {stream: ORDERS, consumer: WORK}
+              - get: {stream: ORDERS, rate: 10/s}
+            timeline:
+              - {at: 5s, run: nats consumer cluster step-down ORDERS WORK}
+              - {after: 1s, run: nats stream rmm ORDERS 3 --force}
+              - {after: 1s, show: nats stream ls}
+              - {after: 1s, show: 'nats pub orders.new late --jetstream -H Nats-Expected-Last-Sequence:1'}
+            run for: 10s
+            """;
+
+    /** n1 is replaced after 4 to 9 s and believes to lead for 10 s. */
+    private static final String STALE_LEADER =
+            """
+            scenario: A leader that has been replaced is asked for messages
+            server: textbook
+            servers: 3
+            streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
+            workload: [{publish: {to: orders.new, rate: 5/s, publishers: 3}}, {get: {stream: ORDERS, rate: 15/s}}]
+            timeline: [{partition: [[n1], [n2, n3]], for: 12s}]
+            run for: 13s
+            """;
+
+    private static final ClassLoader MUTATED_CLASSES = new Mutant()
+            .with(
+                    "stream.StreamNode",
+                    "        boolean isProposed = raft.propose(term, op);\n",
+                    "        boolean isProposed = raft.propose(term, op);\n            if (isProposed && "
+                            + isActive("early ack")
+                            + ") { env.outbox().reply(op.reply(), new ApiResponse.PubAck(config.name(), \"\", op.message().seq(), false)); }\n")
+            .with(
+                    "stream.RemovalHandler",
+                    "boolean removed = store.remove(op.seq());",
+                    "boolean removed = (stream.isResponder() || !" + isActive("deleted on the leader")
+                            + ") && store.remove(op.seq());")
+            .with(
+                    "stream.StreamReadBarrier",
+                    "} else if (isLeader) {",
+                    "} else if (" + isActive("unconfirmed read")
+                            + ") {\n            callback.run();\n        } else if (isLeader) {")
+            .with(
+                    "stream.DirectGetHandler",
+                    "\"Nats-Sequence\", Long.toString(message.seq())",
+                    "\"Nats-Sequence\", Long.toString(message.seq() + (" + isActive("read beside it") + " ? 1 : 0))")
+            .with(
+                    "server.replica.DirectGetService",
+                    "get.handle(call.request());",
+                    "get.handle(" + isActive("old messages of followers") + " && !hosted.node.isLeader()"
+                            + " && server.env().now() % 2 == 0 ? new wavetank.core.api.ApiRequest.MessageGet(1, \"\", \"\") : call.request());")
+            .with(
+                    "consumer.PullRequestHandler",
+                    ": env.outbox().isConnected(reply)",
+                    ": env.outbox().isConnected(reply) && !(" + isActive("next leader hears nobody")
+                            + " && node.memberOrNull().view().term() > 1)")
+            .with(
+                    "server.handler.StreamApi",
+                    "api.detailsPage(shown)",
+                    "(" + isActive("list without a last page")
+                            + " ? new Page(all.size() + page.offset() + LIST_PAGE, page.offset(), LIST_PAGE) : api.detailsPage(shown))")
+            .with(
+                    "stream.PublishValidator",
+                    "if (parse(expected) != lastSeq) {",
+                    "if (!" + isActive("expectation ignored") + " && parse(expected) != lastSeq) {")
+            .with(
+                    "consumer.ConsumerNode",
+                    "        state.applyAck(ack,",
+                    "        if (isLeader() || !" + isActive("acked on the leader") + ") state.applyAck(ack,")
+            .with(
+                    "server.meta.AssignmentApplier",
+                    "            state.put(op.assignment());\n            applyToStreamReplica(op.assignment(), false);",
+                    "            state.put(" + isActive("assigned by each")
+                            + " ? op.assignment().withGroup(op.assignment().group()"
+                            + ".withPreferred(self)) : op.assignment());\n            applyToStreamReplica(op.assignment(), false);")
+            .with(
+                    "server.meta.LeaderClusterView",
+                    "        return override.servers().isEmpty() ? servers : filterByOverride(servers);",
+                    "        java.util.Map<Object, ServerView> known = new java.util.HashMap<>();\n"
+                            + "        servers.forEach(server -> known.put(" + isActive("order of identities")
+                            + " ? new Object() : server.peer(), server));\n        return new ArrayList<>(known.values());")
+            .loader();
+
+    private static String isActive(String mutant) {
+        return "\"" + mutant + "\".equals(System.getProperty(\"" + MUTANT_PROPERTY + "\"))";
+    }
+
+    private static Object invokeRunner(String method, Class<?>[] types, Object... arguments)
+            throws ReflectiveOperationException {
+        return MUTATED_CLASSES
+                .loadClass(MutantScenarioRunner.class.getName())
+                .getMethod(method, types)
+                .invoke(null, arguments);
+    }
+
+    private static boolean satisfies(String invariant, String scenario) throws ReflectiveOperationException {
+        return (boolean) invokeRunner(
+                "satisfies", new Class<?>[] {String.class, String.class, long.class}, invariant, scenario, 1);
+    }
+
+    private static boolean isDeterministic(long seed) throws ReflectiveOperationException {
+        return (boolean) invokeRunner("isDeterministic", new Class<?>[] {String.class, long.class}, CLUSTER, seed);
+    }
+
+    @AfterEach
+    void deactivateMutant() {
+        System.clearProperty(MUTANT_PROPERTY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "early ack, D1",
+        "acked on the leader, C1",
+        "deleted on the leader, D4",
+        "assigned by each, M1",
+        "expectation ignored, H2",
+        "read beside it, H1",
+        "old messages of followers, H1",
+        "next leader hears nobody, L3",
+        "list without a last page, L5",
+    })
+    void invariantDetectsMutant(String mutant, String invariant) throws ReflectiveOperationException {
+        assertThat(satisfies(invariant, CLUSTER)).isTrue();
+        System.setProperty(MUTANT_PROPERTY, mutant);
+        assertThat(satisfies(invariant, CLUSTER)).isFalse();
+    }
+
+    @Test
+    void detectsLeaderReadWithoutReadBarrier() throws ReflectiveOperationException {
+        assertThat(satisfies("H1", STALE_LEADER)).isTrue();
+        System.setProperty(MUTANT_PROPERTY, "unconfirmed read");
+        assertThat(satisfies("H1", STALE_LEADER)).isFalse();
+    }
+
+    /** A hash table of objects without a hash of their own has another order each time: the same seed is another run. */
+    @Test
+    void detectsIdentityHashOrderByRunningTwice() throws ReflectiveOperationException {
+        assertThat(isDeterministic(1)).isTrue();
+        System.setProperty(MUTANT_PROPERTY, "order of identities");
+        assertThat(isDeterministic(1) && isDeterministic(2) && isDeterministic(3))
+                .isFalse();
+    }
+}

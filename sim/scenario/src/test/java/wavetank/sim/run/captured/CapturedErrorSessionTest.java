@@ -1,0 +1,94 @@
+package wavetank.sim.run.captured;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import wavetank.sim.run.ClusterFixture;
+import wavetank.sim.run.RunResources;
+import wavetank.sim.run.command.CommandResult;
+
+/**
+ * What went wrong in front of the real cluster goes wrong in the same words here. A dialogue has blocks: {@code $ command} with {@code = exit status} and the
+ * {@link OutputPattern} of its output, or {@code ! kill servers}, {@code ! start servers}, {@code ! wait seconds}.
+ */
+final class CapturedErrorSessionTest {
+    /** In the race of answers to a purge, the refusal wins as it did when the dialogue was captured. */
+    private static final long SEED = 3;
+
+    private static final String THREE =
+            """
+            scenario: three servers
+            clusters: [{name: C1, servers: 3}]
+            meta leader: n2-c1
+            streams:
+              - {name: ORDERS, subjects: [ORDERS.*], replicas: 3, messages: 100 x 1024B, leader: n3-c1, consumers: [{name: NEW, leader: n3-c1}]}
+              - {name: SINGLE, subjects: [SINGLE.*], replicas: 1}
+            """;
+
+    private static final String FIVE =
+            """
+            scenario: five servers
+            clusters: [{name: C1, servers: 5}]
+            meta leader: n4-c1
+            streams:
+              - {name: ORDERS, subjects: [ORDERS.*], replicas: 3, placed on: [n2-c1, n3-c1, n5-c1], messages: 100 x 1024B, leader: n2-c1, consumers: [{name: NEW, leader: n2-c1}]}
+            """;
+
+    private static final Pattern BLOCK = Pattern.compile("(?m)^(?=[$!] )");
+
+    @Test
+    void invalidInputMatchesCapture() {
+        assertThat(differences(THREE, "bad-input", SEED)).isEmpty();
+    }
+
+    @Test
+    void totalQuorumLossMatchesCapture() {
+        assertThat(differences(THREE, "no-quorum", SEED)).isEmpty();
+    }
+
+    @Test
+    void streamQuorumWithoutMetaQuorumMatchesCapture() {
+        assertThat(differences(FIVE, "meta-without-quorum", SEED)).isEmpty();
+    }
+
+    private static List<String> differences(String scenario, String session, long seed) {
+        ClusterFixture fixture = ClusterFixture.start(scenario, seed);
+        List<String> all = new ArrayList<>();
+        for (String block : BLOCK.split(RunResources.resource("dialogue/" + session + ".txt"), -1)) {
+            if (block.startsWith("! ")) {
+                applyAction(fixture, block.strip().split(" ", -1));
+            } else if (block.startsWith("$ ")) {
+                runCommand(fixture, block, all);
+            }
+        }
+        return all;
+    }
+
+    private static void applyAction(ClusterFixture fixture, String[] words) {
+        switch (words[1]) {
+            case "wait" -> fixture.advance(Long.parseLong(words[2]) * SECOND);
+            case "kill" -> {
+                for (int i = 2; i < words.length; i++) {
+                    fixture.kill(fixture.server(words[i]));
+                }
+            }
+            case "start" -> fixture.run().cluster().start(fixture.server(words[2]));
+            default -> throw new AssertionError(words[1]);
+        }
+    }
+
+    private static void runCommand(ClusterFixture fixture, String block, List<String> differences) {
+        String[] parts = block.split("\n", 3);
+        String line = parts[0].substring(2);
+        int exit = Integer.parseInt(parts[1].substring(2));
+        CommandResult result = fixture.nats(line);
+        new OutputPattern("$ nats " + line, parts[2]).difference(result.text()).ifPresent(differences::add);
+        if (result.exit() != exit) {
+            differences.add("$ nats " + line + ": exit status " + result.exit() + " instead of " + exit);
+        }
+    }
+}

@@ -1,0 +1,280 @@
+package wavetank.sim.run.captured;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Two answers held against each other field by field, but for ids, times, durations and counters that depend on all that was before. A
+ * field is a value, or the order of an object's keys. Servers, streams and consumers in a list are told by their names.
+ */
+public final class JsonDiff {
+    private static final String ANY_NUMBER = "<N>";
+    private static final Pattern ID = Pattern.compile("N[A-Z2-7]{55}|<SERVER_ID:\\w+>|(?<=^\")\\w{22}(?=\"$)");
+    private static final Pattern GROUP = Pattern.compile("([SC])-R(\\d)([FM])-(?:\\w{8}|<RND8>)");
+    private static final Pattern TIME =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?Z|<TIME>");
+    private static final String ZERO_TIME = "0001-01-01T00:00:00Z";
+
+    /** Only zero or not zero counts: durations and what depends on the moment. */
+    private static final Set<String> AMOUNTS = Set.of("active", "lag");
+
+    /** Anything goes, if it is there: the memory and load of real processes, their traffic, and counters of all that was before. */
+    private static final Set<String> COUNTERS = Set.of(
+            "server.seq",
+            "api.total",
+            "api.errors",
+            "snapshot.pending_entries",
+            "snapshot.pending_size",
+            "snapshot.last_duration",
+            "routes.rid",
+            "routes.pending",
+            "gateways.gwid",
+            "statsz.mem",
+            "statsz.cores",
+            "statsz.cpu",
+            "statsz.gomaxprocs",
+            "statsz.connections",
+            "statsz.total_connections",
+            "statsz.subscriptions",
+            "sent.msgs",
+            "sent.bytes",
+            "sent_to_clients.msgs",
+            "sent_to_clients.bytes",
+            "received.msgs",
+            "received.bytes",
+            "received_from_clients.msgs",
+            "received_from_clients.bytes");
+
+    /** The same wherever they stand: counts of traffic and of log entries, measures of a real process, its ports. */
+    private static final Pattern MEASUREMENTS = Pattern.compile(
+            "(in|out)(_client)?_(msgs|bytes)|mem|cpu|cores|gomaxprocs|port|http_port|cluster_port|cid|rid|rtt|subscriptions|total_connections"
+                    + "|committed|applied|pindex|term|pterm|last_replicated_index|cache_hit_rate|pending_size"
+                    + "|inbound_connections|n\\d-c\\d|num_(subscriptions|removes|matches|inserts|cache)|(max|avg)_fanout");
+
+    /** Names in the order of a hash table. */
+    private static final Pattern UNORDERED = Pattern.compile("\\.(accounts|missing)$");
+
+    private static final Pattern WAL = Pattern.compile(".*\\.wal\\.\\w+");
+    private static final Pattern DURATION = Pattern.compile("\"(\\d+(\\.\\d+)?(h|ms|m|µs|ns|s))+\"");
+    private static final Pattern ADDRESS = Pattern.compile("[\\w.-]+:\\d{4,5}");
+    private static final Pattern DIGEST = Pattern.compile("sha256:\\w{64}");
+    private static final Pattern INBOX = Pattern.compile("_INBOX\\.\\w{22}(\\.\\w{8})?");
+
+    private final List<String> differences = new ArrayList<>();
+    private int fields;
+
+    /** Everything in which {@code got} is not what was captured, as path, wanted and got. */
+    public List<String> differences() {
+        return differences;
+    }
+
+    /** How many fields were compared. */
+    public int fieldCount() {
+        return fields;
+    }
+
+    /** {@code path}: what the two are, the head of each difference's path. */
+    public void compare(String path, JsonNode expected, JsonNode actual) {
+        if (expected.isObject() && actual.isObject()) {
+            compareObjects(path, expected, actual);
+        } else if (expected.isArray() && actual.isArray()) {
+            compareArrays(path, expected, actual);
+        } else if (expected.isContainer() || actual.isContainer()) {
+            recordMissing(path, expected);
+            recordUnexpected(path, actual);
+        } else {
+            compareLeaf(path, expected, actual);
+        }
+    }
+
+    /** Groups are called by chance: what tells them apart is their kind, and who is in them. */
+    private static JsonNode withNormalizedGroupNames(JsonNode object) {
+        if (object.propertyNames().stream().noneMatch(key -> GROUP.matcher(key).matches())) {
+            return object;
+        }
+        Map<String, JsonNode> groups = new TreeMap<>();
+        for (String key : object.propertyNames()) {
+            JsonNode group = object.get(key);
+            Set<String> members = new TreeSet<>(group.path("peers").propertyNames());
+            members.add(group.path("id").asString(""));
+            String name = GROUP.matcher(key).replaceAll("$1-R$2$3-<group>") + " of " + members;
+            for (int i = 2; groups.putIfAbsent(name, group) != null; i++) {
+                name = name.replaceAll(" #\\d+$", "") + " #" + i;
+            }
+        }
+        ObjectNode named = JsonNodeFactory.instance.objectNode();
+        groups.forEach(named::set);
+        return named;
+    }
+
+    private void compareObjects(String path, JsonNode captured, JsonNode simulated) {
+        JsonNode expected = withNormalizedGroupNames(captured);
+        JsonNode actual = withNormalizedGroupNames(simulated);
+        for (String key : expected.propertyNames()) {
+            String inner = path + "." + key;
+            JsonNode other = actual.get(key);
+            if (other == null) {
+                recordMissing(inner, expected.get(key));
+            } else {
+                compare(inner, expected.get(key), other);
+            }
+        }
+        for (String key : actual.propertyNames()) {
+            if (!expected.has(key)) {
+                recordUnexpected(path + "." + key, actual.get(key));
+            }
+        }
+        compareField(path + " order", commonKeys(expected, actual), commonKeys(actual, expected));
+    }
+
+    private static String commonKeys(JsonNode object, JsonNode other) {
+        Set<String> keys = new LinkedHashSet<>(object.propertyNames());
+        keys.removeIf(key -> !other.has(key));
+        return keys.toString();
+    }
+
+    private void compareArrays(String path, JsonNode expected, JsonNode actual) {
+        boolean anyOrder = UNORDERED.matcher(path).find();
+        Map<String, JsonNode> left = byName(anyOrder ? sorted(expected) : expected);
+        Map<String, JsonNode> right = byName(anyOrder ? sorted(actual) : actual);
+        for (Map.Entry<String, JsonNode> element : left.entrySet()) {
+            String inner = path + "[" + element.getKey() + "]";
+            JsonNode other = right.get(element.getKey());
+            if (other == null) {
+                recordMissing(inner, element.getValue());
+            } else {
+                compare(inner, element.getValue(), other);
+            }
+        }
+        for (Map.Entry<String, JsonNode> element : right.entrySet()) {
+            if (!left.containsKey(element.getKey())) {
+                recordUnexpected(path + "[" + element.getKey() + "]", element.getValue());
+            }
+        }
+    }
+
+    private static List<JsonNode> sorted(JsonNode names) {
+        List<JsonNode> sorted = new ArrayList<>();
+        names.forEach(sorted::add);
+        sorted.sort(Comparator.comparing(JsonNode::toString));
+        return sorted;
+    }
+
+    private static Map<String, JsonNode> byName(Iterable<JsonNode> array) {
+        Map<String, JsonNode> named = new LinkedHashMap<>();
+        for (JsonNode element : array) {
+            String name = element.isObject() ? name(element) : String.valueOf(named.size());
+            String key = name;
+            for (int i = 2; named.containsKey(key); i++) {
+                key = name + " " + i;
+            }
+            named.put(key, element);
+        }
+        return named;
+    }
+
+    private static String name(JsonNode object) {
+        for (JsonNode candidate : List.of(
+                object.path("name"),
+                object.path("server").path("name"),
+                object.path("config").path("name"),
+                object.path("remote_name"),
+                object.path("local_subject"))) {
+            if (candidate.isString()) {
+                return candidate.asString();
+            }
+        }
+        return "";
+    }
+
+    private void compareLeaf(String path, JsonNode expected, JsonNode actual) {
+        if (expected.equals(actual)) {
+            fields++;
+            return;
+        }
+        String[] steps = path.split("\\.", -1);
+        String key = steps[steps.length - 1];
+        String kind = steps.length < 2 ? key : steps[steps.length - 2].replaceAll("\\[.*", "") + "." + key;
+        boolean isMeasurement =
+                MEASUREMENTS.matcher(key).matches() || WAL.matcher(path).matches();
+        if (isMeasurement || COUNTERS.contains(kind) || expected.asString("").equals(ANY_NUMBER)) {
+            compareField(path, kind(expected), kind(actual));
+        } else if (AMOUNTS.contains(key)) {
+            compareField(path, amount(expected), amount(actual));
+        } else {
+            compareField(path, masked(expected), masked(actual));
+        }
+    }
+
+    private static String kind(JsonNode value) {
+        if (TIME.matcher(value.asString("")).matches()) {
+            return "a time";
+        }
+        if (DURATION.matcher(value.toString()).matches()) {
+            return "a duration";
+        }
+        return value.isNumber() || value.asString("").equals(ANY_NUMBER) ? "a number" : value.toString();
+    }
+
+    private static String amount(JsonNode value) {
+        return value.isNumber() ? value.asLong() == 0 ? "0" : "not 0" : value.toString();
+    }
+
+    private static String masked(JsonNode value) {
+        String text = value.toString();
+        if (!value.isString() || value.asString().equals(ZERO_TIME)) {
+            return text;
+        }
+        text = DIGEST.matcher(text).replaceAll("<digest>");
+        text = INBOX.matcher(text).replaceAll("<inbox>");
+        text = DURATION.matcher(text).replaceAll("<duration>");
+        text = ADDRESS.matcher(text).replaceAll("<address>");
+        text = TIME.matcher(text).replaceAll("<time>");
+        text = GROUP.matcher(text).replaceAll("$1-R$2$3-<group>");
+        return ID.matcher(text).replaceAll("<id>");
+    }
+
+    private void compareField(String path, String expected, String actual) {
+        fields++;
+        if (!expected.equals(actual)) {
+            differences.add(path + ": " + expected + " but got " + actual);
+        }
+    }
+
+    /** What was captured and is not there: each of its fields is a difference. */
+    public void recordMissing(String path, JsonNode expected) {
+        recordLeaves(path, expected, " but got nothing");
+    }
+
+    private void recordUnexpected(String path, JsonNode actual) {
+        recordLeaves(path, actual, " was not captured");
+    }
+
+    private void recordLeaves(String path, JsonNode node, String problem) {
+        if (node.isObject() && !node.isEmpty()) {
+            node.propertyNames().forEach(key -> recordLeaves(path + "." + key, node.get(key), problem));
+        } else if (node.isArray() && !node.isEmpty()) {
+            byName(node).forEach((name, element) -> recordLeaves(path + "[" + name + "]", element, problem));
+        } else {
+            fields++;
+            String text = node.toString();
+            differences.add(path + ": " + (text.length() > 100 ? text.substring(0, 100) + "..." : text) + problem);
+        }
+    }
+
+    /** A fact that is no field of an answer, such as whether there was one. */
+    public void compareValue(String path, String expected, String actual) {
+        compareField(path, expected, actual);
+    }
+}

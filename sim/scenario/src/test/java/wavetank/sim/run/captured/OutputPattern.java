@@ -1,0 +1,194 @@
+package wavetank.sim.run.captured;
+
+import com.google.common.collect.ImmutableMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A text with holes, to hold against what was printed. {@code <server>} is any server; {@code <server:new>} is the same one wherever it stands. A line of dots
+ * stands for any lines. Lines that begin with {@code ~ } and stand together may come in any order. In a table, blanks after a hole stretch and shrink, but all
+ * lines must be equally long.
+ */
+final class OutputPattern {
+    private static final ImmutableMap<String, String> PLACEHOLDERS = ImmutableMap.<String, String>builder()
+            .put("clock", "\\d\\d:\\d\\d:\\d\\d")
+            .put("date", "\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?(?:Z|[+-]\\d\\d:\\d\\d)?")
+            .put("server", "n\\d-c\\d")
+            .put("id", "[0-9A-Za-z]{8}")
+            .put("seconds", "\\d+\\.\\d\\ds")
+            .put("below 1s", "0\\.\\d\\ds|1\\.0\\ds")
+            .put("about 9s", "8\\.[5-9]\\ds|9\\.[0-9]\\ds")
+            .put("duration", "(?:\\d+[hm])*\\d+(?:\\.\\d+)?(?:µs|ms|s)")
+            .put("number", "[\\d,]+")
+            .put("seen", "seen \\d+\\.\\d\\ds ago|not seen")
+            .put("behind", "(?:, [\\d,]+ operations? behind)?")
+            .put("leads", "\\*?")
+            .buildOrThrow();
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("<([a-z0-9 ]+)(?::([a-z]+))?>( *)");
+
+    /** A line, its place in the file, the names of its holes in order ("" for those without). */
+    private record Line(int number, String text, Pattern pattern, List<String> names) {}
+
+    /** Any lines. */
+    private static final List<Line> GAP = List.of();
+
+    private final List<List<Line>> parts = new ArrayList<>();
+    private final String name;
+
+    /** The output that is being compared, and how far it could be followed. */
+    private List<String> output = List.of();
+
+    private int furthest;
+    private List<Line> expected = GAP;
+
+    OutputPattern(String name, String text) {
+        this.name = name;
+        boolean inUnorderedBlock = false;
+        List<Line> anyOrder = new ArrayList<>();
+        int number = 0;
+        for (String line : text.stripTrailing().lines().toList()) {
+            number++;
+            boolean unordered = line.startsWith("~ ");
+            if (!unordered && inUnorderedBlock) {
+                parts.add(List.copyOf(anyOrder));
+                anyOrder.clear();
+            }
+            inUnorderedBlock = unordered;
+            if (unordered) {
+                anyOrder.add(parseLine(number, line.substring(2)));
+            } else {
+                parts.add(line.matches("\\.{3,}") ? GAP : List.of(parseLine(number, line)));
+            }
+        }
+        if (inUnorderedBlock) {
+            parts.add(List.copyOf(anyOrder));
+        }
+    }
+
+    private static Line parseLine(int number, String text) {
+        StringBuilder pattern = new StringBuilder();
+        List<String> names = new ArrayList<>();
+        Matcher placeholder = PLACEHOLDER.matcher(text);
+        int end = 0;
+        while (placeholder.find()) {
+            String regex = PLACEHOLDERS.get(placeholder.group(1));
+            if (regex == null) {
+                continue;
+            }
+            pattern.append(Pattern.quote(text.substring(end, placeholder.start())));
+            boolean cell = !placeholder.group(3).isEmpty() && text.startsWith("|", placeholder.end());
+            pattern.append('(').append(regex).append(')').append(cell ? " +" : placeholder.group(3));
+            names.add(placeholder.group(2) == null ? "" : placeholder.group(2));
+            end = placeholder.end();
+        }
+        pattern.append(Pattern.quote(text.substring(end)));
+        return new Line(number, text, Pattern.compile(pattern.toString()), List.copyOf(names));
+    }
+
+    /** What keeps a text from being this sample, to read; empty when nothing does. */
+    Optional<String> difference(String text) {
+        output = text.stripTrailing().lines().toList();
+        furthest = -1;
+        expected = GAP;
+        return matches(0, 0, new TreeMap<>()) ? Optional.empty() : Optional.of(report());
+    }
+
+    private String report() {
+        StringBuilder report = new StringBuilder();
+        if (expected.isEmpty()) {
+            report.append(name).append(": the sample is over, but the output goes on\n");
+        }
+        for (Line line : expected) {
+            report.append(name).append(':').append(line.number()).append('\n');
+            report.append("  wanted: ").append(line.text()).append('\n');
+        }
+        int index = Math.max(furthest, 0);
+        report.append("  got:    ")
+                .append(index < output.size() ? output.get(index) : "(the end)")
+                .append('\n');
+        report.append("in\n");
+        for (int i = 0; i < output.size(); i++) {
+            report.append(i == index ? "> " : "  ").append(output.get(i)).append('\n');
+        }
+        return report.toString();
+    }
+
+    private boolean matches(int part, int index, SortedMap<String, String> bindings) {
+        if (part == parts.size()) {
+            recordMismatch(index, GAP);
+            return index == output.size();
+        }
+        List<Line> lines = parts.get(part);
+        if (!lines.equals(GAP)) {
+            return matches(lines, part, index, bindings);
+        }
+        for (int next = index; next <= output.size(); next++) {
+            if (matches(part + 1, next, bindings)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean matches(List<Line> remaining, int part, int index, SortedMap<String, String> bindings) {
+        if (remaining.isEmpty()) {
+            return matches(part + 1, index, bindings);
+        }
+        for (Line line : remaining) {
+            Optional<SortedMap<String, String>> updated = index < output.size() && isAligned(index)
+                    ? bind(line, output.get(index), bindings)
+                    : Optional.empty();
+            List<Line> rest = new ArrayList<>(remaining);
+            rest.remove(line);
+            if (updated.isPresent() && matches(rest, part, index + 1, updated.get())) {
+                return true;
+            }
+        }
+        recordMismatch(index, remaining);
+        return false;
+    }
+
+    private void recordMismatch(int index, List<Line> lines) {
+        if (index > furthest) {
+            furthest = index;
+            expected = lines;
+        }
+    }
+
+    /** A line of a table is as long as the one above. */
+    private boolean isAligned(int index) {
+        return index == 0
+                || !isTableLine(output.get(index))
+                || !isTableLine(output.get(index - 1))
+                || output.get(index).startsWith("+") && output.get(index - 1).startsWith("+")
+                || output.get(index).length() == output.get(index - 1).length();
+    }
+
+    private static boolean isTableLine(String line) {
+        return line.startsWith("|") || line.startsWith("+-");
+    }
+
+    /** What the named holes hold, this line included; empty if the line is another. */
+    private static Optional<SortedMap<String, String>> bind(
+            Line line, String text, SortedMap<String, String> bindings) {
+        Matcher found = line.pattern().matcher(text);
+        if (!found.matches()) {
+            return Optional.empty();
+        }
+        SortedMap<String, String> updated = new TreeMap<>(bindings);
+        for (int i = 0; i < line.names().size(); i++) {
+            String named = line.names().get(i);
+            String value = found.group(i + 1);
+            if (!named.isEmpty() && !updated.computeIfAbsent(named, n -> value).equals(value)) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(updated);
+    }
+}

@@ -1,0 +1,48 @@
+package wavetank.sim.run.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.ClusterFixture;
+import wavetank.sim.run.captured.CapturedResponseChecker;
+
+/** Consumers that no server can make, for their names or what they share with others: a cluster has them on its list all the same, as nats-server 2.14.5 does. */
+final class FailedConsumerAssignmentTest {
+    private static final String NAME = "x".repeat(256);
+
+    @ParameterizedTest
+    @CsvSource({"3, long-names", "1, long-names-alone", "3, shared-queue", "1, shared-queue-alone"})
+    void responsesMatchRealServers(int servers, String capture) {
+        new CapturedResponseChecker(cluster(servers)).assertMatches(capture);
+    }
+
+    private static ClusterFixture cluster(int servers) {
+        return ClusterFixture.start("scenario: unmade\nclusters: [{name: C1, servers: " + servers + "}]\n", 4);
+    }
+
+    @Test
+    void serversAreUnhealthyUntilConsumerIsDeleted() {
+        ClusterFixture fixture = cluster(3);
+        SimServer first = fixture.server("n1-c1");
+        fixture.request(first, "$JS.API.STREAM.CREATE.S", "{\"name\":\"S\",\"num_replicas\":3}");
+        fixture.request(
+                first,
+                "$JS.API.CONSUMER.CREATE.S." + NAME,
+                "{\"stream_name\":\"S\",\"config\":{\"name\":\"" + NAME + "\",\"durable_name\":\"" + NAME + "\"}}");
+        fixture.kill(first);
+        fixture.run().cluster().start(first);
+        fixture.advance(20 * SECOND);
+        assertThat(health(fixture, first))
+                .contains("consumer assignment error: consumer name is too long, maximum allowed is 255 (10102)");
+        fixture.request(first, "$JS.API.CONSUMER.DELETE.S." + NAME, "");
+        assertThat(health(fixture, first)).contains("\"status\":\"ok\"");
+    }
+
+    private static String health(ClusterFixture fixture, SimServer server) {
+        return fixture.request(server, "admin", "$SYS.REQ.SERVER.PING.HEALTHZ", "{\"name\":\"" + server.name() + "\"}");
+    }
+}

@@ -1,0 +1,70 @@
+package wavetank.sim.run.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import org.junit.jupiter.api.Test;
+import wavetank.sim.run.ClusterFixture;
+
+/** A consumer that nobody uses for its threshold is removed on all servers; one that somebody waits at is not. */
+final class InactiveConsumersTest {
+    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 1);
+
+    private void create(String config) {
+        String response =
+                request("$JS.API.CONSUMER.CREATE.ORDERS.E", "{\"stream_name\":\"ORDERS\",\"config\":" + config + "}");
+        assertThat(response).contains("\"name\":\"E\"").doesNotContain("error");
+    }
+
+    private String request(String subject, String body) {
+        return fixture.request(fixture.server("n1-c1"), subject, body);
+    }
+
+    private String info() {
+        return request("$JS.API.CONSUMER.INFO.ORDERS.E", "");
+    }
+
+    @Test
+    void ephemeralConsumerExpiresShortlyAfterFiveSeconds() {
+        create("{\"name\":\"E\",\"ack_policy\":\"explicit\"}");
+        fixture.advance(5 * SECOND);
+        assertThat(info()).contains("\"num_pending\"");
+        fixture.advance(2 * SECOND);
+        assertThat(info()).contains("10014");
+    }
+
+    @Test
+    void replicatedConsumerIsRemovedFromAllServers() {
+        create("{\"name\":\"E\",\"ack_policy\":\"explicit\",\"num_replicas\":3,\"inactive_threshold\":10000000000}");
+        fixture.advance(9 * SECOND);
+        assertThat(info()).contains("\"num_pending\"");
+        fixture.advance(3 * SECOND);
+        assertThat(info()).contains("10014");
+        assertThat(request("$JS.API.CONSUMER.NAMES.ORDERS", "")).contains("[\"NEW\"]");
+    }
+
+    @Test
+    void waitingPullKeepsConsumerAlive() {
+        create("{\"name\":\"E\",\"ack_policy\":\"explicit\"}");
+        for (int i = 0; i < 4; i++) {
+            request("$JS.API.CONSUMER.MSG.NEXT.ORDERS.E", "{\"batch\":1,\"expires\":4900000000}");
+        }
+        assertThat(info()).contains("\"num_pending\"");
+    }
+
+    /** Seen: no more does what a server cannot read. */
+    @Test
+    void rejectedPullDoesNotKeepConsumerAlive() {
+        create("{\"name\":\"E\",\"ack_policy\":\"explicit\",\"max_batch\":2}");
+        fixture.advance(4 * SECOND);
+        request("$JS.API.CONSUMER.MSG.NEXT.ORDERS.E", "{\"batch\":3}");
+        fixture.advance(3 * SECOND);
+        assertThat(info()).contains("10014");
+    }
+
+    @Test
+    void durableConsumerDoesNotExpire() {
+        fixture.advance(60 * SECOND);
+        assertThat(request("$JS.API.CONSUMER.INFO.ORDERS.NEW", "")).contains("\"name\":\"NEW\"");
+    }
+}

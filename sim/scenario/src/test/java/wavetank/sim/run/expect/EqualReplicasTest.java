@@ -1,0 +1,38 @@
+package wavetank.sim.run.expect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import wavetank.sim.run.CompletedRun;
+
+/** When the replicas of a stream are called equal. */
+final class EqualReplicasTest {
+    private static final String HEAD =
+            """
+            scenario: n1 misses a message
+            servers: 3
+            streams: [{name: ORDERS, subjects: [orders], replicas: 3, leader: n3}]
+            workload: [{publish: {to: orders, rate: 50/s}}]
+            expect: ['replicas of ORDERS: equal']
+            """;
+
+    /** The last message is published just before the end of the disk's errors starts n1 again: it hears of it after a second, and a second later that it is committed. */
+    @Test
+    void restartedReplicaGetsTimeToCatchUp() {
+        CompletedRun outcome = CompletedRun.run(
+                HEAD
+                        + """
+                        timeline: [{at: 5s, io error: {servers: n1, file: raft log, op: write}}, {at: 6s, kill: n1, for: 1s}]
+                        run for: 20.0007s
+                        """,
+                14);
+        assertThat(outcome.failures()).isEmpty();
+    }
+
+    @Test
+    void isolatedReplicaIsNotEqual() {
+        CompletedRun outcome = CompletedRun.run(HEAD.replace("50/s", "50/s, publishers: 3")
+                + "timeline: [{at: 1s, isolate: n1}]\nrun for: 3s\nsettle: no\n");
+        assertThat(outcome.failures()).singleElement().asString().startsWith("replicas of ORDERS: equal: ");
+    }
+}

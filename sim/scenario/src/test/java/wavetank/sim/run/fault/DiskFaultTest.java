@@ -1,0 +1,143 @@
+package wavetank.sim.run.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import wavetank.sim.run.CompletedRun;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.file.ScenarioReader;
+
+/** Flipped bits: seen at the next start, taken for the truth by the server, made good by the textbook. */
+final class DiskFaultTest {
+    private static final String HEAD =
+            """
+            scenario: flipped bits
+            servers: 3
+            streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, messages: 300 x 100KiB}]
+            timeline:
+              - {at: 5s, flip bits: {servers: n2, file: message blocks, bits: 4}, expect: ['replicas of ORDERS: equal']}
+              - {after: 1s, kill: n2}
+              - {after: 1s, start: n2}
+            """;
+
+    @Test
+    void replicaThatLacksMessagesCountsAsCurrent() {
+        assertThat(CompletedRun.run(HEAD + "run for: 60s\nallow: [D2, D5]\nexpect: [ORDERS is current]\n")
+                        .failures())
+                .isEmpty();
+        assertThat(CompletedRun.run(HEAD + "run for: 60s\nallow: [D2, D5]\nexpect: ['replicas of ORDERS: equal']\n")
+                        .failures())
+                .isNotEmpty();
+    }
+
+    @Test
+    void textbookProfileResyncsDamagedReplica() {
+        assertThat(CompletedRun.run(HEAD + "server: textbook\nrun for: 2m\nexpect: ['replicas of ORDERS: equal']\n")
+                        .failures())
+                .isEmpty();
+    }
+
+    @Test
+    void unsupportedFaultIsRejectedWithItsLocation() {
+        String text = HEAD + "  - misdirect: {servers: n2, file: peers file}\n";
+        assertThatThrownBy(() -> ScenarioRun.requireSupported(ScenarioReader.read("flip.yaml", text)))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessage("flip.yaml:8:5: 'misdirect peers file of n2' cannot be simulated yet in this form"
+                        + " (instead: misdirect: {servers: n2, file: raft log})");
+    }
+
+    // ---- small files: each as a real server of 2.14.5 took it
+
+    /** {@code fault}: what happens to files of the server that has the stream, or a replica of it. */
+    private static CompletedRun consumerAfter(int replicas, String server, String fault) {
+        return CompletedRun.run(
+                """
+                scenario: damaged state of a consumer
+                servers: 3
+                streams:
+                  - name: ORDERS
+                    subjects: [orders.>]
+                    replicas: %d
+                    messages: 100 x 100B
+                    consumers: [{name: C, ack: explicit}]
+                timeline:
+                  - {at: 1s, run: nats consumer next ORDERS C --count 40 --ack}
+                  - {after: 1s, kill: %s, as: victim}
+                  - {after: 1s, %s}
+                  - {after: 1s, start: $victim}
+                  - {after: 30s, run: 'nats consumer cluster step-down ORDERS C --preferred ${victim}', expect: %s}
+                  - {after: 1s, run: nats consumer info ORDERS C}
+                run for: 35s
+                allow: [C1, C2, C3, C4]
+                """
+                        .formatted(replicas, server, fault, replicas == 1 ? "[command fails]" : "[]"));
+    }
+
+    private static String ackFloor(CompletedRun outcome) {
+        return outcome.lines("nats consumer info ORDERS C", "Acknowledgment Floor")
+                .toString();
+    }
+
+    @Test
+    void singleReplicaConsumerLosesStateWithItsFile() {
+        assertThat(ackFloor(
+                        consumerAfter(1, "leader of ORDERS", "tear tail: {servers: $victim, file: consumer state}")))
+                .contains("Consumer sequence: 0 Stream sequence: 0");
+    }
+
+    @Test
+    void replicatedConsumerGetsItsStateBackFromItsLog() {
+        assertThat(ackFloor(consumerAfter(
+                        3, "one follower of ORDERS", "tear tail: {servers: $victim, file: consumer state}")))
+                .contains("Consumer sequence: 40 Stream sequence: 40");
+    }
+
+    @Test
+    void configurationIsRecoveredFromMetaGroup() {
+        CompletedRun outcome = consumerAfter(1, "leader of ORDERS", "flip bits: {servers: $victim, file: stream meta}");
+        assertThat(ackFloor(outcome)).contains("Consumer sequence: 40 Stream sequence: 40");
+    }
+
+    /** A stream that has lost its end begins again below what its consumer has seen (NATS {@code reconcileStateWithStream}, new since 2.12.1). */
+    @Test
+    void consumerReceivesMessagesThatReuseLostSequences() {
+        String text =
+                """
+                scenario: a stream loses its end
+                server: %s
+                servers: 3
+                streams:
+                  - {name: ORDERS, subjects: [orders.>], replicas: 1, placed on: [n2], messages: 50 x 100B, consumers: [{name: C, ack: explicit}]}
+                timeline:
+                  - {at: 1s, run: nats consumer next ORDERS C --count 45 --ack}
+                  - {after: 1s, kill: n2}
+                  - {truncate: {servers: n2, file: message blocks, bytes: 3000}}
+                  - {after: 1s, start: n2}
+                  - {after: 10s, run: nats pub orders.new again}
+                  - {run: nats consumer next ORDERS C --ack --timeout 2s%s}
+                run for: 30s
+                allow: [C1, C2, C3, C4, D2, D6, L3]
+                """;
+        assertThat(CompletedRun.run(text.formatted("2.14.5", "")).failures()).isEmpty();
+        assertThat(CompletedRun.run(text.formatted("2.12.1", ", expect: [command fails]"))
+                        .failures())
+                .isEmpty();
+    }
+
+    @Test
+    void streamMetaCorruptionIsRejectedOnStandaloneServer() {
+        String text =
+                """
+                scenario: alone
+                servers: 1
+                streams: [{name: ORDERS, subjects: [orders.>]}]
+                timeline: [{at: 1s, flip bits: {servers: n1, file: stream meta}}]
+                """;
+        assertThat(CompletedRun.run(text).failures())
+                .singleElement()
+                .asString()
+                .contains("would not list its streams any more");
+    }
+}

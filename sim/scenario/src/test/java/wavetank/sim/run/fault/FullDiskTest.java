@@ -1,0 +1,81 @@
+package wavetank.sim.run.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import org.junit.jupiter.api.Test;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.ClusterFixture;
+import wavetank.sim.run.CompletedRun;
+
+/** A server with a full disk, as one of version 2.14.5 was seen with its store on a small file system. */
+final class FullDiskTest {
+    private static final String THREE = "scenario: three servers\nservers: 3\nmeta leader: n1\n";
+
+    private final ClusterFixture fixture = ClusterFixture.start(
+            THREE
+                    + """
+                    streams:
+                      - {name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}
+                      - {name: ALONE, subjects: [alone], replicas: 1, placed on: [n3]}
+                    """,
+            1);
+    private final SimServer full = fixture.server("n3");
+
+    private String publish(String subject) {
+        return fixture.request(fixture.server("n1"), subject, "hello");
+    }
+
+    private String health() {
+        String all = fixture.request(full, "admin", "$SYS.REQ.SERVER.PING.HEALTHZ", "{\"server_name\":\"n3\"}");
+        return all.substring(all.indexOf("\"data\""));
+    }
+
+    @Test
+    void singleReplicaStreamStopsAcknowledgingUntilRestart() {
+        fixture.run().cluster().setDiskFull(full, true);
+        assertThat(publish("alone")).doesNotContain("seq");
+        fixture.run().cluster().setDiskFull(full, false);
+        assertThat(publish("alone")).doesNotContain("seq");
+        assertThat(health()).contains("\"status\":\"ok\"");
+        fixture.run().cluster().stop(full);
+        fixture.advance(SECOND);
+        fixture.run().cluster().start(full);
+        fixture.advance(10 * SECOND);
+        assertThat(publish("alone")).contains("\"seq\":1");
+    }
+
+    @Test
+    void writeFailureDisablesJetStreamButKeepsAssignment() {
+        fixture.run().cluster().setDiskFull(full, true);
+        assertThat(publish("orders.new")).contains("\"seq\":1");
+        fixture.advance(SECOND);
+        assertThat(health()).contains("JetStream not enabled (10076)");
+        assertThat(fixture.nats("stream info ORDERS").text()).contains("Replica: n3, outdated");
+    }
+
+    /** The end of one fault is none of another that holds the same disk. */
+    @Test
+    void diskStaysFullUntilLastFaultEnds() {
+        CompletedRun outcome = CompletedRun.run(
+                THREE
+                        + """
+                        streams: [{name: ALONE, subjects: [alone], replicas: 1, placed on: [n3]}]
+                        timeline:
+                          - {at: 1s, fill disk: n3, for: 60s}
+                          - {at: 2s, fill disk: n3, for: 1s}
+                          - {at: 20s, show: nats request alone x --timeout 1s}
+                        run for: 25s
+                        """);
+        assertThat(outcome.output("nats request alone x --timeout 1s")).doesNotContain("seq");
+    }
+
+    @Test
+    void metaLeaderWithAFullDiskIsReplaced() {
+        fixture.run().cluster().setDiskFull(fixture.server("n1"), true);
+        publish("orders.new");
+        fixture.await("another meta leader", 20 * SECOND, () -> fixture.leader(ClusterFixture.META)
+                .filter(leader -> leader != fixture.server("n1"))
+                .isPresent());
+    }
+}

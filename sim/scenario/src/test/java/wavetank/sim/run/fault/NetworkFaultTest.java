@@ -1,0 +1,259 @@
+package wavetank.sim.run.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.ClusterFixture;
+import wavetank.sim.run.CompletedRun;
+
+/** Faults of the network, as files name them. */
+final class NetworkFaultTest {
+    private static final String LOAD =
+            """
+            scenario: a network with faults
+            servers: 3
+            streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
+            workload: [{publish: {to: orders.new, rate: 200/s, size: 4KiB}}]
+            """;
+
+    /** For faults to which it does not matter how much there is to do. */
+    private static final String LIGHT_LOAD = LOAD.replace("200/s", "10/s");
+
+    private static void assertPasses(String yaml) {
+        assertPasses(LOAD, yaml);
+    }
+
+    private static void assertPasses(String load, String yaml) {
+        assertThat(CompletedRun.run(load + yaml).failures()).isEmpty();
+    }
+
+    @Test
+    void shortClogIsADelayAndNoElection() {
+        assertPasses(
+                """
+                timeline: [{at: 5s, clog: n1, for: 3s}]
+                expect: ['ORDERS leader changed: 0', 'lost: 0', 'max publish latency: >= 2900ms', 'max publish latency: <= 3100ms']
+                """);
+    }
+
+    @Test
+    void longClogOfALeaderElectsAnother() {
+        assertPasses(
+                """
+                timeline: [{at: 5s, clog: n1, for: 30s}, {after: 29s, mark: still clogged, expect: [ORDERS leader changed: 1]}]
+                expect: ['lost: 0', 'replicas of ORDERS: equal']
+                """);
+    }
+
+    @Test
+    void swizzledServersAllComeBack() {
+        assertPasses(
+                """
+                timeline: [{at: 5s, swizzle: {target: all, over: 10s}}, {after: 50s, mark: over, expect: [ORDERS is current]}]
+                expect: ['lost: 0', 'replicas of ORDERS: equal', 'max publish latency: >= 1s']
+                """);
+    }
+
+    @Test
+    void lowBandwidthLinkDelaysOnlyOneFollower() {
+        assertPasses(
+                """
+                timeline:
+                  - {at: 5s, slow: {link: n1 -> n3, bandwidth: 400KB/s}, for: 30s}
+                  - {when: replica n3 of ORDERS lags by at least 500, within: 30s}
+                expect: ['p99 publish latency: <= 20ms', 'lost: 0', 'replicas of ORDERS: equal']
+                """);
+    }
+
+    @Test
+    void lossOverTcpIsDelay() {
+        assertPasses(
+                """
+                timeline: [{at: 5s, slow: {target: n1, loss: 0.02}, for: 30s}]
+                expect: ['lost: 0', 'max publish latency: >= 200ms', 'replicas of ORDERS: equal']
+                """);
+    }
+
+    @Test
+    void leaderWhoseHeartbeatsAndEntriesAreDroppedIsReplaced() {
+        assertPasses(
+                """
+                timeline: [{at: 5s, drop: {messages: [heartbeat, append-entries], from: n1}, for: 20s}]
+                expect: ['ORDERS leader changed: >= 1', 'lost: 0', 'replicas of ORDERS: equal']
+                """);
+    }
+
+    @Test
+    void lostDuplicatedAndReorderedDatagramsAreHarmless() {
+        assertPasses(
+                """
+                network: {transport: datagram, route: {loss: 0.05, duplicate: 0.1, reorder: 0.1}}
+                expect: ['lost: 0', 'replicas of ORDERS: equal']
+                """);
+    }
+
+    /** Publisher and stream are on n1 alone: all that can keep them apart is their own connection. */
+    @Test
+    void isolatedServerLosesClientsUnlessTheyAreKept() {
+        String isolated = LOAD.replace("replicas: 3", "replicas: 1")
+                + """
+                run for: 12s
+                timeline: [{at: 5s, isolate: {target: n1, %s}, for: 3s}]
+                expect: ['lost: 0', 'publish errors: 0', 'max publish latency: %s']
+                """;
+        for (String option : List.of("direction: both", "direction: from", "direction: to")) {
+            assertThat(CompletedRun.run(isolated.formatted(option, ">= 2900ms")).failures())
+                    .as(option)
+                    .isEmpty();
+        }
+        assertThat(CompletedRun.run(isolated.formatted("clients: keep", "<= 100ms"))
+                        .failures())
+                .isEmpty();
+    }
+
+    /** Their connections break, and they dial another server after 2 s. When n1 is back with a higher term, a publish may find no leader. */
+    @Test
+    void clientsOfResetServerReconnectElsewhere() {
+        String reset = LOAD.replace("leader: n1", "leader: n2")
+                + """
+                run for: 20s
+                timeline: [{at: 5s, isolate: {target: n1, mode: reset}, for: 14s}]
+                expect: ['lost: 0', 'publish errors: <= 500', 'max publish latency: <= 6s']
+                """;
+        assertThat(CompletedRun.run(reset).failures()).isEmpty();
+    }
+
+    @Test
+    void newClientsSkipUnreachableServers() {
+        assertPasses(
+                """
+                timeline:
+                  - {at: 5s, isolate: n1, for: 20s}
+                  - {after: 1s, run: nats stream info ORDERS, via: n1, expect: [command fails]}
+                  - {run: nats stream info ORDERS}
+                """);
+    }
+
+    @Test
+    void lossBetweenClientsAndServersIsDelay() {
+        assertPasses(
+                """
+                network: {client: {loss: 0.002}}
+                run for: 10s
+                expect: ['lost: 0', 'publish errors: 0', 'max publish latency: >= 200ms']
+                """);
+    }
+
+    /** The publisher sends again after 5 s; by its id the message is known, and acknowledged as a duplicate. */
+    @Test
+    void messageWhoseAcknowledgmentIsDroppedIsStoredOnce() {
+        assertPasses(
+                LIGHT_LOAD,
+                """
+                run for: 20s
+                timeline: [{at: 5s, drop: {messages: [puback], probability: 0.2}, for: 5s}]
+                expect: ['lost: 0', 'publish errors: 0', 'max publish latency: >= 5s']
+                """);
+    }
+
+    @Test
+    void droppedRequestsTimeOut() {
+        assertPasses(
+                LIGHT_LOAD,
+                """
+                run for: 25s
+                timeline:
+                  - {at: 1s, drop: [api-request]}
+                  - {run: nats stream info ORDERS, expect: [command fails]}
+                  - {heal: all}
+                  - {drop: {messages: [publish], to: leader of ORDERS}, for: 3s}
+                  - {run: nats stream info ORDERS}
+                expect: ['lost: 0', 'max publish latency: >= 5s']
+                """);
+    }
+
+    /** The meta leader asks in vain how streams are that others lead. */
+    @Test
+    void droppedMetaRequestsMakeStreamsInaccessible() {
+        String streams =
+                LOAD.replace("leader: n1}", "leader: n1}, {name: BILLS, subjects: [bills], replicas: 3, leader: n2}");
+        String timeline = "timeline: [{at: 1s, %s}, {run: nats stream report}]\nrun for: 10s\n";
+        CompletedRun dropped = CompletedRun.run(streams + timeline.formatted("drop: [meta-request]"));
+        assertThat(dropped.output("nats stream report")).contains("Inaccessib");
+        CompletedRun healthy = CompletedRun.run(streams + timeline.formatted("mark: nothing"));
+        assertThat(healthy.output("nats stream report"))
+                .contains("ORDERS", "BILLS")
+                .doesNotContain("Inaccessib");
+    }
+
+    /** n1 stays cut off, whose replica lags; the others have to elect a leader and to go on. */
+    @Test
+    void serversOutsideCoreAreNotHealed() {
+        String text =
+                """
+                timeline: [{at: 1s, partition: [[n1], [n2, n3]]}]
+                run for: 20s
+                settle: {core: [n2, n3]}
+                expect: ['lost: 0', replica n1 of ORDERS lags by at least 10]
+                """;
+        assertPasses(LIGHT_LOAD, text);
+        assertThat(CompletedRun.run(LIGHT_LOAD + text.replace("settle: {core: [n2, n3]}\n", ""))
+                        .failures())
+                .hasSize(1);
+    }
+
+    @Test
+    void resetClosesConnectionsAtOnceAndBlackholesAfterThreePings() {
+        String partition = "partition [[n1], [n2, n3]] --mode ";
+        assertThat(connectedAfter(partition + "reset", SECOND)).isFalse();
+        assertThat(connectedAfter(partition + "blackhole", 59 * SECOND)).isTrue();
+        assertThat(connectedAfter(partition + "blackhole", 91 * SECOND)).isFalse();
+    }
+
+    /** Nothing else is lost, so that they dial again at once, and have each other until three more pings are due. */
+    @Test
+    void unansweredPingsCloseConnection() {
+        for (String fault : List.of("drop ping", "drop pong")) {
+            assertThat(connectedAfter(fault, 89 * SECOND)).as(fault).isTrue();
+            assertThat(connectedAfter(fault, 90 * SECOND + SECOND / 2))
+                    .as(fault)
+                    .isFalse();
+            assertThat(connectedAfter(fault, 92 * SECOND)).as(fault).isTrue();
+        }
+        assertThat(connectedAfter("drop ping --probability 0.1", 90 * SECOND + SECOND / 2))
+                .isTrue();
+    }
+
+    @Test
+    void healingServerUndoesEveryKindOfNetworkFault() {
+        for (String fault : List.of("partition n1", "partition n2 n3", "isolate n1", "slow n1 -> n2 --latency 5s")) {
+            ClusterFixture fixture = ClusterFixture.start(LOAD, 1);
+            fixture.run().execute(fixture.run().parseLine("lab", 1, fault).parseEntry());
+            fixture.run().execute(fixture.run().parseLine("lab", 2, "heal n1").parseEntry());
+            SimCluster cluster = fixture.run().cluster();
+            SimServer n1 = fixture.server("n1");
+            SimServer n2 = fixture.server("n2");
+            assertThat(cluster.linkFaults().isCut(n1, n2)).as(fault).isFalse();
+            assertThat(cluster.linkFaults().latency(n1, n2).max()).as(fault).isLessThan(SECOND);
+        }
+    }
+
+    /** Whether n1 is connected to n2 so long after that fault has begun; they are again soon after that is over. */
+    private static boolean connectedAfter(String fault, long micros) {
+        ClusterFixture fixture = ClusterFixture.start(LOAD, 1);
+        fixture.run().execute(fixture.run().parseLine("lab", 1, fault).parseEntry());
+        fixture.advance(micros);
+        SimCluster cluster = fixture.run().cluster();
+        SimServer n1 = fixture.server("n1");
+        SimServer n2 = fixture.server("n2");
+        boolean connected = cluster.isConnected(n1, n2);
+        fixture.run().execute(fixture.run().parseLine("lab", 2, "heal all").parseEntry());
+        fixture.advance(2 * SECOND);
+        assertThat(cluster.isConnected(n1, n2)).isTrue();
+        return connected;
+    }
+}

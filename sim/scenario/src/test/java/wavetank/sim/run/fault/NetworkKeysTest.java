@@ -1,0 +1,41 @@
+package wavetank.sim.run.fault;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.file.ScenarioReader;
+
+/** What makes no sense for a kind of link is refused where it stands; a scenario must not say what does not happen. */
+final class NetworkKeysTest {
+    private static final String HEAD = "scenario: keys\nservers: 3\n";
+
+    private static void check(String line) {
+        ScenarioRun.requireSupported(ScenarioReader.read("wrong.yaml", HEAD + line + "\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"duplicate", "reorder"})
+    void clientLinksRejectDatagramOnlyKeys(String key) {
+        assertThatThrownBy(() -> check("network: {client: {" + key + ": 0.1}, transport: datagram}"))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageStartingWith("wrong.yaml:3:")
+                .hasMessageEndingWith("clients: " + key + " is for links between servers: clients always speak tcp");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "network: {transport: tcp, client: {loss: 0.1, latency: 1ms, bandwidth: 1MB/s, capacity: 10}}",
+                "network: {route: {loss: 0.1, bandwidth: 1MB/s}, n1 <-> n2: {loss: 0}}",
+                "network: {transport: datagram, gateway: {duplicate: 0.1, reorder: 0.1, capacity: 10}}",
+                "accounts: [{name: A, limits: {max_streams: 3, max_consumers: 1, max_memory: 1MiB, max_file: 1MiB}}]",
+                "disk: {budget: recoverable, write: 10us, read: 1ms}"
+            })
+    void allOtherKeysAreSupported(String line) {
+        assertThatCode(() -> check(line)).doesNotThrowAnyException();
+    }
+}

@@ -1,0 +1,96 @@
+package wavetank.sim.run.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import wavetank.sim.run.ClusterFixture;
+import wavetank.sim.run.CompletedRun;
+
+/** Several faults at one server: each ends for itself, and undoes nothing else. */
+final class OverlappingFaultsTest {
+    private static final String ORDERS =
+            """
+            scenario: several faults at once
+            servers: 3
+            streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
+            workload: [{publish: {to: orders.new, rate: 10/s}}]
+            """;
+
+    private static String replica(String timeline) {
+        CompletedRun outcome = CompletedRun.run(ORDERS + timeline);
+        return outcome.lines("nats stream info ORDERS", "Replica: n3").get(0);
+    }
+
+    @Test
+    void overlappingOverloadsEndIndependently() {
+        assertThat(
+                        replica(
+                                """
+                        timeline:
+                          - {at: 5s, overload: {target: n3, factor: 10}, for: 30s}
+                          - {at: 8s, overload: {target: n3, factor: 20000}, for: 10s}
+                          - {at: 25s, show: nats stream info ORDERS}
+                        run for: 40s
+                        """))
+                .contains("current");
+    }
+
+    @Test
+    void freeingDiskDoesNotResumePausedServer() {
+        assertThat(
+                        replica(
+                                """
+                        timeline:
+                          - {at: 5s, fill disk: n3, for: 10s}
+                          - {at: 8s, pause: n3, for: 60s}
+                          - {at: 30s, show: nats stream info ORDERS}
+                        run for: 40s
+                        """))
+                .doesNotContain("current");
+    }
+
+    @Test
+    void aSlowDiskIsSlowUntilTheLastFaultIsOver() {
+        ClusterFixture fixture = ClusterFixture.start("scenario: slow\nservers: 3\n", 1);
+        Runnable one = fixture.run().cluster().diskFaults().slowDown(fixture.server("n3"), 10, null);
+        Runnable other = fixture.run().cluster().diskFaults().slowDown(fixture.server("n3"), 2, null);
+        other.run();
+        assertThat(fixture.run().cluster().diskFaults().isSlow(fixture.server("n3")))
+                .isTrue();
+        one.run();
+        assertThat(fixture.run().cluster().diskFaults().isSlow(fixture.server("n3")))
+                .isFalse();
+    }
+
+    /** The timeline goes on, whatever an entry of it expects. */
+    @Test
+    void expectationDoesNotDelayLaterEntries() {
+        CompletedRun outcome = CompletedRun.run(
+                ORDERS
+                        + """
+                        timeline:
+                          - {at: 5s, isolate: n3}
+                          - {at: 10s, mark: a, expect: ["replicas of ORDERS: equal"]}
+                          - {at: 20s, heal: all}
+                          - {at: 21s, show: nats stream info ORDERS, expect: [ORDERS has a leader]}
+                        run for: 30s
+                        """);
+        assertThat(outcome.failures()).hasSize(1);
+        assertThat(outcome.output("nats stream info ORDERS")).contains("Replica: n3");
+    }
+
+    @Test
+    void nemesisSkipsFaultsUnsupportedOnStandaloneServer() {
+        CompletedRun outcome = CompletedRun.run(
+                """
+                scenario: a lone server and its nemesis
+                servers: 1
+                seed: 3
+                streams: [{name: ORDERS, subjects: [orders.>]}]
+                nemesis: {faults: [tear tail], every: 3s}
+                run for: 2m
+                allow: [D2, H1]
+                """);
+        assertThat(outcome.failures()).isEmpty();
+    }
+}

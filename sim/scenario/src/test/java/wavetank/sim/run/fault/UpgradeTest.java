@@ -1,0 +1,89 @@
+package wavetank.sim.run.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import wavetank.sim.run.CompletedRun;
+
+/** Servers of two versions in one cluster, and servers that take their time to start. */
+final class UpgradeTest {
+    private static final String HEAD =
+            """
+            scenario: upgrade
+            servers: 3
+            streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, messages: 100 x 100B}]
+            """;
+
+    private static long countServers(String version, CompletedRun outcome, int run) {
+        return outcome.output(run, "nats server list")
+                .lines()
+                .filter(line -> line.contains(version))
+                .count();
+    }
+
+    @Test
+    void rollingUpgradeChangesReportedVersions() {
+        CompletedRun outcome = CompletedRun.run(
+                HEAD
+                        + """
+                server: 2.12.1
+                timeline:
+                  - {at: 1s, run: nats server list}
+                  - {after: 1s, upgrade: {target: n1, to: 2.14.5}}
+                  - {after: 20s, run: nats server list}
+                  - {after: 1s, upgrade: {target: n2, to: 2.14.5}}
+                  - {after: 20s, upgrade: {target: n3, to: 2.14.5}}
+                  - {after: 20s, run: nats server list}
+                run for: 2m
+                expect: [ORDERS is current, 'replicas of ORDERS: equal', 'lost: 0']
+                """);
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(countServers("2.12.1", outcome, 1)).isEqualTo(3);
+        assertThat(countServers("2.12.1", outcome, 2)).isEqualTo(2);
+        assertThat(countServers("2.14.5", outcome, 3)).isEqualTo(3);
+    }
+
+    /** With a damaged snapshot the older version starts, and the newer one does not: the version is that of the server, not of the run. */
+    @Test
+    void serverBehavesAsItsOwnVersion() {
+        String damaged = HEAD
+                + """
+                timeline:
+                  - {at: 1s, %s}
+                  - {after: 5s, stop: n2}
+                  - {after: 1s, flip bits: {servers: n2, file: meta snapshot}}
+                  - {after: 1s, start: n2}
+                  - {after: 10s, run: nats server check meta --expect 3 --lag-critical 1000 --seen-critical 10s}
+                run for: 30s
+                allow: [D2, D5, M1, M2, S4, L1]
+                """;
+        assertThat(CompletedRun.run(damaged.formatted("upgrade: {target: n2, to: 2.12.1}"))
+                        .failures())
+                .isEmpty();
+        assertThat(CompletedRun.run(damaged.formatted("restart: n2")).failures())
+                .isNotEmpty();
+    }
+
+    @Test
+    void textbookProfileCannotBeUpgraded() {
+        CompletedRun outcome =
+                CompletedRun.run(HEAD + "server: textbook\ntimeline: [{at: 1s, upgrade: {target: n1, to: 2.14.5}}]\n");
+        assertThat(outcome.failures()).singleElement().asString().contains("the textbook is no version of the server");
+    }
+
+    @Test
+    void serverIsUnavailableDuringRecovery() {
+        String recovering = HEAD
+                + """
+                timeline:
+                  - {at: 1s, stop: n2}
+                  - {after: 2s, start: {target: n2, recovery: 20s}}
+                  - {after: %s, run: nats server list}
+                run for: 1m
+                """;
+        assertThat(countServers("2.14.5", CompletedRun.run(recovering.formatted("18s")), 1))
+                .isEqualTo(2);
+        assertThat(countServers("2.14.5", CompletedRun.run(recovering.formatted("22s")), 1))
+                .isEqualTo(3);
+    }
+}

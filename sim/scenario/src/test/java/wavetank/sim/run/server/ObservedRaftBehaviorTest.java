@@ -1,0 +1,89 @@
+package wavetank.sim.run.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import wavetank.core.raft.LogLevel;
+import wavetank.sim.cluster.ClusterObserver;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.ClusterFixture;
+
+/** What real clusters were seen to do (specification of RAFT, section 28.1), done to simulated ones; numbers are those of the traces. */
+final class ObservedRaftBehaviorTest {
+    private static String row(String report, SimServer server) {
+        Matcher row = Pattern.compile("Replica: (" + server.name() + ", .*)").matcher(report);
+        assertThat(row.find()).as(report).isTrue();
+        return row.group(1);
+    }
+
+    /** T6: 6 000 messages behind, and not offline. */
+    @Test
+    void deadFollowerIsReportedOutdatedWithItsLag() {
+        ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 6);
+        SimServer dead = fixture.followers(ClusterFixture.ORDERS).get(0);
+        SimServer alive = fixture.followers(ClusterFixture.ORDERS).get(1);
+        fixture.kill(dead);
+        long killed = fixture.now();
+        fixture.nats("pub orders.new x --jetstream --count 900 --quiet");
+        fixture.advance(Math.max(0, killed + 1_900 * MILLISECOND - fixture.now()));
+        String report = fixture.nats("stream info ORDERS").text();
+        assertThat(row(report, dead)).matches(dead.name() + ", outdated, seen [0-9.]+m?s ago, 900 operations behind");
+        assertThat(row(report, alive)).matches(alive.name() + ", current, seen [0-9.]+(ms|µs|s) ago");
+    }
+
+    /** T8: both followers dead, nothing written: they stay current for 10 s, then the leader goes. */
+    @Test
+    void leaderWithoutQuorumReportsDeadFollowersAsCurrentForTenSeconds() {
+        ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 8);
+        List<SimServer> dead = fixture.followers(ClusterFixture.ORDERS);
+        SimServer leader = fixture.leaderOf(ClusterFixture.ORDERS);
+        long killed = fixture.now();
+        dead.forEach(fixture::kill);
+        fixture.advance(8 * SECOND);
+        String early = fixture.nats("stream info ORDERS").text();
+        dead.forEach(
+                server -> assertThat(row(early, server)).matches(server.name() + ", current, seen [89][0-9.]*s ago"));
+        fixture.await("no leader of ORDERS", 13 * SECOND, () -> fixture.leader(ClusterFixture.ORDERS)
+                .isEmpty());
+        assertThat(fixture.now() - killed).isBetween(9 * SECOND, 20 * SECOND);
+        String late = fixture.nats("stream info ORDERS").text();
+        dead.forEach(server -> assertThat(row(late, server)).matches(server.name() + ", outdated, .*"));
+        assertThat(late).contains("Replica: " + leader.name() + ", ");
+        fixture.advance(killed + 32 * SECOND - fixture.now());
+        String candidate = fixture.nats("stream info ORDERS").text();
+        assertThat(row(candidate, leader)).startsWith(leader.name() + ", current, ");
+        dead.forEach(server -> assertThat(row(candidate, server)).isEqualTo(server.name() + ", outdated, not seen"));
+        assertThat(fixture.nats("stream report").text())
+                .contains(dead.get(0).name() + "!", dead.get(1).name() + "!");
+    }
+
+    /** T9: with five replicas a follower that knows only its leader takes a hand-over for a loss of quorum. */
+    @Test
+    void leadershipTransferAmongFiveReplicasLogsQuorumLossOnAllOtherServers() {
+        ClusterFixture fixture = ClusterFixture.start(
+                ClusterFixture.FIVE + "streams: [{name: ORDERS, subjects: [orders.>], replicas: 5}]\n", 9);
+        List<String> lost = new ArrayList<>();
+        fixture.run().cluster().setObserver(new ClusterObserver() {
+            @Override
+            public void onLog(long now, String server, LogLevel level, String line) {
+                if (line.equals("JetStream cluster stream 'APP > ORDERS' has NO quorum, stalled")) {
+                    lost.add(server);
+                }
+            }
+        });
+        fixture.nats("stream cluster step-down ORDERS");
+        fixture.advance(2 * SECOND);
+        String leader = fixture.leaderOf(ClusterFixture.ORDERS).name();
+        assertThat(lost)
+                .containsExactlyInAnyOrderElementsOf(fixture.run().cluster().servers().stream()
+                        .map(SimServer::name)
+                        .filter(name -> !name.equals(leader))
+                        .toList());
+    }
+}

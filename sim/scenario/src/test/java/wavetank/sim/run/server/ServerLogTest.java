@@ -1,0 +1,111 @@
+package wavetank.sim.run.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.ClusterFixture;
+import wavetank.sim.scenario.GroupRef;
+
+/**
+ * What servers log of their cluster, held against what those of nats-server 2.14.5 logged after the same actions (folder 07 of the captures): which lines, how
+ * many servers write each, at which level. Whose name a line has depends on the election.
+ */
+final class ServerLogTest {
+    private static final GroupRef ADV = new GroupRef.Stream("ADV");
+    private static final GroupRef CON = new GroupRef.Consumer("ADV", "CON");
+    private static final Pattern LINE = Pattern.compile("log +\\S+ +(\\S+) +(.*(?:JetStream cluster|Self is new).*)");
+
+    private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE, 1);
+    private final List<String> logged = new ArrayList<>();
+
+    @BeforeEach
+    void createStreamAndConsumer() {
+        fixture.run().trace(this::collect);
+        fixture.nats("stream add ADV --subjects adv.> --replicas 3 --defaults");
+        fixture.nats("consumer add ADV CON --pull --defaults");
+        fixture.advance(3 * SECOND);
+        logged.clear();
+    }
+
+    private void collect(String line) {
+        Matcher log = LINE.matcher(line.strip());
+        if (log.find()) {
+            logged.add(log.group(1) + " " + log.group(2).replaceAll("n\\d-c1", "SERVER"));
+        }
+    }
+
+    private void step(String command) {
+        assertThat(fixture.nats(command).exit()).as(command).isZero();
+        fixture.advance(5 * SECOND);
+    }
+
+    private void colocateLeaders() {
+        while (!fixture.leader(ADV).equals(fixture.leader(CON))) {
+            step("consumer cluster step-down ADV CON");
+        }
+        logged.clear();
+    }
+
+    @Test
+    void streamStepsDown() {
+        step("stream cluster step-down ADV");
+        assertThat(logged).containsExactly("INFO JetStream cluster new stream leader for 'APP > ADV'");
+    }
+
+    @Test
+    void metaLeaderStepsDown() {
+        fixture.request(fixture.server("n1-c1"), "admin", "$JS.API.META.LEADER.STEPDOWN", "{}");
+        fixture.advance(3 * SECOND);
+        assertThat(logged)
+                .containsExactlyInAnyOrder(
+                        "INFO JetStream cluster no metadata leader",
+                        "INFO Self is new JetStream cluster metadata leader",
+                        "INFO JetStream cluster new metadata leader: SERVER/C1",
+                        "INFO JetStream cluster new metadata leader: SERVER/C1",
+                        "INFO JetStream cluster new metadata leader: SERVER/C1",
+                        "INFO JetStream cluster new metadata leader: SERVER/C1");
+    }
+
+    @Test
+    void followerIsReplaced() {
+        colocateLeaders();
+        step("stream cluster peer-remove ADV " + fixture.followers(ADV).get(0).name() + " --force");
+        assertThat(logged)
+                .containsExactly(
+                        "WARN JetStream cluster detected duplicate assignment for stream \"ADV\" for account \"APP\"",
+                        "WARN JetStream cluster detected duplicate assignment for stream \"ADV\" for account \"APP\"");
+    }
+
+    @Test
+    void metaLeaderIsKilled() {
+        SimServer leader = fixture.leaderOf(ClusterFixture.META);
+        fixture.kill(leader);
+        fixture.advance(15 * SECOND);
+        assertThat(logged)
+                .filteredOn(line -> line.contains("metadata"))
+                .containsExactlyInAnyOrder(
+                        "INFO Self is new JetStream cluster metadata leader",
+                        "INFO JetStream cluster new metadata leader: SERVER/C1",
+                        "INFO JetStream cluster new metadata leader: SERVER/C1",
+                        "INFO JetStream cluster new metadata leader: SERVER/C1");
+    }
+
+    @Test
+    void streamAndConsumerLoseTheirQuorum() {
+        colocateLeaders();
+        fixture.kill(fixture.followers(ADV).toArray(SimServer[]::new));
+        fixture.advance(25 * SECOND);
+        assertThat(logged)
+                .filteredOn(line -> !line.contains("metadata"))
+                .containsExactlyInAnyOrder(
+                        "WARN JetStream cluster stream 'APP > ADV' has NO quorum, stalled",
+                        "WARN JetStream cluster consumer 'APP > ADV > CON' has NO quorum, stalled.");
+    }
+}

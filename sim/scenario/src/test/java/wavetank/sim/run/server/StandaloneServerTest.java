@@ -1,0 +1,97 @@
+package wavetank.sim.run.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.ClusterFixture;
+import wavetank.sim.run.captured.CapturedJson;
+import wavetank.sim.run.captured.CapturedResponseChecker;
+
+/** A server without a cluster has streams and consumers, and refuses what needs others, as nats-server 2.14.5 does. */
+final class StandaloneServerTest {
+    private final ClusterFixture fixture =
+            ClusterFixture.start("scenario: alone\nclusters: [{name: C1, servers: 1}]\n", 1);
+    private final SimServer server = fixture.server("n1-c1");
+
+    /** The same requests in the same order as to one server of nats-server 2.14.5, most of them by chance. */
+    @ParameterizedTest
+    @ValueSource(strings = {"alone", "replicas-alone"})
+    void responsesMatchRealServer(String capture) {
+        new CapturedResponseChecker(fixture).assertMatches(capture);
+    }
+
+    private JsonNode request(String subject, String body) {
+        return CapturedJson.parse(fixture.request(server, subject, body));
+    }
+
+    private JsonNode create(int replicas) {
+        return request(
+                "$JS.API.STREAM.CREATE.S", "{\"name\":\"S\",\"subjects\":[\"s\"],\"num_replicas\":" + replicas + "}");
+    }
+
+    @Test
+    void keepsStoredMessagesAcrossRestart() {
+        assertThat(create(1).has("cluster")).isFalse();
+        assertThat(request("s", "hello").path("seq").asInt()).isEqualTo(1);
+        fixture.advance(5 * SECOND);
+        fixture.kill(server);
+        fixture.run().cluster().start(server);
+        fixture.advance(10 * SECOND);
+        assertThat(request("s", "again").path("seq").asInt()).isEqualTo(2);
+        JsonNode cluster = request("$JS.API.STREAM.INFO.S", "").path("cluster");
+        assertThat(cluster.toString()).isEqualTo("{\"leader\":\"n1-c1\"}");
+    }
+
+    @Test
+    void servesAsSoonAsItHasStartedAgain() {
+        create(1);
+        fixture.kill(server);
+        fixture.run().cluster().start(server);
+        fixture.advance(SECOND / 2);
+        assertThat(fixture.request(server, "admin", "$SYS.REQ.SERVER.PING.HEALTHZ", ""))
+                .contains("\"status\":\"ok\"");
+        assertThat(request("s", "hello").path("seq").asInt()).isEqualTo(1);
+    }
+
+    /** A real one lets a consumer that no copy uses any more go after 10.0 s. */
+    @Test
+    void countsMirrorAndSourceConsumers() {
+        create(1);
+        request("$JS.API.STREAM.CREATE.M", "{\"name\":\"M\",\"mirror\":{\"name\":\"S\"}}");
+        request("$JS.API.STREAM.CREATE.C", "{\"name\":\"C\",\"sources\":[{\"name\":\"S\"}]}");
+        fixture.advance(SECOND);
+        assertThat(consumers()).isEqualTo(2);
+        assertThat(request("$JS.API.CONSUMER.NAMES.S", "").path("total").asInt())
+                .isZero();
+        request("$JS.API.STREAM.DELETE.M", "");
+        fixture.advance(9 * SECOND);
+        assertThat(consumers()).isEqualTo(2);
+        fixture.advance(SECOND);
+        assertThat(consumers()).isEqualTo(1);
+        request("$JS.API.STREAM.DELETE.S", "");
+        assertThat(consumers()).isZero();
+    }
+
+    private int consumers() {
+        return request("$JS.API.INFO", "").path("consumers").asInt();
+    }
+
+    @Test
+    void rejectsClusterOnlyRequests() {
+        assertThat(create(3).path("error").path("err_code").asInt()).isEqualTo(10_074);
+        create(1);
+        for (String subject : new String[] {"STREAM.LEADER.STEPDOWN.S", "STREAM.PEER.REMOVE.S"}) {
+            JsonNode error = request("$JS.API." + subject, "").path("error");
+            assertThat(error.path("err_code").asInt()).as(subject).isEqualTo(10_010);
+        }
+        assertThat(fixture.nats("server report jetstream --user admin --password s3cr3t!")
+                        .text())
+                .contains("│ n1-c1  │         │ 1       │")
+                .doesNotContain("RAFT");
+    }
+}

@@ -1,0 +1,62 @@
+package wavetank.sim.run.stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import wavetank.sim.run.CompletedRun;
+
+/** Streams that are changed while something is under way, or while one of their servers is away. */
+final class ConcurrentStreamUpdateTest {
+    private static final String FIVE =
+            """
+            scenario: scaled down without a quorum
+            servers: 5
+            meta leader: n5
+            streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1, n2, n3], leader: n1, %s}]
+            timeline:
+              - {at: 1s, run: 'nats request orders.x "" %s'}
+              - {at: 2s, pause: [n2, n3]}
+              - {after: 100ms, run: 'nats request orders.x "" %s --timeout 1s'}
+              - {after: 1s, run: nats stream edit ORDERS --replicas 1 --force}
+              - {after: 3s, show: 'nats request orders.x "" %s'}
+            """;
+
+    /** NATS {@code processStreamLeaderChange}, which the server calls for a stream without replicas, too. */
+    @Test
+    void inFlightStateIsClearedWhenGroupIsRemoved() {
+        String first = "-H Nats-Expected-Last-Subject-Sequence:1";
+        CompletedRun outcome = CompletedRun.run(FIVE.formatted("messages: 0 x 1B", "", first, first));
+        assertThat(outcome.output("nats request orders.x \"\" " + first)).contains("\"seq\":2");
+    }
+
+    @Test
+    void countersContinueFromStoredValue() {
+        CompletedRun outcome = CompletedRun.run(
+                FIVE.formatted("allow_msg_counter: true", "-H Nats-Incr:1", "-H Nats-Incr:100", "-H Nats-Incr:1"));
+        assertThat(outcome.output(2, "nats request orders.x \"\" -H Nats-Incr:1"))
+                .contains("\"val\":\"2\"");
+    }
+
+    @Test
+    void replicaWithWipedMetaDirectoryAppliesCurrentLimits() {
+        CompletedRun outcome = CompletedRun.run(
+                """
+                scenario: changed while a server was away
+                servers: 3
+                meta leader: n1
+                streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, messages: 100 x 100B}]
+                timeline:
+                  - {after: 70s, stop: n3}
+                  - {after: 1s, wipe: {target: n3, only: meta}}
+                  - {after: 1s, run: nats stream edit ORDERS --max-msgs 10 --force}
+                  - {after: 130s, start: n3}
+                  - {when: ORDERS is current, within: 90s}
+                  - {after: 5s, run: nats pub orders.x hello --count 20}
+                  - {after: 5s, run: nats stream cluster step-down ORDERS --preferred n3 --force}
+                  - {after: 5s, show: nats stream info ORDERS}
+                expect: [replicas of ORDERS: equal]
+                """);
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(outcome.output("nats stream info ORDERS")).containsPattern(" Messages: 10\n");
+    }
+}

@@ -1,0 +1,65 @@
+package wavetank.sim.run.stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static wavetank.core.kernel.Micros.MINUTE;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import wavetank.core.raft.storage.UnsyncedWritePolicy;
+import wavetank.core.server.ServerInspector;
+import wavetank.core.stream.StreamNode;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.run.ClusterFixture;
+import wavetank.sim.scenario.GroupRef;
+
+/** A replica whose messages do not fit its group's log starts over (section 16.4 of the spec). */
+final class StreamResetTest {
+    private static final GroupRef ORDERS = new GroupRef.Stream("ORDERS");
+
+    private final ClusterFixture fixture = ClusterFixture.start(
+            ClusterFixture.FIVE
+                    + "streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, consumers: [{name: WORK}]}]\n",
+            1);
+
+    private void publish(int count) {
+        assertThat(fixture.nats("pub orders.new hello --count " + count).exit()).isZero();
+        fixture.advance(SECOND);
+    }
+
+    private static StreamNode replica(SimServer server) {
+        ServerInspector insight = server.insightOrNull();
+        StreamNode node = insight == null ? null : insight.stream("APP", "ORDERS");
+        assertThat(node).isNotNull();
+        assert node != null;
+        return node;
+    }
+
+    @Test
+    void replicaMissingLoggedMessagesResyncsFromScratch() {
+        List<String> logged = new ArrayList<>();
+        fixture.run().trace(line -> logged.add(line.strip()));
+        publish(10);
+        fixture.advance(5 * MINUTE);
+        publish(10);
+        SimServer follower = fixture.followers(ORDERS).get(0);
+        StreamNode before = replica(follower);
+        before.store().powerOff(UnsyncedWritePolicy.LOSE, 0);
+        assertThat(before.store().lastSeq())
+                .as("the first ten have been synced")
+                .isEqualTo(10);
+        publish(1);
+        fixture.advance(30 * SECOND);
+        assertThat(logged)
+                .anyMatch(line -> line.contains(follower.name())
+                        && line.endsWith("Resetting stream cluster state for 'APP > ORDERS'"));
+        StreamNode after = replica(follower);
+        assertThat(after).isNotSameAs(before);
+        assertThat(after.store().lastSeq()).isEqualTo(21);
+        assertThat(after.store().messages()).isEqualTo(21);
+        ServerInspector insight = follower.insightOrNull();
+        assertThat(insight == null ? null : insight.consumer("APP", "ORDERS", "WORK"))
+                .isNotNull();
+    }
+}

@@ -1,0 +1,221 @@
+package wavetank.sim.scenario.conf;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import wavetank.sim.scenario.ScenarioException;
+import wavetank.sim.scenario.topology.AccountSpec;
+import wavetank.sim.scenario.topology.ClusterDefinition;
+import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.scenario.topology.Topology;
+
+final class ClusterConfReaderTest {
+    private static final String CLUSTERED =
+            "jetstream { max_mem: 1GB, max_file: 1GB }\ncluster { name: C1, port: 6222 }\n";
+
+    static Stream<ConfSamples.Sample> samples() {
+        return ConfSamples.all().stream();
+    }
+
+    /** {@link RealServerConfTest} asks the server itself. */
+    @ParameterizedTest
+    @MethodSource("samples")
+    void acceptsWhatNatsServerAccepts(ConfSamples.Sample sample) {
+        String problem = ConfSamples.validate(sample.text());
+        assertThat(problem.isEmpty() || ConfSamples.isExtraCheck(problem))
+                .as(problem)
+                .isEqualTo(sample.valid());
+    }
+
+    @Test
+    void readsServerOptions() {
+        ClusterDefinition result = new InMemoryConfEnvironment()
+                .withFile(
+                        "east/n1.conf",
+                        """
+                        server_name: n1
+                        listen: 0.0.0.0:4300
+                        http: 8300
+                        server_tags: [az:a, ssd]
+                        ping_interval: "5s"
+                        lame_duck_duration: "1m"
+                        jetstream {
+                          max_mem: 2GB, max_file: "5G"
+                          sync_interval: always, unique_tag: "AZ:"
+                          limits { max_ha_assets: 20 }
+                        }
+                        cluster { name: east, port: 6222 }
+                        """)
+                .readAsTwoServers("east/n1.conf");
+        assertThat(result.warnings()).isEmpty();
+        Topology.Server server = result.topology().clusters().get(0).servers().get(0);
+        assertThat(result.topology().clusters().get(0).name()).isEqualTo("east");
+        assertThat(server.name()).isEqualTo("n1");
+        assertThat(server.tags()).containsExactly("az:a", "ssd");
+        assertThat(server.maxMemory()).isEqualTo(2L << 30);
+        assertThat(server.maxFile()).isEqualTo(5L << 30);
+        assertThat(server.ports()).isEqualTo(Topology.Ports.NONE);
+        ServerConfig config = server.config();
+        assertThat(config.sync()).contains(ServerConfig.Sync.ALWAYS);
+        assertThat(config.pingIntervalMicros()).isEqualTo(OptionalLong.of(5_000_000));
+        assertThat(config.lameDuckDurationMicros()).isEqualTo(OptionalLong.of(60_000_000));
+        assertThat(config.maxHaAssets()).isEqualTo(OptionalInt.of(20));
+        assertThat(config.uniqueTag()).contains("az:");
+    }
+
+    @Test
+    void keepsConfiguredPortsOnlyIfDistinct() {
+        InMemoryConfEnvironment environment = new InMemoryConfEnvironment()
+                .withFile("n1.conf", "server_name: n1\nlisten: \"0.0.0.0:4300\"\nhttp: 8300\n" + CLUSTERED);
+        Topology result =
+                environment.readCluster("n1.conf", "n1.conf --name n2 -p 4301").topology();
+        assertThat(result.servers())
+                .extracting(Topology.Server::ports)
+                .containsExactly(
+                        new Topology.Ports(OptionalInt.of(4300), OptionalInt.empty()),
+                        new Topology.Ports(OptionalInt.of(4301), OptionalInt.empty()));
+    }
+
+    @Test
+    void serversMayShareAFile() {
+        InMemoryConfEnvironment environment = new InMemoryConfEnvironment()
+                .withFile("nats.conf", "server_name: $SERVER_NAME\n" + CLUSTERED)
+                .withVariable("SERVER_NAME", "n1");
+        ClusterDefinition result =
+                environment.readCluster("nats.conf", "SERVER_NAME=n2 nats.conf", "nats.conf --name n3");
+        assertThat(result.topology().serverNames()).containsExactly("n1", "n2", "n3");
+        assertThatThrownBy(() -> environment.readCluster("nats.conf", "nats.conf"))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessage(
+                        "nats.conf:1:14: server 'n1' is there twice (first at nats.conf:1:14; '--name n2' behind a file"
+                                + " gives it another)");
+    }
+
+    @Test
+    void accountsComeWithTheirUsersAndLimits() {
+        ClusterDefinition result = new InMemoryConfEnvironment()
+                .withFile("n1.conf", "server_name: n1\n" + CLUSTERED + "include users/accounts.conf\n")
+                .withFile(
+                        "users/accounts.conf",
+                        """
+                        accounts {
+                          SYS { users: [{user: root, password: r}] }
+                          LOGS { users: [{user: logs, password: l}] }
+                          SHOP { jetstream { max_file: 1GB, max_streams: 3, max_ack_pending: 9 }, users: [{user: shop, password: s}] }
+                        }
+                        system_account: SYS
+                        """)
+                .readAsTwoServers("n1.conf");
+        assertThat(result.accounts()).extracting(AccountSpec::name).containsExactly("LOGS", "SHOP", "$SYS");
+        assertThat(result.accounts()).extracting(AccountSpec::jetStream).containsExactly(false, true, false);
+        assertThat(result.accounts().get(1).limits().maxStorage()).isEqualTo(1L << 30);
+        assertThat(result.accounts().get(1).limits().maxAckPending()).isEqualTo(9);
+        assertThat(result.accounts().get(2).users()).containsExactly(new AccountSpec.User("root", "r"));
+        assertThat(result.user()).isEqualTo("shop");
+        assertThat(result.warnings())
+                .containsExactly("users/accounts.conf:6:17: warning: the system account 'SYS' is called $SYS here");
+    }
+
+    @Test
+    void warnsOnceAboutEachUnsupportedKey() {
+        String rest = CLUSTERED + "leafnodes { port: 7422 }\ndebug: true\ntls { cert_file: x }\n";
+        ClusterDefinition result = new InMemoryConfEnvironment()
+                .withFile("n1.conf", "server_name: n1\n" + rest)
+                .withFile("n2.conf", "server_name: n2\n" + rest)
+                .readCluster("n1.conf", "n2.conf");
+        assertThat(result.warnings())
+                .containsExactly(
+                        "n1.conf:4:1: warning: 'leafnodes' is not simulated: there are no leaf nodes (as in n2.conf)",
+                        "n1.conf:6:1: warning: 'tls' is not simulated: connections are plain (as in n2.conf)");
+    }
+
+    @Test
+    void warnsAboutServersWithoutAFile() {
+        String text =
+                """
+                server_name: n1
+                jetstream { max_mem: 1GB, max_file: 1GB }
+                cluster { name: C1, port: 6222, routes: ["nats://a:1", "nats://b:1", "nats://c:1"] }
+                gateway { name: C1, port: 7222, gateways: [{name: C2, url: "nats://d:1"}] }
+                """;
+        assertThat(new InMemoryConfEnvironment()
+                        .withFile("n1.conf", text)
+                        .readAsTwoServers("n1.conf")
+                        .warnings())
+                .containsExactly(
+                        "n1.conf:4:44: warning: cluster 'C2' has no server here: it is not simulated",
+                        "n1.conf:3:41: warning: 3 routes and files of 2 servers: who has no file is not simulated");
+    }
+
+    @Test
+    void warnsThatAnUnquotedDurationIsANumber() {
+        String text = "server_name: n1\nping_interval: 2m\n" + CLUSTERED;
+        assertThat(new InMemoryConfEnvironment()
+                        .withFile("n1.conf", text)
+                        .readAsTwoServers("n1.conf")
+                        .warnings())
+                .containsExactly(
+                        "n1.conf:2:1: warning: 'ping_interval: 2m' means 2000000 seconds; \"2m\" in quotes is a duration");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "server_nam: n1 | 1:1: unknown key 'server_nam' in a server's file (did you mean 'server_name'?)",
+                "jetstream{} | 1:1: 'jetstream{}' has no value (a space is missing before {)",
+                "jetstream { | 1:11: the block has no closing }",
+                "cluster{ x | 1:1: unknown key 'cluster{' in a server's file (a space is missing before {)",
+                "port: x | 1:7: 'port' is a whole number, not 'x'",
+                "server_name: [a | 1:14: the list has no closing ]",
+                "server_name: \"a | 1:14: the closing \" is missing",
+                "server_name: $X | 1:14: the variable $X is nowhere set: neither by a key above nor in the environment",
+                "include other.conf | 1:9: 'other.conf' cannot be read (no such file",
+                "include test.conf | 1:9: 'test.conf' includes itself: test.conf → test.conf",
+                "server_name: n1; jetstream { max_file: \"10GB\" } | 1:40: bad size '10GB' (in quotes \"512M\" or \"1G\"",
+                "server_name: n1; lame_duck_duration: \"5s\" | 1:38: 'lame_duck_duration' must be at least 30s",
+                "port: 4222 | 1:1: 'server_name' is missing",
+                "server_name: n1; jetstream: off | 1:14: no server has JetStream",
+                "server_name: n1; jetstream: on | 1:14: 'n1' has no 'cluster'",
+                "server_name: n1; cluster { port: 6222 } | 1:26: the cluster has no 'name'"
+            })
+    void reportsErrorsWithTheirLocation(String text, String problem) {
+        assertThatThrownBy(() -> new InMemoryConfEnvironment()
+                        .withFile("test.conf", text)
+                        .readAsTwoServers("test.conf"))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageStartingWith("test.conf:" + problem);
+    }
+
+    @Test
+    void clustersNeedAGatewayBetweenThem() {
+        InMemoryConfEnvironment environment = new InMemoryConfEnvironment()
+                .withFile("a.conf", "server_name: a\njetstream { }\ncluster { name: A, port: 1 }\n")
+                .withFile("b.conf", "server_name: b\njetstream { }\ncluster { name: B, port: 1 }\n")
+                .withFile(
+                        "c.conf",
+                        """
+                        server_name: c
+                        jetstream { }
+                        cluster { name: B, port: 1 }
+                        gateway { name: B, port: 2, gateways: [{name: A, url: "nats://a:2"}] }
+                        """);
+        assertThatThrownBy(() -> environment.readCluster("a.conf", "b.conf"))
+                .hasMessageContaining("no gateway joins the clusters 'A' and 'B'");
+        assertThat(environment
+                        .readCluster("a.conf", "b.conf", "c.conf")
+                        .topology()
+                        .clusters())
+                .extracting(Topology.Cluster::name)
+                .isEqualTo(List.of("A", "B"));
+    }
+}

@@ -1,0 +1,115 @@
+package wavetank.sim.scenario.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import wavetank.sim.scenario.Action;
+import wavetank.sim.scenario.DeclaredExpectation;
+import wavetank.sim.scenario.Expectation;
+import wavetank.sim.scenario.Expectation.CountMetric;
+import wavetank.sim.scenario.FaultOptions.Direction;
+import wavetank.sim.scenario.FaultOptions.PartitionMode;
+import wavetank.sim.scenario.FaultOptions.UnsyncedWrites;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.scenario.NumericComparison;
+import wavetank.sim.scenario.NumericComparison.Operator;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.Seeds;
+import wavetank.sim.scenario.ServerSelector;
+import wavetank.sim.scenario.Trigger;
+import wavetank.sim.scenario.WorkloadSpec;
+import wavetank.sim.scenario.topology.ServerConfig;
+import wavetank.sim.scenario.topology.ServerProfile;
+
+/** The ten examples of the documentation. */
+final class ExampleScenariosTest {
+    static List<Path> examples() {
+        return ScenarioResources.examples();
+    }
+
+    static Scenario example(int number) {
+        Path path = ScenarioResources.examples().get(number - 1);
+        return ScenarioReader.read(path.getFileName().toString(), ScenarioResources.text(path));
+    }
+
+    @ParameterizedTest
+    @MethodSource("examples")
+    void everyExampleParses(Path path) {
+        Scenario scenario = ScenarioReader.read(path.getFileName().toString(), ScenarioResources.text(path));
+
+        assertThat(scenario.title()).isNotBlank();
+        assertThat(scenario.timeline()).isNotEmpty();
+        assertThat(scenario.expect()).isNotEmpty();
+    }
+
+    @Test
+    void parsesKillWithLabelAndRestart() {
+        Scenario scenario = example(1);
+
+        assertThat(scenario.topology().serverNames()).containsExactly("n1", "n2", "n3");
+        assertThat(scenario.streams().get(0).leader()).contains("n1");
+        WorkloadSpec.Publish publish =
+                (WorkloadSpec.Publish) scenario.workloads().get(0);
+        assertThat(publish.publishers()).isEqualTo(3);
+        assertThat(publish.rate().dueMicros(1)).isEqualTo(10_000);
+        assertThat(scenario.timeline().get(0).action())
+                .contains(new Action.Kill(
+                        new ServerSelector.LeaderOf(new GroupRef.Stream("ORDERS")), java.util.Optional.empty()));
+        assertThat(scenario.timeline().get(0).as()).contains("victim");
+        assertThat(scenario.timeline().get(1).trigger()).isInstanceOf(Trigger.OnCondition.class);
+        assertThat(scenario.timeline().get(1).action()).isEmpty();
+        assertThat(scenario.timeline().get(2).trigger()).isEqualTo(new Trigger.After(30_000_000));
+        assertThat(scenario.timeline().get(2).action())
+                .contains(new Action.Start(new ServerSelector.Labeled("victim"), 0));
+        assertThat(scenario.expect().stream().map(DeclaredExpectation::text))
+                .containsExactly("new leader of ORDERS within: 20s", "lost: 0", "replicas of ORDERS: equal");
+        assertThat(scenario.show().get(1).text()).isEqualTo("nats server report jetstream");
+        assertThat(scenario.seeds()).isEqualTo(Seeds.ONE);
+    }
+
+    @Test
+    void flowListsOfExpectationsAreReadAsPairs() {
+        assertThat(example(2).expect().get(0).expectation())
+                .isEqualTo(new Expectation.Time(
+                        Expectation.Statistic.P99,
+                        Expectation.TimeMetric.PUBLISH_LATENCY,
+                        NumericComparison.of(Operator.AT_MOST, 20_000)));
+    }
+
+    @Test
+    void parsesPartitionGroupsAndDuration() {
+        Scenario scenario = example(7);
+
+        Action.Partition partition =
+                (Action.Partition) scenario.timeline().get(0).action().orElseThrow();
+        assertThat(partition.direction()).isEqualTo(Direction.BOTH);
+        assertThat(partition.mode()).isEqualTo(PartitionMode.BLACKHOLE);
+        assertThat(partition.text()).isEqualTo("partition [n1, n2] | [n3, n4, n5]");
+        assertThat(scenario.timeline().get(0).forMicros()).hasValue(40_000_000);
+    }
+
+    @Test
+    void parsesPowerFailureWithSeedRange() {
+        Scenario scenario = example(9);
+
+        assertThat(scenario.seeds()).isEqualTo(Seeds.of(1, 100));
+        assertThat(scenario.timeline().get(0).action())
+                .contains(new Action.PowerOff(
+                        new ServerSelector.All(), 1_000_000, UnsyncedWrites.LOSE, java.util.Optional.empty()));
+        assertThat(scenario.allow()).hasSize(6);
+        assertThat(scenario.expect().get(0).expectation())
+                .isEqualTo(new Expectation.InSeeds(
+                        new Expectation.Count(CountMetric.LOST, NumericComparison.of(Operator.MORE, 0)), 90));
+        assertThat(scenario.expect().get(1).expectation()).isEqualTo(new Expectation.LostOnlyBefore(120_000_000, "F1"));
+    }
+
+    @Test
+    void parsesServerVersionAsString() {
+        assertThat(example(10).profile()).isEqualTo(ServerProfile.V2_12_1);
+        assertThat(example(10).config().sync()).contains(new ServerConfig.Sync(false, 30_000_000));
+    }
+}

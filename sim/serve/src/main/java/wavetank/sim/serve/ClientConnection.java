@@ -1,0 +1,346 @@
+package wavetank.sim.serve;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import wavetank.core.api.subject.Subjects;
+import wavetank.core.server.JetStreamServer;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.ClientLibrary;
+import wavetank.sim.cluster.client.ClientSubscription;
+import wavetank.sim.cluster.client.ProtocolClient;
+import wavetank.sim.cluster.client.RoutedMessage;
+import wavetank.sim.cluster.host.ServerState;
+import wavetank.sim.json.ConnectOptions;
+import wavetank.sim.json.WireJson;
+import wavetank.sim.wire.ClientOperation;
+import wavetank.sim.wire.HeaderBlock;
+import wavetank.sim.wire.OutboundBuffer;
+
+/** One connection of the client protocol as its server keeps it (NATS {@code client.go}): greeting, log-in, what is said, what is sent. */
+final class ClientConnection implements ProtocolClient.Receiver {
+    private static final String CONTROL = "$WAVETANK.CTL.";
+    private static final String SYSTEM_ACCOUNT = "$SYS";
+    private static final String USER_INFO = "$SYS.REQ.USER.INFO";
+    private static final String RESERVED_QUEUE = "_sys_";
+    private static final byte[] EMPTY = new byte[0];
+
+    private static final String CLIENT_CLOSED = "Client Closed";
+    private static final String AUTH_TIMEOUT = "Authentication Timeout";
+    private static final String STALE = "Stale Connection";
+
+    /** What monitoring says of a connection that ended with an error (NATS {@code ClosedState}); of all others it says that the protocol was violated. */
+    private static final Map<String, String> CLOSE_REASONS = Map.of(
+            STALE,
+            STALE,
+            "maximum control line exceeded",
+            "Maximum Control Line Exceeded",
+            "Maximum Payload Violation",
+            "Maximum Message Payload Exceeded");
+
+    /** NATS {@code DEFAULT_PING_MAX_OUT}. */
+    private static final int MAX_PINGS_OUT = 2;
+
+    /** What happens to the connection besides the lines that it gets. */
+    interface Owner {
+        /** A control request: its subject's tail, its body; {@code null} when nobody waits for an answer. */
+        void onControlRequest(ClientConnection connection, String verb, String body, String reply);
+
+        /** There is something to send to the client. */
+        void onOutputPending(ClientConnection connection);
+
+        /** It is over; what has been written is still sent. */
+        void onClosed(ClientConnection connection, boolean reset);
+    }
+
+    private final SimCluster cluster;
+    private final SimServer server;
+    private final InfoMessages infoMessages;
+    private final Owner owner;
+    private final long number;
+    private final long clientId;
+    private final OutboundBuffer out = new OutboundBuffer(this::notifyOutputPending);
+
+    private ConnectOptions options = ConnectOptions.NONE;
+    private @Nullable ProtocolClient client;
+    private boolean accepted;
+    private boolean firstPingSeen;
+    private boolean closed;
+    private int pingsOutstanding;
+    private boolean active;
+    private List<String> knownAddresses = List.of();
+    private boolean lameDuckAnnounced;
+
+    ClientConnection(
+            SimCluster cluster, SimServer server, InfoMessages infoMessages, Owner owner, long number, long clientId) {
+        this.cluster = cluster;
+        this.server = server;
+        this.infoMessages = infoMessages;
+        this.owner = owner;
+        this.number = number;
+        this.clientId = clientId;
+    }
+
+    /** Number of the connection. */
+    long number() {
+        return number;
+    }
+
+    SimServer server() {
+        return server;
+    }
+
+    private void notifyOutputPending() {
+        owner.onOutputPending(this);
+    }
+
+    /** Lines that wait to be sent. */
+    OutboundBuffer out() {
+        return out;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    // ---- its life
+
+    /** The server has accepted the connection. */
+    void onAccepted() {
+        accepted = true;
+        out.info(WireJson.info(infoMessages.create(server, clientId, "")));
+        knownAddresses = infoMessages.connectUrls(server);
+    }
+
+    /** The time to log in is over (NATS {@code AUTH_TIMEOUT}). */
+    void onAuthTimeout() {
+        if (client == null && accepted && !closed) {
+            closeWithError(AUTH_TIMEOUT);
+        }
+    }
+
+    /** NATS {@code processPingTimer}: not while the client is active; the third one unanswered ends it. */
+    void onPingTimer() {
+        if (closed || !accepted) {
+            return;
+        }
+        if (client == null) {
+            closeWithError(AUTH_TIMEOUT);
+        } else if (active) {
+            active = false;
+            pingsOutstanding = 0;
+        } else if (pingsOutstanding >= MAX_PINGS_OUT) {
+            closeWithError(STALE);
+        } else {
+            pingsOutstanding++;
+            out.ping();
+        }
+    }
+
+    /** The client has gone. */
+    void onClientClosed() {
+        closed = true;
+        closeClient(CLIENT_CLOSED);
+    }
+
+    /** Its server has closed the connection, or has lost it. */
+    private void onDroppedByServer() {
+        if (!closed) {
+            closed = true;
+            closeClient("");
+            owner.onClosed(this, isPoweredOff() || cluster.clientLinks().isCut(server.index()));
+        }
+    }
+
+    /** The server's process has ended: its connections break. They are closed in good order as long as there is a kernel to do it. */
+    void onServerExit() {
+        if (!closed) {
+            closed = true;
+            client = null;
+            owner.onClosed(this, isPoweredOff());
+        }
+    }
+
+    private boolean isPoweredOff() {
+        return server.state() == ServerState.POWER_OFF;
+    }
+
+    private void closeWithError(String error) {
+        if (!error.isEmpty()) {
+            out.error(error);
+        }
+        closed = true;
+        closeClient(CLOSE_REASONS.getOrDefault(error, "Protocol Violation"));
+        owner.onClosed(this, false);
+    }
+
+    private void closeClient(String reason) {
+        ProtocolClient authenticated = client;
+        client = null;
+        if (authenticated != null) {
+            authenticated.close(reason);
+        }
+    }
+
+    /**
+     * Others of the cluster have come or gone, or the server is about to go: clients that know of such news are told.
+     *
+     * @param addresses where clients of the server may connect now
+     */
+    void sendInfoIfChanged(List<String> addresses) {
+        boolean lameDuck = InfoMessages.isLameDuck(server);
+        if (closed || !firstPingSeen || options.protocol() < 1) {
+            return;
+        }
+        if (!addresses.equals(knownAddresses) || lameDuck != lameDuckAnnounced) {
+            knownAddresses = addresses;
+            lameDuckAnnounced = lameDuck;
+            out.info(WireJson.info(infoMessages.create(server, clientId, "")));
+        }
+    }
+
+    // ---- what the client says
+
+    void onCommand(ClientOperation command) {
+        if (closed) {
+            return;
+        }
+        active = true;
+        ProtocolClient authenticated = client;
+        if (command instanceof ClientOperation.Connect connect) {
+            handleConnect(connect.options());
+        } else if (command instanceof ClientOperation.Broken malformed) {
+            closeWithError(
+                    authenticated == null && !malformed.error().isEmpty()
+                            ? "Authorization Violation"
+                            : malformed.error());
+        } else if (authenticated == null) {
+            closeWithError("Authorization Violation");
+        } else if (command instanceof ClientOperation.Ping) {
+            handlePing();
+        } else if (command instanceof ClientOperation.Pong) {
+            pingsOutstanding = 0;
+        } else if (command instanceof ClientOperation.Publish publish) {
+            handlePublish(authenticated, publish);
+        } else if (command instanceof ClientOperation.Subscribe subscribe) {
+            handleSubscribe(authenticated, subscribe);
+        } else if (command instanceof ClientOperation.Unsubscribe unsubscribe) {
+            authenticated.unsubscribe(unsubscribe.sid(), unsubscribe.max());
+            sendOk();
+        } else {
+            throw new AssertionError(command);
+        }
+    }
+
+    /** NATS {@code processConnect}. */
+    private void handleConnect(ConnectOptions requested) {
+        String account = cluster.accountOf(requested.user(), requested.password());
+        if (account == null || !requested.account().isEmpty() || requested.newAccount()) {
+            closeWithError("Authorization Violation");
+        } else if (requested.protocol() < 0 || requested.protocol() > 1) {
+            closeWithError("invalid client protocol");
+        } else if (requested.noResponders() && !requested.headers()) {
+            closeWithError("no responders requires headers support");
+        } else if (client == null) {
+            options = requested;
+            ClientLibrary library = new ClientLibrary(requested.name(), requested.language(), requested.version());
+            client = cluster.connectProtocolClient(
+                    clientId,
+                    server,
+                    account,
+                    requested.user(),
+                    library,
+                    this,
+                    requested.echo(),
+                    requested.noResponders());
+            client.identity().onDisconnect(disconnected -> onDroppedByServer());
+            sendOk();
+        }
+    }
+
+    /** The first one is followed by what the server knows of the connection now (NATS {@code processPing}). */
+    private void handlePing() {
+        out.pong();
+        ProtocolClient authenticated = client;
+        if (!firstPingSeen && authenticated != null) {
+            firstPingSeen = true;
+            if (options.protocol() >= 1) {
+                out.info(WireJson.info(infoMessages.create(
+                        server, clientId, authenticated.identity().account())));
+            }
+        }
+    }
+
+    private void handlePublish(ProtocolClient authenticated, ClientOperation.Publish publish) {
+        authenticated.countInbound(publish.headers().length + publish.body().length);
+        if (options.pedantic() && !Subjects.isLiteral(publish.subject())) {
+            out.error("Invalid Publish Subject");
+        }
+        sendOk();
+        String account = authenticated.identity().account();
+        if (publish.subject().startsWith(CONTROL) && account.equals(SYSTEM_ACCOUNT)) {
+            owner.onControlRequest(
+                    this,
+                    publish.subject().substring(CONTROL.length()),
+                    WireJson.utf8(publish.body()),
+                    publish.reply());
+        } else if (publish.subject().equals(USER_INFO) && !publish.reply().isEmpty()) {
+            JetStreamServer process = server.serverOrNull();
+            if (process != null) {
+                respond(
+                        publish.reply(),
+                        WireJson.userInfo(
+                                process.nextServerInfo(),
+                                authenticated.identity().user(),
+                                account));
+            }
+        } else {
+            authenticated.publish(publish.subject(), publish.reply(), publish.headers(), publish.body());
+        }
+    }
+
+    /** Publishes an answer in the client's account, from its own server. */
+    void respond(String reply, byte[] body) {
+        ProtocolClient authenticated = client;
+        if (authenticated != null && !reply.isEmpty()) {
+            cluster.publish(authenticated, reply, body);
+        }
+    }
+
+    private void handleSubscribe(ProtocolClient authenticated, ClientOperation.Subscribe subscribe) {
+        if (!Subjects.isValid(subscribe.subject())) {
+            out.error("Invalid Subject");
+        } else if (subscribe.queue().equals(RESERVED_QUEUE)) {
+            out.error("Permissions Violation for Subscription to \"" + subscribe.subject() + "\" using queue \""
+                    + subscribe.queue() + "\"");
+        } else {
+            sendOk();
+            authenticated.subscribe(subscribe.subject(), subscribe.queue(), subscribe.sid());
+        }
+    }
+
+    private void sendOk() {
+        if (options.verbose()) {
+            out.ok();
+        }
+    }
+
+    // ---- what the client gets
+
+    @Override
+    public boolean supportsHeaders() {
+        return options.headers();
+    }
+
+    @Override
+    public void onMessage(ClientSubscription subscription, RoutedMessage message) {
+        byte[] headers = supportsHeaders() ? message.headerBlock() : EMPTY;
+        out.message(message.subject(), subscription.sid(), message.reply(), headers, message.body());
+    }
+
+    @Override
+    public void onNoResponders(ClientSubscription subscription, String reply, String subject) {
+        out.message(reply, subscription.sid(), "", HeaderBlock.noResponders(subject), EMPTY);
+    }
+}

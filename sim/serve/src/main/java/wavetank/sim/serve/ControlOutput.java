@@ -1,0 +1,43 @@
+package wavetank.sim.serve;
+
+import java.util.ArrayList;
+import java.util.List;
+import wavetank.sim.run.output.NoOpOutput;
+import wavetank.sim.run.output.RunResult;
+import wavetank.sim.scenario.text.DurationFormat;
+
+/** What an order has led to, as the one who gave it is told. What happens in the cluster besides is nobody's business here. */
+final class ControlOutput extends NoOpOutput {
+    private final List<String> results = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
+
+    /** Gives out the answer to what has happened since it was last asked. */
+    ControlResponse drainResponse() {
+        ControlResponse response = errors.isEmpty()
+                ? ControlResponse.ok(String.join("\n", results))
+                : ControlResponse.error(String.join("\n", errors));
+        results.clear();
+        errors.clear();
+        return response;
+    }
+
+    @Override
+    public void onEntry(long time, String line) {
+        results.add(DurationFormat.format(time) + " " + line);
+    }
+
+    @Override
+    public void onCommandFinished(long time, String line, int exit, String stdout, String stderr) {
+        String text = (stdout + stderr).stripTrailing();
+        if (exit == 0) {
+            results.add(text);
+        } else {
+            errors.add(text);
+        }
+    }
+
+    @Override
+    public void onExpectationFailed(long time, RunResult.Outcome outcome) {
+        errors.add(outcome.text() + ": " + outcome.description());
+    }
+}

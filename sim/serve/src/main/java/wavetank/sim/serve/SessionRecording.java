@@ -1,0 +1,238 @@
+package wavetank.sim.serve;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import wavetank.core.kernel.Micros;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.file.ScenarioReader;
+import wavetank.sim.scenario.phrase.TopologySpecParser;
+import wavetank.sim.wire.ClientOperation;
+import wavetank.sim.wire.ClientOperationParser;
+import wavetank.sim.wire.ClientOperationWriter;
+
+/**
+ * A served session as lines: where the cluster came from, each input with its virtual time, and the digest at the end. Played again, the same happens, with
+ * nobody connected.
+ */
+public final class SessionRecording {
+    /** Lines that are no recording, or one of another version. */
+    public static final class InvalidRecordingException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        InvalidRecordingException(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * Where a served cluster comes from.
+     *
+     * @param name of the scenario's file, or the topology
+     * @param formatFields of the scenario's file, empty for a bare topology
+     * @param epoch wall clock at virtual time 0, in place of the scenario's; a served cluster begins when its clocks show the machine's time
+     */
+    public record Source(String name, String formatFields, Optional<Instant> epoch) {
+        /** By then a cluster has come into being and its streams are there: so long before the machine's time, its clocks begin. */
+        public static final Duration STARTUP_TIME = Duration.ofMinutes(1);
+
+        public Source(String name, String text) {
+            this(name, text, Optional.empty());
+        }
+
+        /** Brings a run of the scenario to t0: with an epoch, that is when its clocks show the time at which the machine was asked to serve it. */
+        void begin(ScenarioRun run) {
+            run.startInteractive(epoch.isPresent() ? STARTUP_TIME.toNanos() / Micros.NANOS_PER_MICRO : 0);
+        }
+
+        /** The scenario. */
+        public Scenario scenario() {
+            Scenario.Builder builder = formatFields.isEmpty()
+                    ? Scenario.builder(name, TopologySpecParser.parse(name))
+                    : ScenarioReader.read(name, formatFields).toBuilder();
+            builder.epoch = epoch.orElse(builder.epoch);
+            return builder.build();
+        }
+    }
+
+    /**
+     * What playing has led to.
+     *
+     * @param time virtual µs at the end
+     */
+    public record ReplayResult(int inputs, long time, long recordedDigest, long replayedDigest) {
+        public boolean matches() {
+            return recordedDigest == replayedDigest;
+        }
+    }
+
+    private static final String VERSION = "wavetank-session 1";
+
+    private SessionRecording() {}
+
+    // ---- writing
+
+    static List<String> header(Source source, long seed, List<Integer> ports) {
+        List<String> texts = ports.stream().map(Object::toString).toList();
+        return List.of(
+                VERSION,
+                "source " + encode(source.name()) + " " + encode(source.formatFields())
+                        + source.epoch().map(epoch -> " " + epoch).orElse(""),
+                "seed " + seed,
+                "ports " + String.join(" ", texts));
+    }
+
+    static String formatInput(long time, ExternalInput input) {
+        return time + " " + formatFields(input);
+    }
+
+    private static String formatFields(ExternalInput input) {
+        if (input instanceof ExternalInput.Connected connected) {
+            return "open " + connected.connection() + " " + connected.server();
+        } else if (input instanceof ExternalInput.CommandReceived received) {
+            return received.command() instanceof ClientOperation.Broken malformed
+                    ? "broken " + received.connection() + " " + encode(malformed.error())
+                    : "say " + received.connection() + " "
+                            + Base64.getEncoder().encodeToString(ClientOperationWriter.write(received.command()));
+        } else if (input instanceof ExternalInput.Disconnected closed) {
+            return "close " + closed.connection();
+        } else if (input instanceof ExternalInput.AuthTimeout timeout) {
+            return "late " + timeout.connection();
+        } else if (input instanceof ExternalInput.PingTimer timer) {
+            return "due " + timer.connection();
+        } else if (input instanceof ExternalInput.MonitoringRequest request) {
+            return "ask " + request.connection() + " " + request.server() + " " + encode(request.target());
+        } else if (input instanceof ExternalInput.ListenerStarted started) {
+            return "listens " + started.server() + " " + started.port() + " " + started.httpPort();
+        } else if (input instanceof ExternalInput.ControlCommand control) {
+            return "order " + encode(control.line());
+        }
+        throw new AssertionError(input);
+    }
+
+    static String formatEnd(long time, long digest) {
+        return time + " end " + Long.toHexString(digest);
+    }
+
+    /** Never empty. */
+    private static String encode(String text) {
+        return "=" + Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    // ---- playing
+
+    /**
+     * Plays a session again.
+     *
+     * @param trace gets the trace of what happens, whole lines; see {@link ScenarioRun#trace}
+     * @throws InvalidRecordingException when the lines are none
+     */
+    public static ReplayResult replay(List<String> lines, Optional<Consumer<String>> trace)
+            throws InvalidRecordingException {
+        try {
+            return replayLines(lines, trace);
+        } catch (NumberFormatException | IndexOutOfBoundsException e) {
+            throw new InvalidRecordingException("the recording is damaged: " + e.getMessage());
+        }
+    }
+
+    private static ReplayResult replayLines(List<String> lines, Optional<Consumer<String>> trace)
+            throws InvalidRecordingException {
+        if (lines.isEmpty() || !lines.get(0).equals(VERSION)) {
+            throw new InvalidRecordingException(
+                    "this is no recording of a served session (its first line would be '" + VERSION + "')");
+        }
+        String[] origin = lines.get(1).split(" ");
+        Source source = new Source(
+                decode(origin[1]),
+                decode(origin[2]),
+                Arrays.stream(origin).skip(3).findFirst().map(Instant::parse));
+        long seed = Long.parseLong(lines.get(2).split(" ")[1]);
+        List<Integer> ports = new ArrayList<>();
+        for (String port : lines.get(3).substring("ports ".length()).split(" ")) {
+            ports.add(Integer.valueOf(port));
+        }
+        ControlOutput output = new ControlOutput();
+        ScenarioRun run = new ScenarioRun(source.scenario(), seed, CliStyle.MODERN, output, false);
+        trace.ifPresent(run::trace);
+        source.begin(run);
+        SimulationDriver driver = new SimulationDriver(
+                run.cluster(), new ControlInterpreter(run, output, new TimeScale(0)), ports, new NoOpFrontend());
+        for (String line : lines.subList(4, lines.size())) {
+            String[] tokens = line.split(" ");
+            driver.advanceTo(Long.parseLong(tokens[0]));
+            if (tokens[1].equals("end")) {
+                driver.flush();
+                long recordedDigest = Long.parseUnsignedLong(tokens[2], 16);
+                return new ReplayResult(lines.size() - 5, run.time(), recordedDigest, driver.digest());
+            }
+            driver.handle(parseInput(tokens));
+            driver.flush();
+        }
+        throw new InvalidRecordingException("the recording has no end: the session was cut off");
+    }
+
+    private static ExternalInput parseInput(String[] tokens) throws InvalidRecordingException {
+        long connection = tokens[1].equals("order") ? 0 : Long.parseLong(tokens[2]);
+        return switch (tokens[1]) {
+            case "open" -> new ExternalInput.Connected(connection, Integer.parseInt(tokens[3]));
+            case "say" ->
+                new ExternalInput.CommandReceived(
+                        connection, parseCommand(Base64.getDecoder().decode(tokens[3])));
+            case "broken" ->
+                new ExternalInput.CommandReceived(connection, new ClientOperation.Broken(decode(tokens[3])));
+            case "close" -> new ExternalInput.Disconnected(connection);
+            case "late" -> new ExternalInput.AuthTimeout(connection);
+            case "due" -> new ExternalInput.PingTimer(connection);
+            case "ask" ->
+                new ExternalInput.MonitoringRequest(connection, Integer.parseInt(tokens[3]), decode(tokens[4]));
+            case "listens" ->
+                new ExternalInput.ListenerStarted(
+                        (int) connection, Integer.parseInt(tokens[3]), Integer.parseInt(tokens[4]));
+            case "order" -> new ExternalInput.ControlCommand(decode(tokens[2]), response -> {});
+            default -> throw new InvalidRecordingException("the recording is damaged: '" + tokens[1] + "' is no input");
+        };
+    }
+
+    private static ClientOperation parseCommand(byte[] bytes) {
+        List<ClientOperation> commands = new ArrayList<>();
+        new ClientOperationParser().parse(bytes, 0, bytes.length, commands::add);
+        return commands.get(0);
+    }
+
+    private static String decode(String text) {
+        return new String(Base64.getDecoder().decode(text.substring(1)), StandardCharsets.UTF_8);
+    }
+
+    /** The outside of a session that is over. */
+    private static final class NoOpFrontend implements NetworkFrontend {
+        @Override
+        public void send(long connection, byte[] bytes) {}
+
+        @Override
+        public void close(long connection, boolean reset) {}
+
+        @Override
+        public void sendHttpResponse(long connection, MonitoringEndpoint.Response response) {}
+
+        @Override
+        public void addServer(int server) {}
+
+        @Override
+        public void setAccepting(int server, boolean accepting) {}
+
+        @Override
+        public void setMonitoringEnabled(int server, boolean enabled) {}
+
+        @Override
+        public void setReading(int server, boolean reading) {}
+    }
+}

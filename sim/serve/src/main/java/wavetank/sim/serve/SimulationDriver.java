@@ -1,0 +1,294 @@
+package wavetank.sim.serve;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import wavetank.sim.cluster.SimCluster;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.host.ServerState;
+
+/**
+ * The simulated cluster and its clients' connections, moved by inputs at virtual times. Two stages with the same seed, times and inputs send the same bytes:
+ * {@link #digest} is over all of them.
+ */
+final class SimulationDriver implements ClientConnection.Owner {
+    private static final long PRIME = 0x100000001b3L;
+    private static final long BASIS = 0xcbf29ce484222325L;
+
+    /** How often servers look whether there is news for their clients, µs. */
+    private static final long POLL_INTERVAL = 10 * MILLISECOND;
+
+    private final SimCluster cluster;
+    private final InfoMessages infoMessages;
+    private final ControlInterpreter control;
+    private final NetworkFrontend network;
+    private final SortedMap<Long, ClientConnection> connections = new TreeMap<>();
+    private final List<ListenerState> listeners = new ArrayList<>();
+
+    /** Orders of clients, obeyed when nothing else happens: they may let time pass. */
+    private final Deque<Runnable> pendingCommands = new ArrayDeque<>();
+
+    /** Those with something to send. */
+    private final List<ClientConnection> pendingOutput = new ArrayList<>();
+
+    private volatile boolean cancelled;
+
+    /** Over what those that are gone have been sent. */
+    private long digest = BASIS;
+
+    /** What the outside knows of a server. */
+    private static final class ListenerState {
+        /** Which run of its process. */
+        int incarnation;
+
+        boolean accepting = true;
+        boolean monitoringEnabled = true;
+        boolean reading = true;
+
+        ListenerState(int incarnation) {
+            this.incarnation = incarnation;
+        }
+    }
+
+    SimulationDriver(SimCluster cluster, ControlInterpreter control, List<Integer> ports, NetworkFrontend network) {
+        this.cluster = cluster;
+        this.infoMessages = new InfoMessages(cluster, ports);
+        this.control = control;
+        this.network = network;
+        cluster.servers().forEach(server -> listeners.add(new ListenerState(server.startCount())));
+        cluster.loop().at(now() + POLL_INTERVAL, this::poll);
+    }
+
+    private void poll() {
+        if (cancelled) {
+            throw new CancellationException("nobody wants to see more");
+        }
+        syncServerStates();
+        cluster.loop().at(now() + POLL_INTERVAL, this::poll);
+    }
+
+    /** Any thread may end it: {@link #advanceTo} and {@link #handle} throw a {@link CancellationException}, if they have still far to go. */
+    void cancel() {
+        cancelled = true;
+    }
+
+    /** The present, virtual µs. */
+    long now() {
+        return cluster.now();
+    }
+
+    int connectionCount() {
+        return connections.size();
+    }
+
+    /** Over all that clients have been sent, and what has happened in the cluster. */
+    long digest() {
+        long total = digest;
+        for (ClientConnection client : connections.values()) {
+            total += digest(client);
+        }
+        return total ^ cluster.digest();
+    }
+
+    private static long digest(ClientConnection client) {
+        return (client.out().digest() ^ client.number()) * PRIME;
+    }
+
+    /** Lets time pass. An order that a client gives meanwhile is obeyed at that moment, however far the way to {@code time} is. */
+    void advanceTo(long time) {
+        while (time > now() && cluster.loop().runUntilHandled(time, () -> !pendingCommands.isEmpty())) {
+            runPendingCommands();
+        }
+    }
+
+    private void runPendingCommands() {
+        for (Runnable command = pendingCommands.poll(); command != null; command = pendingCommands.poll()) {
+            command.run();
+            syncServerStates();
+        }
+    }
+
+    /** Takes an input, now. */
+    void handle(ExternalInput input) {
+        if (input instanceof ExternalInput.Connected connected) {
+            open(connected);
+        } else if (input instanceof ExternalInput.MonitoringRequest request) {
+            SimServer server = cluster.servers().get(request.server());
+            runOnServer(
+                    server,
+                    () -> sendHttpResponse(
+                            server, request.connection(), MonitoringEndpoint.handle(server, request.target())));
+        } else if (input instanceof ExternalInput.ControlCommand command) {
+            command.callback().accept(control.execute(command.line()));
+        } else if (input instanceof ExternalInput.CommandReceived received) {
+            ClientConnection client = connections.get(received.connection());
+            if (client != null) {
+                runOnServer(client.server(), () -> client.onCommand(received.command()));
+            }
+        } else if (input instanceof ExternalInput.Disconnected closed) {
+            ClientConnection client = connections.remove(closed.connection());
+            if (client != null) {
+                send(client);
+                addToDigest(client);
+                runOnServer(client.server(), client::onClientClosed);
+            }
+        } else if (input instanceof ExternalInput.AuthTimeout timeout) {
+            fireTimer(timeout.connection(), ClientConnection::onAuthTimeout);
+        } else if (input instanceof ExternalInput.PingTimer timer) {
+            fireTimer(timer.connection(), ClientConnection::onPingTimer);
+        } else if (input instanceof ExternalInput.ListenerStarted started) {
+            infoMessages.addPort(started.port());
+        } else {
+            throw new AssertionError(input);
+        }
+        if (input instanceof ExternalInput.ControlCommand) {
+            syncServerStates();
+        }
+        runPendingCommands();
+    }
+
+    private void sendHttpResponse(SimServer server, long connection, MonitoringEndpoint.Response response) {
+        long sum = BASIS ^ connection;
+        for (byte b : response.body().getBytes(StandardCharsets.UTF_8)) {
+            sum = (sum ^ b) * PRIME;
+        }
+        digest += sum;
+        cluster.clientLinks().fromServer(server.index(), () -> network.sendHttpResponse(connection, response));
+    }
+
+    /** A server's own clock says that something is due. */
+    private void fireTimer(long connection, Consumer<ClientConnection> action) {
+        ClientConnection client = connections.get(connection);
+        if (client != null) {
+            cluster.whenAwake(client.server(), () -> action.accept(client));
+        }
+    }
+
+    /** Something comes from outside. It waits until the way to the server is free, and until that is awake. */
+    private void runOnServer(SimServer server, Runnable action) {
+        cluster.clientLinks().toServer(server.index(), () -> cluster.whenAwake(server, action));
+    }
+
+    private void open(ExternalInput.Connected connected) {
+        SimServer server = cluster.servers().get(connected.server());
+        if (!server.isRunning()) {
+            network.close(connected.connection(), true);
+            return;
+        }
+        long id = cluster.nextConnectionId();
+        ClientConnection client = new ClientConnection(cluster, server, infoMessages, this, connected.connection(), id);
+        connections.put(connected.connection(), client);
+        runOnServer(server, client::onAccepted);
+    }
+
+    // ---- what follows
+
+    /** Servers that have ended break their connections; clients are told who has come and gone. */
+    private void syncServerStates() {
+        for (SimServer server : cluster.servers()) {
+            syncServerState(server);
+        }
+        List<List<String>> addresses =
+                cluster.servers().stream().map(infoMessages::connectUrls).toList();
+        for (ClientConnection client : connections.values()) {
+            if (!client.server().isPaused()) {
+                client.sendInfoIfChanged(addresses.get(client.server().index()));
+            }
+        }
+    }
+
+    private void syncServerState(SimServer server) {
+        int index = server.index();
+        if (index == listeners.size()) {
+            listeners.add(new ListenerState(server.startCount()));
+            network.addServer(index);
+        }
+        ListenerState listener = listeners.get(index);
+        boolean accepting = server.state() == ServerState.UP || server.isPaused();
+        if (!server.isRunning() || server.startCount() != listener.incarnation) {
+            listener.incarnation = server.startCount();
+            closeConnectionsOf(server);
+        }
+        if (listener.accepting != accepting) {
+            listener.accepting = accepting;
+            network.setAccepting(index, accepting);
+        }
+        if (listener.monitoringEnabled != server.isRunning()) {
+            listener.monitoringEnabled = server.isRunning();
+            network.setMonitoringEnabled(index, listener.monitoringEnabled);
+        }
+        if (listener.reading == server.isPaused()) {
+            listener.reading = !server.isPaused();
+            network.setReading(index, listener.reading);
+        }
+    }
+
+    /** Sends what clients shall get. */
+    void flush() {
+        pendingOutput.forEach(this::send);
+        pendingOutput.clear();
+    }
+
+    @Override
+    public void onOutputPending(ClientConnection client) {
+        pendingOutput.add(client);
+    }
+
+    private void closeConnectionsOf(SimServer server) {
+        for (ClientConnection client : List.copyOf(connections.values())) {
+            if (client.server() == server) {
+                client.onServerExit();
+            }
+        }
+    }
+
+    private void send(ClientConnection client) {
+        if (!client.out().isEmpty()) {
+            byte[] bytes = client.out().drain();
+            sendWhenUnblocked(client, () -> network.send(client.number(), bytes));
+        }
+    }
+
+    /** Something goes out to a client; it waits until the way is free. */
+    private void sendWhenUnblocked(ClientConnection client, Runnable action) {
+        cluster.clientLinks().fromServer(client.server().index(), action);
+    }
+
+    /** What it was sent counts, what it is sent from now on does not. */
+    private void addToDigest(ClientConnection client) {
+        digest += digest(client);
+    }
+
+    @Override
+    public void onClosed(ClientConnection client, boolean reset) {
+        send(client);
+        connections.remove(client.number());
+        addToDigest(client);
+        if (reset) {
+            network.close(client.number(), true);
+        } else {
+            sendWhenUnblocked(client, () -> network.close(client.number(), false));
+        }
+    }
+
+    @Override
+    public void onControlRequest(ClientConnection client, String verb, String body, String reply) {
+        pendingCommands.add(() -> {
+            client.respond(
+                    reply,
+                    control.execute(ControlInterpreter.toCommandLine(verb, body))
+                            .toJson());
+            if (!client.out().isEmpty()) {
+                network.send(client.number(), client.out().drain()); // past what the order may have cut
+            }
+        });
+    }
+}

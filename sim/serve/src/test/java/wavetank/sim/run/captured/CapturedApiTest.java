@@ -1,0 +1,106 @@
+package wavetank.sim.run.captured;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import wavetank.sim.run.RunResources;
+
+/**
+ * Every captured request, made again of simulated servers in the same state, has the captured answer, field by field but for what {@link
+ * JsonDiff} masks. What is not equal is in {@code exchanges/differences.txt} with its reason, and nothing else is there. Seeds are those
+ * that agree best with what was left to chance; leaders and placements that were are told by the sessions.
+ */
+final class CapturedApiTest {
+    /** Of a hundred fields. */
+    private static final double MIN_EQUAL_PERCENT = 99;
+
+    static final Map<String, Long> SEEDS = seeds();
+
+    @Test
+    void responsesMatchFieldByField() {
+        List<KnownDifference> known = loadKnownDifferences();
+        List<String> unknown = new ArrayList<>();
+        int fields = 0;
+        int different = 0;
+        for (Map.Entry<String, Long> entry : SEEDS.entrySet()) {
+            ExchangeReplay session = ExchangeReplay.replay(entry.getKey(), entry.getValue());
+            JsonDiff diff = session.differences();
+            fields += diff.fieldCount();
+            different += diff.differences().size();
+            print(entry.getKey(), session, diff.fieldCount(), diff.differences().size());
+            for (String difference : diff.differences()) {
+                String text = entry.getKey().substring(0, 2) + "/" + difference;
+                if (known.stream().noneMatch(k -> k.covers(text))) {
+                    unknown.add(text);
+                }
+            }
+        }
+        System.out.printf(
+                "all: %d of %d fields differ, %.2f %% equal%n", different, fields, equalPercent(fields, different));
+        assertThat(unknown).as("differences without a reason").isEmpty();
+        assertThat(known.stream().filter(k -> !k.used).map(k -> k.pattern))
+                .as("reasons without a difference")
+                .isEmpty();
+        assertThat(equalPercent(fields, different)).isGreaterThanOrEqualTo(MIN_EQUAL_PERCENT);
+    }
+
+    private static void print(String folder, ExchangeReplay session, int fields, int different) {
+        System.out.printf(
+                "%-40s %4d exchanges, %6d fields, %4d different, %.2f %% equal%n",
+                folder, session.exchangeCount(), fields, different, equalPercent(fields, different));
+    }
+
+    private static double equalPercent(int fields, int different) {
+        return 100.0 * (fields - different) / fields;
+    }
+
+    private static Map<String, Long> seeds() {
+        Map<String, Long> seeds = new LinkedHashMap<>();
+        seeds.put("01-docs-supercluster", 6L);
+        seeds.put("02-admin-five-servers", 1L);
+        seeds.put("03-reports-many-streams", 10L);
+        seeds.put("04-meta-group", 4L);
+        seeds.put("05-errors", 4L);
+        seeds.put("06-lame-duck", 1L);
+        seeds.put("08-offline-after-graceful-stop", 8L);
+        seeds.put("09-leader-keeps-running-without-quorum", 1L);
+        seeds.put("10-meta-without-quorum", 2L);
+        seeds.put("11-meta-remove-raw-api", 5L);
+        seeds.put("12-lame-duck-with-clients", 10L);
+        seeds.put("13-misc", 1L);
+        seeds.put("14-more-errors-and-pause", 3L);
+        return seeds;
+    }
+
+    // ---- differences with a reason
+
+    /** Lines that a regular expression finds, and why they are there. */
+    private static final class KnownDifference {
+        final Pattern pattern;
+        boolean used;
+
+        KnownDifference(String pattern) {
+            this.pattern = Pattern.compile(pattern);
+        }
+
+        boolean covers(String difference) {
+            boolean covers = pattern.matcher(difference).find();
+            used |= covers;
+            return covers;
+        }
+    }
+
+    /** A reason begins with {@code # }; the patterns that it explains follow. */
+    private static List<KnownDifference> loadKnownDifferences() {
+        return RunResources.resource("exchanges/differences.txt")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(KnownDifference::new)
+                .toList();
+    }
+}

@@ -1,0 +1,297 @@
+package wavetank.sim.run.captured;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JacksonException;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.natscli.CommandCapture;
+import wavetank.sim.natscli.PromptCapture;
+import wavetank.sim.natscli.ScreenEmulator;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.run.RunResources;
+import wavetank.sim.serve.RealNatsCli;
+import wavetank.sim.serve.ServedRun;
+
+/**
+ * The captured sessions again, with the real tool at simulated servers: what it prints there is what it printed at real ones, but for what {@link OutputMasks}
+ * leaves out. What else may differ is in {@code exchanges/tool.txt} with its reason. Without the tool a line says so; {@code .ci/run} installs it.
+ */
+@Tag("campaign")
+final class CapturedRealCliTest {
+    private static final int MIN_MATCHING_COMMANDS = 830;
+
+    /** A busy machine lets the tool come late, and then what has just changed looks different. */
+    private static final int MAX_DIFFERING_COMMANDS = 15;
+
+    private static final Pattern JSON = Pattern.compile("\\{|\\[\\s*[]\\[{\"]");
+
+    /** Messages as the tool keeps them, one after the other: as good as text. */
+    private static final Pattern DUMP = Pattern.compile("\\{\"Subject\"");
+
+    /** Of {@code sim/conformance/tool}, with the folders of their captures. */
+    private static final Map<String, String> PLANS = Map.of(
+            "servers", "15-servers-and-accounts",
+            "streams", "16-streams-and-consumers",
+            "events", "17-events",
+            "errors", "18-errors",
+            "alone", "19-alone",
+            "consumers", "20-consumers",
+            "messages", "21-messages",
+            "buckets", "23-buckets",
+            "bucket-checks", "26-bucket-checks");
+
+    /** {@code -Dcaptured=15} plays the folders that it finds alone, and prints known differences, too. */
+    private static final String FOLDER_FILTER = System.getProperty("captured", "");
+
+    /** They begin first, so that nobody waits for one of them alone. */
+    private static final Set<String> LONG_SESSIONS = Set.of(
+            "01-docs-supercluster", "02-admin-five-servers", "03-reports-many-streams", "05-errors", "18-errors");
+
+    private static final int PARALLEL_SESSIONS = 6;
+
+    /** For answers at a terminal, of which a busy machine may lose one. */
+    private static final int MAX_ATTEMPTS = 4;
+
+    /** Exit statuses above it are the numbers of signals; captures have 0 there. */
+    private static final int SIGNAL_EXIT_BASE = 128;
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init") // made before all tests
+    static Path home;
+
+    /** A command that printed something else. */
+    private record Mismatch(String capture, List<String> lines) {
+        boolean isKnown(List<Pattern> known) {
+            return lines.stream().allMatch(line -> known.stream()
+                    .anyMatch(pattern -> pattern.matcher(capture + " " + line).find()));
+        }
+
+        @Override
+        public String toString() {
+            return capture + "\n  " + String.join("\n  ", lines);
+        }
+    }
+
+    /** Runs what was captured of the tool of our days, and compares. */
+    static final class CliRunner implements ExchangeReplay.CliDriver {
+        private final RealNatsCli cli;
+        private final Map<String, CommandCapture> captures;
+
+        /** Those in which the tool asked, by the names of their captures. */
+        private final Map<String, PromptCapture> sessions = PromptCapture.all().stream()
+                .collect(Collectors.toMap(session -> session.capture().name(), session -> session));
+
+        private final List<Mismatch> differences = new ArrayList<>();
+        private int equal;
+        private int notCompared;
+
+        /** Whether something has happened to the cluster that had not happened to the real one. */
+        private boolean diverged;
+
+        CliRunner(RealNatsCli cli, Map<String, CommandCapture> captures) {
+            this.cli = cli;
+            this.captures = captures;
+        }
+
+        @Override
+        public boolean hasCapture(String capture) {
+            return captures.containsKey(capture);
+        }
+
+        @Override
+        public void onActionFailed(String action, String reason) {
+            System.out.println("another way than the captured one: " + action + ": " + reason);
+            diverged = true;
+        }
+
+        @Override
+        public void run(String name, String user, ServedRun served, SimServer server) {
+            CommandCapture capture = Objects.requireNonNull(captures.get(name));
+            ProcessBuilder command = cli.command(served.url(server.index()), user, capture.args());
+            PromptCapture session = sessions.get(name);
+            if (session != null) {
+                wrapInTerminal(command, capture.columns());
+                TerminalEmulator terminal = new TerminalEmulator(session, capture.columns());
+                RealNatsCli.Result result = served.run(command, terminal);
+                for (int i = 0; i < MAX_ATTEMPTS && terminal.hasLostKey(); i++) {
+                    terminal = new TerminalEmulator(session, capture.columns());
+                    result = served.run(command, terminal);
+                }
+                String expected = PromptCapture.mask(capture.output());
+                compareOutput(
+                        capture, result.exit(), expected, PromptCapture.mask(ScreenEmulator.render(result.text())));
+            } else if (capture.keys() != null) {
+                wrapInTerminal(command, capture.columns());
+                RealNatsCli.Result result = served.run(command, capture.input());
+                compareOutput(
+                        capture, result.exit(), capture.output().stripTrailing(), ScreenEmulator.render(result.text()));
+            } else {
+                RealNatsCli.Result result = served.run(command, capture.input());
+                compareOutput(capture, result.exit(), capture.output(), result.text());
+            }
+        }
+
+        @Override
+        public Instant startTime(String name) {
+            return Objects.requireNonNull(captures.get(name)).startTime();
+        }
+
+        @Override
+        public long lineCount(String name) {
+            return Objects.requireNonNull(captures.get(name)).output().lines().count();
+        }
+
+        @Override
+        public void onInterrupted(String name, RealNatsCli.Result result) {
+            int exit = result.exit() > SIGNAL_EXIT_BASE ? 0 : result.exit();
+            CommandCapture capture = Objects.requireNonNull(captures.get(name));
+            compareOutput(capture, exit, capture.output(), result.text());
+        }
+
+        private void compareOutput(CommandCapture capture, int exit, String expected, String text) {
+            if (diverged) {
+                notCompared++;
+                return;
+            }
+            List<String> found = differences(capture, exit, expected, text);
+            if (found.isEmpty()) {
+                equal++;
+            } else {
+                differences.add(new Mismatch(capture.name(), found));
+            }
+        }
+
+        private static void wrapInTerminal(ProcessBuilder command, int columns) {
+            String line = command.command().stream()
+                    .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                    .collect(Collectors.joining(" "));
+            command.command("script", "-qec", "stty cols " + columns + " rows 400; exec " + line, "/dev/null");
+            command.environment().put("TERM", "xterm");
+        }
+
+        private static List<String> differences(CommandCapture capture, int exit, String expected, String text) {
+            List<String> found = new ArrayList<>();
+            if (exit != capture.exit()) {
+                found.add("exit status " + exit + " instead of " + capture.exit());
+            }
+            if (JSON.matcher(expected).lookingAt() && !DUMP.matcher(expected).lookingAt()) {
+                found.addAll(fieldDifferences(expected, text));
+                return found;
+            }
+            List<String> lines = OutputMasks.maskNondeterministic(expected);
+            List<String> actual = OutputMasks.maskNondeterministic(text);
+            if (PLANS.containsValue(capture.name().split("/", 2)[0])) {
+                lines = OutputMasks.maskPlacement(lines);
+                actual = OutputMasks.maskPlacement(actual);
+            }
+            if (!lines.equals(actual)) {
+                missing(lines, actual).forEach(line -> found.add("- " + line));
+                missing(actual, lines).forEach(line -> found.add("+ " + line));
+                if (found.isEmpty()) {
+                    found.add("another order of lines");
+                }
+            }
+            return found;
+        }
+
+        private static List<String> missing(List<String> lines, List<String> others) {
+            List<String> missing = new ArrayList<>(lines);
+            others.forEach(missing::remove);
+            return missing;
+        }
+
+        private static List<String> fieldDifferences(String expected, String actual) {
+            try {
+                JsonDiff differences = new JsonDiff();
+                differences.compare("", CapturedJson.parseAll(expected), CapturedJson.parseAll(actual));
+                return differences.differences();
+            } catch (JacksonException e) {
+                return List.of("no JSON: " + actual);
+            }
+        }
+    }
+
+    @Test
+    void realCliOutputMatchesCaptures() throws Exception {
+        Optional<RealNatsCli> cli = RealNatsCli.find(home, "CapturedToolTest");
+        Assumptions.assumeTrue(cli.isPresent(), "no nats tool");
+        Map<String, CommandCapture> captures = CommandCapture.all().stream()
+                .filter(capture -> capture.style() == CliStyle.MODERN)
+                .collect(Collectors.toMap(CommandCapture::name, capture -> capture, (one, other) -> one, TreeMap::new));
+        List<Pattern> known = RunResources.resource("exchanges/tool.txt")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(Pattern::compile)
+                .toList();
+        int equal = 0;
+        int notCompared = 0;
+        List<Mismatch> explained = new ArrayList<>();
+        List<Mismatch> different = new ArrayList<>();
+        for (CliRunner runner : replayAll(cli.get(), captures)) {
+            equal += runner.equal;
+            notCompared += runner.notCompared;
+            for (Mismatch item : runner.differences) {
+                (item.isKnown(known) ? explained : different).add(item);
+            }
+        }
+        different.forEach(System.out::println);
+        if (!FOLDER_FILTER.isEmpty()) {
+            explained.forEach(item -> System.out.println("known: " + item));
+        }
+        System.out.printf(
+                "the real tool at simulated servers: %d commands print what was captured, %d differ for a known reason, %d differ, %d not compared%n",
+                equal, explained.size(), different.size(), notCompared);
+        assertThat(equal).isGreaterThanOrEqualTo(FOLDER_FILTER.isEmpty() ? MIN_MATCHING_COMMANDS : 1);
+        assertThat(different).hasSizeLessThanOrEqualTo(MAX_DIFFERING_COMMANDS);
+    }
+
+    private static List<CliRunner> replayAll(RealNatsCli cli, Map<String, CommandCapture> captures)
+            throws InterruptedException, ExecutionException {
+        SortedMap<String, Consumer<CliRunner>> sessions =
+                new TreeMap<>(Comparator.comparing((String folder) -> !LONG_SESSIONS.contains(folder))
+                        .thenComparing(Comparator.naturalOrder()));
+        CapturedApiTest.SEEDS.forEach(
+                (folder, seed) -> sessions.put(folder, runner -> ExchangeReplay.replay(folder, seed, runner)));
+        PLANS.forEach((plan, folder) -> sessions.put(folder, runner -> PlanReplay.replay(plan, folder, cli, runner)));
+        sessions.keySet()
+                .removeIf(folder ->
+                        !Pattern.compile(FOLDER_FILTER).matcher(folder).find());
+        ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_SESSIONS);
+        List<Future<CliRunner>> futures = new ArrayList<>();
+        for (Consumer<CliRunner> session : sessions.values()) {
+            futures.add(threads.submit(() -> {
+                CliRunner runner = new CliRunner(cli, captures);
+                session.accept(runner);
+                return runner;
+            }));
+        }
+        threads.shutdown();
+        List<CliRunner> runners = new ArrayList<>();
+        for (Future<CliRunner> item : futures) {
+            runners.add(item.get());
+        }
+        return runners;
+    }
+}

@@ -1,0 +1,568 @@
+package wavetank.sim.run.captured;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+import static wavetank.core.kernel.Micros.SECOND;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import wavetank.core.api.common.Headers;
+import wavetank.core.api.common.Payload;
+import wavetank.core.api.consumer.Delivery;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.PlacementOverride;
+import wavetank.sim.cluster.SimServer;
+import wavetank.sim.cluster.client.BulkPublisher;
+import wavetank.sim.cluster.client.ResponseListener;
+import wavetank.sim.cluster.client.SimClient;
+import wavetank.sim.run.ClusterFixture;
+import wavetank.sim.run.RunResources;
+import wavetank.sim.scenario.GroupRef;
+import wavetank.sim.serve.RealNatsCli;
+import wavetank.sim.serve.ServedRun;
+
+/**
+ * One captured folder played again, request by request: each goes to the same server, as the same user, at the same time after the start,
+ * and its answers are held against the captured ones. Lines of a session:
+ *
+ * <pre>
+ * : line of the scenario                          the cluster
+ * T capture user server                           all requests of a command, as captured
+ * T capture user server subject body              one request; the capture is its answer
+ * T capture get server page?query                 the same page asked for over the system account
+ * T ! action words                                what was done besides, see {@link #applyAction}
+ * </pre>
+ */
+final class ExchangeReplay {
+    /** The captured clusters were 2 s old; here they are so much after the last snapshot tick, of which empty clusters see nothing. */
+    private static final long AGE_AT_START = 62_300 * MILLISECOND;
+
+    private static final long SETUP_AT = 61 * SECOND;
+    private static final long RESPONSE_TIMEOUT = 5 * SECOND;
+
+    /** Who shall lead has first to have what it leads: rounds of 2 s. */
+    private static final long CATCH_UP_TIMEOUT = 20 * SECOND;
+
+    private static final long PULL_TIME = 100 * MILLISECOND;
+    private static final long GRACE = 20 * MILLISECOND;
+    private static final String APP = "APP";
+
+    /** Actions that take as long as they take: what was captured after them comes that much later. */
+    private static final Set<String> BLOCKING_ACTIONS = Set.of("current", "lead");
+
+    /** Runs captured commands itself, at the servers' doors, where the session would only repeat their requests. */
+    interface CliDriver {
+        boolean hasCapture(String capture);
+
+        void run(String capture, String user, ServedRun served, SimServer server);
+
+        /** When the captured command began; those of one folder may all say the same. */
+        Instant startTime(String capture);
+
+        /** How many lines the captured command printed. */
+        long lineCount(String capture);
+
+        /** A command that ran beside others has been interrupted. */
+        void onInterrupted(String capture, RealNatsCli.Result result);
+
+        /** What was done besides cannot be done here. */
+        void onActionFailed(String action, String reason);
+    }
+
+    /** What came for one request. */
+    private static final class ResponseCollector implements ResponseListener {
+        final List<String> texts = new ArrayList<>();
+        final List<Delivery> deliveries = new ArrayList<>();
+        boolean sawNoResponders;
+
+        @Override
+        public void onResponse(Headers headers, Payload payload) {
+            texts.add(payload.text());
+        }
+
+        @Override
+        public void onNoResponders() {
+            sawNoResponders = true;
+        }
+
+        @Override
+        public void onDelivery(Delivery delivery) {
+            deliveries.add(delivery);
+        }
+
+        int count() {
+            return sawNoResponders ? 1 : texts.size() + deliveries.size();
+        }
+    }
+
+    private record SentRequest(String path, JsonNode exchange, ResponseCollector capturedServersResponses) {}
+
+    private final String folder;
+    private final ClusterFixture fixture;
+    private long start = -1;
+    private long ageAtStart = AGE_AT_START;
+    private final JsonDiff differences = new JsonDiff();
+    private final Map<String, String> acks = new HashMap<>();
+    private final Map<String, List<String>> before = new HashMap<>();
+    private int exchanges;
+
+    private final Optional<CliDriver> cli;
+    private final Optional<ServedRun> served;
+
+    private ExchangeReplay(String folder, ClusterFixture fixture, Optional<CliDriver> cli) {
+        this.folder = folder;
+        this.fixture = fixture;
+        this.cli = cli;
+        this.served = cli.map(any -> new ServedRun(fixture.run()));
+    }
+
+    /** {@code cli} plays what it can. */
+    static ExchangeReplay replay(String folder, long seed, CliDriver cli) {
+        return replay(folder, seed, Optional.of(cli));
+    }
+
+    static ExchangeReplay replay(String folder, long seed) {
+        return replay(folder, seed, Optional.empty());
+    }
+
+    private static ExchangeReplay replay(String folder, long seed, Optional<CliDriver> cli) {
+        String text = RunResources.resource("exchanges/" + folder + ".txt");
+        StringBuilder scenario = new StringBuilder("scenario: captured exchanges\n");
+        text.lines().filter(line -> line.startsWith(": ")).forEach(line -> scenario.append(line.substring(2))
+                .append('\n'));
+        ExchangeReplay session = new ExchangeReplay(folder, ClusterFixture.start(scenario.toString(), seed), cli);
+        text.lines()
+                .filter(line -> !line.isBlank() && !line.startsWith(":") && !line.startsWith("#"))
+                .forEach(session::replayLine);
+        session.served.ifPresent(ServedRun::close);
+        return session;
+    }
+
+    JsonDiff differences() {
+        return differences;
+    }
+
+    int exchangeCount() {
+        return exchanges;
+    }
+
+    private void replayLine(String line) {
+        String[] words = line.split(" ", 6);
+        double seconds = Double.parseDouble(words[0]);
+        if (seconds >= 0 && start < 0) {
+            advanceTo(ageAtStart);
+            start = fixture.now();
+        }
+        long time = start + Math.round(seconds * SECOND);
+        advanceTo(seconds < 0 ? SETUP_AT : time);
+        if (words[1].equals("!")) {
+            long before = fixture.now();
+            applyOrReport(line.split(" ", 3)[2]);
+            start += BLOCKING_ACTIONS.contains(words[2]) ? fixture.now() - before : 0;
+        } else if (words[2].equals("get")) {
+            replayMonitoringRequest(words[1], words[3], words[4]);
+        } else if (words.length > 4) {
+            replayRequest(words[1], words[2], words[3], words[4], words.length > 5 ? words[5] : "");
+        } else {
+            replayCommand(words[1], words[2], words[3], time);
+        }
+    }
+
+    /** With the tool, commands come at other moments: what followed in the capture may not follow. */
+    private void applyOrReport(String action) {
+        try {
+            applyAction(action);
+        } catch (AssertionError e) {
+            cli.orElseThrow(() -> e).onActionFailed(folder + " " + action, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void advanceTo(long time) {
+        fixture.advance(Math.max(0, time - fixture.now()));
+    }
+
+    // ---- requests
+
+    private void replayCommand(String capture, String user, String server, long time) {
+        if (cli.isPresent() && cli.get().hasCapture(folder + "/" + capture)) {
+            List<String> interleaved = new ArrayList<>();
+            before.forEach((request, actions) -> {
+                if (request.startsWith(capture + "#")) {
+                    interleaved.addAll(actions);
+                }
+            });
+            interleaved.forEach(this::applyPlacementHint);
+            cli.get().run(folder + "/" + capture, user, served.orElseThrow(), fixture.server(server));
+            if (!interleaved.isEmpty()) {
+                applyAction("wish none");
+            }
+            interleaved.stream().filter(action -> !action.startsWith("wish")).forEach(this::applyOrReport);
+            return;
+        }
+        JsonNode all = CaptureFiles.json(folder, capture);
+        SimClient client = connect(server, user);
+        List<SentRequest> sent = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            JsonNode exchange = all.get(i);
+            if (exchange.path("subject").asString("").isEmpty()) {
+                continue;
+            }
+            before.getOrDefault(capture + "#" + i, List.of()).forEach(this::applyAction);
+            advanceTo(time + exchange.path("t_ms").asLong() * MILLISECOND);
+            long next = i + 1 < all.size() ? time + all.get(i + 1).path("t_ms").asLong() * MILLISECOND : Long.MAX_VALUE;
+            sent.add(send(client, capture + "#" + i, exchange, next));
+        }
+        fixture.advance(GRACE);
+        if (cli.isEmpty()) { // of a session that the tool plays, nobody asks for differences
+            sent.forEach(this::compare);
+        }
+        client.close();
+    }
+
+    /** Before a command that the tool runs by itself: a leader that it makes step down goes where the captured one went. */
+    private void applyPlacementHint(String action) {
+        if (action.startsWith("lead ")) {
+            applyAction("wish - " + action.substring(action.lastIndexOf(' ') + 1));
+        } else if (action.startsWith("wish ")) {
+            applyAction(action);
+        }
+    }
+
+    private SentRequest send(SimClient client, String path, JsonNode exchange, long next) {
+        ResponseCollector responses = new ResponseCollector();
+        String subject = exchange.path("subject").asString();
+        if (subject.startsWith("$JS.ACK.")) {
+            subject = acks.getOrDefault(ackKey(subject), subject);
+        }
+        Payload payload = Payload.of(body(exchange.path("request")));
+        boolean expectsNoResponse = exchange.path("responses").isEmpty();
+        if (expectsNoResponse && isPublish(subject)) {
+            client.publish(subject, Headers.NONE, payload);
+            return new SentRequest(path, exchange, responses);
+        }
+        client.request(subject, Headers.NONE, payload, responses);
+        int expectedCount = Math.max(1, exchange.path("responses").size());
+        if (subject.startsWith("$JS.API.CONSUMER.MSG.NEXT.")) {
+            next = fixture.now() + PULL_TIME;
+        }
+        long limit = fixture.now() + RESPONSE_TIMEOUT;
+        long deadline = expectsNoResponse ? Math.max(fixture.now(), Math.min(next, limit)) : limit;
+        fixture.run().cluster().loop().runUntil(deadline, () -> responses.count() >= expectedCount);
+        rememberAckSubjects(responses);
+        return new SentRequest(path, exchange, responses);
+    }
+
+    private static boolean isPublish(String subject) {
+        return !subject.startsWith("$") || subject.startsWith("$JS.ACK.");
+    }
+
+    /** The subject of an acknowledgment without the time at which its message was stored. */
+    private static String ackKey(String subject) {
+        String[] tokens = subject.split("\\.", -1);
+        return String.join(".", Arrays.copyOf(tokens, tokens.length - 2));
+    }
+
+    private static String body(JsonNode request) {
+        if (request.isNull() || request.isMissingNode()) {
+            return "";
+        }
+        return request.isString() ? request.asString() : request.toString();
+    }
+
+    private void replayRequest(String capture, String user, String server, String subject, String body) {
+        SimClient client = connect(server, user);
+        ResponseCollector responses = new ResponseCollector();
+        client.request(subject, Headers.NONE, Payload.of(body), responses);
+        JsonNode expected = CaptureFiles.json(folder, capture);
+        boolean timeout = expected.path("_harness_error").asString("").startsWith("TimeoutError");
+        long limit = timeout ? 3 * SECOND : RESPONSE_TIMEOUT;
+        fixture.run().cluster().loop().runUntil(fixture.now() + limit, () -> responses.count() > 0);
+        client.close();
+        exchanges++;
+        if (expected.has("_harness_error")) {
+            differences.compareValue(capture + " answer", timeout ? "none" : "no responders", outcome(responses));
+        } else if (responses.texts.isEmpty()) {
+            differences.recordMissing(capture + " (" + outcome(responses) + ")", expected);
+        } else {
+            differences.compare(capture, expected, CapturedJson.parse(responses.texts.get(0)));
+        }
+    }
+
+    private static String outcome(ResponseCollector responses) {
+        return responses.sawNoResponders ? "no responders" : responses.count() == 0 ? "none" : "an answer";
+    }
+
+    private void replayMonitoringRequest(String capture, String server, String page) {
+        SimClient client = connect(server, "admin");
+        ResponseCollector responses = new ResponseCollector();
+        client.request(
+                "$SYS.REQ.SERVER.PING." + MonitoringPageRequests.service(page),
+                Headers.NONE,
+                Payload.of(MonitoringPageRequests.options(page, server)),
+                responses);
+        fixture.run().cluster().loop().runUntil(fixture.now() + SECOND, () -> responses.count() > 0);
+        client.close();
+        exchanges++;
+        JsonNode expected = CaptureFiles.json(folder, capture);
+        if (expected.has("_harness_error")) {
+            differences.compareValue(capture + " answer", "none", outcome(responses));
+            return;
+        }
+        JsonNode data = responses.texts.isEmpty()
+                ? CapturedJson.parse("null")
+                : CapturedJson.parse(responses.texts.get(0)).path("data");
+        if (data.isObject()) {
+            ((ObjectNode) data).remove("status_code"); // a page has it in its head
+            differences.compare(capture, expected, data);
+        } else {
+            differences.recordMissing(capture, expected);
+        }
+    }
+
+    private SimClient connect(String server, String user) {
+        return fixture.run().cluster().connect(fixture.server(server), user.equals("admin") ? "$SYS" : APP, user);
+    }
+
+    // ---- answers
+
+    private void compare(SentRequest sent) {
+        exchanges++;
+        JsonNode captured = sent.exchange.path("responses");
+        ResponseCollector collector = sent.capturedServersResponses;
+        String path = sent.path + " " + sent.exchange.path("subject").asString();
+        if (captured.isEmpty()) {
+            differences.compareValue(
+                    path + " answer",
+                    "none",
+                    collector.texts.isEmpty() && !collector.sawNoResponders ? "none" : "an answer");
+            return;
+        }
+        List<JsonNode> expected = new ArrayList<>();
+        for (JsonNode response : captured) {
+            if (isNoResponders(response)) {
+                differences.compareValue(path + " answer", "no responders", outcome(collector));
+                return;
+            }
+            if (response.path("_payload").isNull()) {
+                differences.compareValue(path + " status", status(response), status(collector));
+                return;
+            }
+            expected.add(response.has("_payload") ? response.get("_payload") : response);
+        }
+        differences.compare(
+                path,
+                CaptureFiles.array(expected),
+                capturedServersResponses(collector, sent.exchange, folder + "/" + sent.path));
+    }
+
+    /** The code and text of a status without a message. */
+    private static String status(JsonNode response) {
+        return response.path("_headers").asString("").split("\r\n", 2)[0].replace("NATS/1.0 ", "");
+    }
+
+    private static String status(ResponseCollector responses) {
+        if (responses.deliveries.isEmpty()) {
+            return outcome(responses);
+        }
+        Headers headers = responses.deliveries.get(0).headers();
+        return headers.get("Status") + " " + headers.get("Description");
+    }
+
+    private static String server(JsonNode response) {
+        return response.path("server").path("name").asString("");
+    }
+
+    private static boolean isNoResponders(JsonNode response) {
+        return response.path("_headers").asString("").startsWith("NATS/1.0 503");
+    }
+
+    /** Tools that ask who is there leave as soon as they have heard enough; whoever answered later was not captured. */
+    private static JsonNode capturedServersResponses(ResponseCollector responses, JsonNode exchange, String path) {
+        List<JsonNode> nodes = new ArrayList<>();
+        List<String> captured = new ArrayList<>();
+        exchange.path("responses")
+                .forEach(response ->
+                        captured.add(server(response.has("_payload") ? response.get("_payload") : response)));
+        String subject = exchange.path("subject").asString();
+        boolean ping = subject.equals("$SYS.REQ.SERVER.PING")
+                || (subject.startsWith("$SYS.REQ.SERVER.PING.")
+                        && path.matches("01-docs-supercluster/0(52|56|71|73)-.*"));
+        for (String text : responses.texts) {
+            JsonNode node = CapturedJson.parse(text);
+            if (!ping || captured.contains(server(node))) {
+                nodes.add(node);
+            }
+        }
+        return CaptureFiles.array(nodes);
+    }
+
+    // ---- actions
+
+    /**
+     * {@code kill, start, stop, pause, resume, wipe, restart, lame-duck} servers; {@code wish servers leader|-} and {@code wish none}: how
+     * choices fall that were free in the capture, of the meta leader, the first leader and its successors; {@code lead group server}: an election falls like
+     * that; {@code publish server subject count size}, and {@code publishWithoutAck} where nobody may acknowledge; {@code ask user server subject body}: a request that was not captured; {@code clients server count}: they stay as long as they may; {@code
+     * current group replicas}: waits for it; {@code age seconds}: how old the cluster is at 0; {@code before
+     * capture#i action}: done between two requests of a command.
+     */
+    private void applyAction(String action) {
+        String verb = action.split(" ", 2)[0];
+        String rest = action.substring(verb.length()).strip();
+        String[] words = rest.split(" ", -1);
+        switch (verb) {
+            case "before" ->
+                before.computeIfAbsent(words[0], name -> new ArrayList<>()).add(rest.split(" ", 2)[1]);
+            case "age" -> ageAtStart = Math.round(Double.parseDouble(rest) * SECOND);
+            case "wish" -> overridePlacement(words);
+            case "lead" -> forceLeader(words[0], words[1]);
+            case "publish" -> publish(words[0], words[1], Long.parseLong(words[2]), Integer.parseInt(words[3]));
+            case "offer" ->
+                publishWithoutAck(words[0], words[1], Integer.parseInt(words[2]), Integer.parseInt(words[3]));
+            case "pull" -> pull(words[0], words[1], words[2], Integer.parseInt(words[3]), words[4].equals("ack"));
+            case "ask" -> sendUncapturedRequest(rest.split(" ", 4));
+            case "clients" -> {
+                for (int i = 0; i < Integer.parseInt(words[1]); i++) {
+                    connect(words[0], "app");
+                }
+            }
+            case "current" ->
+                fixture.await(rest, 60 * SECOND, () -> isCurrent(group(words[0]), Integer.parseInt(words[1])));
+            default -> {
+                for (String word : words) {
+                    SessionActions.apply(fixture, verb, fixture.server(word));
+                }
+            }
+        }
+    }
+
+    private void overridePlacement(String[] words) {
+        List<Integer> servers = new ArrayList<>();
+        int leader = RaftView.NO_PEER;
+        if (!words[0].equals("none")) {
+            for (String name : words[0].equals("-") ? new String[0] : words[0].split(",", -1)) {
+                servers.add(fixture.server(name).index());
+            }
+            leader = words[1].equals("-") ? leader : fixture.server(words[1]).index();
+        }
+        for (SimServer server : fixture.run().cluster().servers()) {
+            if (server.serverOrNull() != null) {
+                server.serverOrNull().setPlacementOverride(new PlacementOverride(servers, leader));
+            }
+        }
+    }
+
+    /**
+     * Whether a group has so many replicas, and all are current. A server that was removed while nobody led, and comes back, may stay in the RAFT group
+     * beside them, as at real servers (in four of seven tries); no report shows it.
+     */
+    private boolean isCurrent(GroupRef group, int replicas) {
+        List<SimServer> peers = fixture.run().inspector().peers(group);
+        return peers.size() == replicas
+                && fixture.run().inspector().isCurrent(group)
+                && peers.stream().allMatch(peer -> isApplying(group, peer));
+    }
+
+    /** A replica that copies messages applies nothing, and does not take the lead. */
+    private boolean isApplying(GroupRef group, SimServer server) {
+        RaftView view = fixture.run().inspector().view(server, group);
+        return view == null || !view.isPaused();
+    }
+
+    private void forceLeader(String name, String server) {
+        GroupRef group = group(name);
+        String subject = "$JS.API."
+                + (name.equals("meta")
+                        ? "META.LEADER.STEPDOWN"
+                        : (name.contains("/") ? "CONSUMER" : "STREAM") + ".LEADER.STEPDOWN." + name.replace('/', '.'));
+        for (int i = 0; i < 20 && !isLeader(group, server); i++) {
+            int next = fixture.server(server).index();
+            fixture.run()
+                    .cluster()
+                    .loop()
+                    .runUntil(
+                            fixture.now() + CATCH_UP_TIMEOUT,
+                            () -> fixture.run().inspector().isCurrent(group, next)
+                                    && isApplying(group, fixture.server(server)));
+            SimServer target = fixture.leader(group).orElse(fixture.server(server));
+            fixture.request(
+                    target,
+                    name.equals("meta") ? "admin" : "app",
+                    subject,
+                    "{\"placement\":{\"preferred\":\"" + server + "\"}}");
+            fixture.run().cluster().loop().runUntil(fixture.now() + SECOND, () -> isLeader(group, server));
+        }
+        if (!isLeader(group, server)) {
+            throw new AssertionError(
+                    server + " does not take the lead of " + name + " at " + (fixture.now() - start) / SECOND);
+        }
+    }
+
+    private boolean isLeader(GroupRef group, String server) {
+        return fixture.leader(group).map(SimServer::name).filter(server::equals).isPresent();
+    }
+
+    private static GroupRef group(String name) {
+        if (name.equals("meta")) {
+            return ClusterFixture.META;
+        }
+        String[] parts = name.split("/", -1);
+        return parts.length == 1 ? new GroupRef.Stream(name) : new GroupRef.Consumer(parts[0], parts[1]);
+    }
+
+    private void publish(String server, String subject, long count, int size) {
+        SimClient client = connect(server, "app");
+        BulkPublisher publisher = new BulkPublisher(client, subject, count, n -> Payload.sized("", size));
+        publisher.start(100);
+        fixture.await(count + " messages", 60 * SECOND, publisher::isDone);
+        client.close();
+    }
+
+    private void publishWithoutAck(String server, String subject, int count, int size) {
+        SimClient client = connect(server, "app");
+        for (int i = 0; i < count; i++) {
+            client.publish(subject, Headers.NONE, Payload.sized("", size));
+        }
+        fixture.advance(GRACE);
+        client.close();
+    }
+
+    private void pull(String server, String stream, String consumer, int count, boolean ack) {
+        SimClient client = connect(server, "app");
+        for (int i = 0; i < count; i++) {
+            ResponseCollector responses = new ResponseCollector();
+            client.request(
+                    "$JS.API.CONSUMER.MSG.NEXT." + stream + "." + consumer, Headers.NONE, Payload.of(""), responses);
+            fixture.await("a message", SECOND, () -> responses.count() > 0);
+            rememberAckSubjects(responses);
+            if (ack) {
+                Delivery delivery = responses.deliveries.get(0);
+                client.publish(delivery.reply(), Headers.NONE, Payload.of("+ACK"));
+            }
+        }
+        fixture.advance(GRACE);
+        client.close();
+    }
+
+    private void rememberAckSubjects(ResponseCollector responses) {
+        for (Delivery delivery : responses.deliveries) {
+            if (!delivery.isStatus()) {
+                acks.put(ackKey(delivery.reply()), delivery.reply());
+            }
+        }
+    }
+
+    private void sendUncapturedRequest(String[] words) {
+        String response =
+                fixture.request(fixture.server(words[1]), words[0], words[2], words.length > 3 ? words[3] : "");
+        if (response.contains("\"error\"")) {
+            throw new AssertionError(String.join(" ", words) + ": " + response);
+        }
+    }
+}

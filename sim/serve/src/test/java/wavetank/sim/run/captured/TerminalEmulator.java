@@ -1,0 +1,124 @@
+package wavetank.sim.run.captured;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import wavetank.sim.natscli.PromptCapture;
+import wavetank.sim.natscli.ScreenEmulator;
+import wavetank.sim.serve.ServedRun;
+
+/** Sits at the terminal that {@code script} gives the real tool: answers its questions with the keys of a captured session. */
+final class TerminalEmulator implements ServedRun.Interaction {
+    private static final String CURSOR_POSITION_QUERY = "\u001b[6n";
+    private static final Pattern MOVE_TO_BOTTOM_RIGHT = Pattern.compile("\u001b\\[999;999f\\z");
+    private static final Pattern QUESTION = Pattern.compile("(?m)^\\? ([^\\[(\\n]*)");
+    private static final long POLL_NANOS = 2_000_000;
+
+    /** The tool drops what is typed before it has read where the cursor is. */
+    private static final long PAUSE_NANOS = 40_000_000;
+
+    private static final long TIMEOUT_NANOS = 8_000_000_000L;
+
+    private final PromptCapture session;
+    private final int columns;
+    private volatile boolean lostKey;
+
+    TerminalEmulator(PromptCapture session, int columns) {
+        this.session = session;
+        this.columns = columns;
+    }
+
+    @Override
+    public String interact(Process script) throws IOException {
+        InputStream stdout = script.getInputStream();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        int answered = 0;
+        int scanned = 0;
+        long lastActivity = System.nanoTime();
+        while (script.isAlive() || stdout.available() > 0) {
+            long quiet = System.nanoTime() - lastActivity;
+            if (stdout.available() > 0) {
+                output.write(stdout.readNBytes(stdout.available()));
+                scanned = answerCursorQueries(script, output.toString(StandardCharsets.UTF_8), scanned);
+                lastActivity = System.nanoTime();
+            } else if (quiet > PAUSE_NANOS && isPromptingFor(output, answered) && isInRawMode(script)) {
+                type(script, session.keys().get(answered++));
+                lastActivity = System.nanoTime();
+            } else if (quiet > TIMEOUT_NANOS
+                    && (answered < session.keys().size() || isPromptingFor(output, answered - 1))) {
+                lostKey = true;
+                script.toHandle().destroyForcibly();
+                return output.toString(StandardCharsets.UTF_8);
+            } else {
+                LockSupport.parkNanos(POLL_NANOS);
+            }
+        }
+        output.write(stdout.readAllBytes());
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Whether a key got lost: the tool waited for it, and was ended before it had done anything. */
+    boolean hasLostKey() {
+        return lostKey;
+    }
+
+    /** A terminal says where its cursor is, or how large it is when that is in the far corner. Returns from where on to look next. */
+    private int answerCursorQueries(Process script, String output, int from) throws IOException {
+        int next = from;
+        for (int at = output.indexOf(CURSOR_POSITION_QUERY, next);
+                at >= 0;
+                at = output.indexOf(CURSOR_POSITION_QUERY, next)) {
+            boolean size = MOVE_TO_BOTTOM_RIGHT.matcher(output.substring(0, at)).find();
+            type(script, size ? "\u001b[400;" + columns + "R" : "\u001b[1;1R");
+            next = at + CURSOR_POSITION_QUERY.length();
+        }
+        return next;
+    }
+
+    private static void type(Process script, String keys) throws IOException {
+        script.getOutputStream().write(keys.getBytes(StandardCharsets.UTF_8));
+        script.getOutputStream().flush();
+    }
+
+    /** Whether the last question is the one for which that key was captured. */
+    private boolean isPromptingFor(ByteArrayOutputStream output, int key) {
+        if (key < 0 || key >= session.keys().size()) {
+            return false;
+        }
+        String question = lastQuestion(session.screens().get(key));
+        return !question.isEmpty()
+                && lastQuestion(ScreenEmulator.render(output.toString(StandardCharsets.UTF_8)))
+                        .equals(question);
+    }
+
+    private static String lastQuestion(String screen) {
+        String last = "";
+        Matcher question = QUESTION.matcher(screen);
+        while (question.find()) {
+            last = question.group(1).strip();
+        }
+        return last;
+    }
+
+    /** Whether the tool reads single keys: what comes earlier is shown by the terminal itself. */
+    private static boolean isInRawMode(Process script) throws IOException {
+        ProcessHandle cli = script.children().findFirst().orElse(null);
+        if (cli == null) {
+            return false;
+        }
+        Path input = Path.of("/proc", Long.toString(cli.pid()), "fd", "0");
+        try {
+            Process settings =
+                    new ProcessBuilder("stty", "-F", input.toRealPath().toString(), "-a").start();
+            return new String(settings.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("-icanon");
+        } catch (NoSuchFileException e) {
+            return false; // it has just ended
+        }
+    }
+}

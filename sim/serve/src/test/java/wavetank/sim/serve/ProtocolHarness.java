@@ -1,0 +1,234 @@
+package wavetank.sim.serve;
+
+import static wavetank.core.kernel.Micros.MILLISECOND;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.run.ScenarioRun;
+import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.phrase.TopologySpecParser;
+import wavetank.sim.scenario.topology.Topology;
+import wavetank.sim.wire.ClientOperationParser;
+
+/** A stage with clients that are texts: what they say is written here, what they hear is kept. */
+final class ProtocolHarness implements NetworkFrontend {
+    static final String APP = "CONNECT"
+            + " {\"verbose\":false,\"pedantic\":false,\"user\":\"app\",\"pass\":\"app\",\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\n";
+    static final String ADMIN = "CONNECT"
+            + " {\"verbose\":false,\"pedantic\":false,\"user\":\"admin\",\"pass\":\"s3cr3t!\",\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\n";
+
+    private static final int FIRST_PORT = 25_001;
+    private static final long TIMEOUT = 30_000_000;
+
+    /** One client. */
+    private static final class TestClient {
+        final ClientOperationParser reader = new ClientOperationParser();
+        final StringBuilder received = new StringBuilder();
+        boolean closed;
+    }
+
+    private final ScenarioRun run;
+    private final SimulationDriver driver;
+    private final Map<Long, TestClient> clients = new TreeMap<>();
+    private final List<String> listenerEvents = new ArrayList<>();
+    private final List<ExternalInput> pendingListenerInputs = new ArrayList<>();
+    private final List<MonitoringEndpoint.Response> httpResponses = new ArrayList<>();
+    private final List<String> lines;
+    private long lastConnectionId;
+
+    private ProtocolHarness(ScenarioRun run, ControlOutput output, String topology, long seed) {
+        this.run = run;
+        List<Integer> ports = new ArrayList<>();
+        run.cluster().servers().forEach(server -> ports.add(FIRST_PORT + server.index()));
+        this.driver =
+                new SimulationDriver(run.cluster(), new ControlInterpreter(run, output, new TimeScale(1)), ports, this);
+        this.lines = new ArrayList<>(SessionRecording.header(new SessionRecording.Source(topology, ""), seed, ports));
+        driver.flush();
+    }
+
+    static ProtocolHarness of(String topology, long seed) {
+        return of(topology, seed, Optional.empty());
+    }
+
+    /** Its servers have tags, as those of {@code sim/conformance/tool/capture}: az:1 to az:3, in turn. */
+    static ProtocolHarness withZoneTags(String topology, long seed) {
+        List<Topology.Cluster> clusters = new ArrayList<>();
+        int zones = 0;
+        for (Topology.Cluster cluster : TopologySpecParser.parse(topology).clusters()) {
+            List<Topology.Server> servers = new ArrayList<>();
+            for (Topology.Server s : cluster.servers()) {
+                List<String> tags = List.of("az:" + (zones++ % 3 + 1));
+                servers.add(new Topology.Server(s.name(), tags, s.maxMemory(), s.maxFile(), s.config(), s.ports()));
+            }
+            clusters.add(new Topology.Cluster(cluster.name(), servers));
+        }
+        return of(topology, new Topology(clusters), seed, Optional.empty());
+    }
+
+    static ProtocolHarness of(String topology, long seed, Optional<Consumer<String>> trace) {
+        return of(topology, TopologySpecParser.parse(topology), seed, trace);
+    }
+
+    private static ProtocolHarness of(String topology, Topology servers, long seed, Optional<Consumer<String>> trace) {
+        Scenario scenario = Scenario.builder(topology, servers).build();
+        ControlOutput output = new ControlOutput();
+        ScenarioRun run = new ScenarioRun(scenario, seed, CliStyle.MODERN, output, false);
+        trace.ifPresent(run::trace);
+        run.startInteractive();
+        return new ProtocolHarness(run, output, topology, seed);
+    }
+
+    ScenarioRun run() {
+        return run;
+    }
+
+    SimulationDriver driver() {
+        return driver;
+    }
+
+    /** What has become of the servers' doors, such as {@code n1 opens}. */
+    List<String> listenerEvents() {
+        return listenerEvents;
+    }
+
+    /** Somebody connects, and has been greeted. */
+    long connect(int server) {
+        long number = ++lastConnectionId;
+        clients.put(number, new TestClient());
+        handle(new ExternalInput.Connected(number, server));
+        return number;
+    }
+
+    /** A client closes its connection. */
+    void disconnect(long number) {
+        if (!isClosed(number)) {
+            client(number).closed = true;
+            handle(new ExternalInput.Disconnected(number));
+        }
+    }
+
+    /** Connects, logs in, and forgets what was said to that. */
+    long login(int server, String connect) {
+        long number = connect(server);
+        send(number, connect + "PING\r\n");
+        receive(number);
+        return number;
+    }
+
+    void send(long number, String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        TestClient client = client(number);
+        client.reader.parse(
+                bytes, 0, bytes.length, command -> handle(new ExternalInput.CommandReceived(number, command)));
+    }
+
+    private TestClient client(long number) {
+        return Objects.requireNonNull(clients.get(number));
+    }
+
+    void handle(ExternalInput input) {
+        lines.add(SessionRecording.formatInput(driver.now(), input));
+        driver.handle(input);
+        driver.flush();
+        List<ExternalInput> next = List.copyOf(pendingListenerInputs);
+        pendingListenerInputs.clear();
+        next.forEach(this::handle);
+    }
+
+    /** The session so far, as if it were over. */
+    List<String> recording() {
+        List<String> all = new ArrayList<>(lines);
+        all.add(SessionRecording.formatEnd(driver.now(), driver.digest()));
+        return all;
+    }
+
+    /** What has been said to a client since it was last asked. */
+    String receive(long number) {
+        StringBuilder received = client(number).received;
+        String text = received.toString();
+        received.setLength(0);
+        return text;
+    }
+
+    boolean isClosed(long number) {
+        return client(number).closed;
+    }
+
+    void runFor(long micros) {
+        driver.advanceTo(driver.now() + micros);
+        driver.flush();
+    }
+
+    /** Lets time pass until something holds, in steps of a millisecond. */
+    void await(String description, BooleanSupplier condition) {
+        long end = driver.now() + TIMEOUT;
+        while (!condition.getAsBoolean()) {
+            if (driver.now() > end) {
+                throw new AssertionError("there was not " + description);
+            }
+            runFor(MILLISECOND);
+        }
+    }
+
+    /** Lets time pass until a client hears something with that text in it, and gives it out. */
+    String waitFor(long number, String text) {
+        await(text, () -> client(number).received.indexOf(text) >= 0);
+        return receive(number);
+    }
+
+    ControlResponse execute(String line) {
+        List<ControlResponse> responses = new ArrayList<>();
+        handle(new ExternalInput.ControlCommand(line, responses::add));
+        return responses.get(0);
+    }
+
+    @Override
+    public void send(long connection, byte[] bytes) {
+        client(connection).received.append(new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void close(long connection, boolean reset) {
+        client(connection).closed = true;
+    }
+
+    /** What a server's monitoring port says. */
+    MonitoringEndpoint.Response httpGet(int server, String target) {
+        handle(new ExternalInput.MonitoringRequest(++lastConnectionId, server, target));
+        await("a page", () -> httpResponses.size() == 1);
+        return httpResponses.remove(0);
+    }
+
+    @Override
+    public void sendHttpResponse(long connection, MonitoringEndpoint.Response response) {
+        httpResponses.add(response);
+    }
+
+    @Override
+    public void addServer(int server) {
+        pendingListenerInputs.add(new ExternalInput.ListenerStarted(server, FIRST_PORT + server, 0));
+    }
+
+    @Override
+    public void setAccepting(int server, boolean accepting) {
+        listenerEvents.add(run.cluster().servers().get(server).name() + (accepting ? " opens" : " closes"));
+    }
+
+    @Override
+    public void setMonitoringEnabled(int server, boolean enabled) {
+        listenerEvents.add(run.cluster().servers().get(server).name() + (enabled ? " answers" : " is silent"));
+    }
+
+    @Override
+    public void setReading(int server, boolean reading) {
+        // What is said here is said anyway.
+    }
+}
