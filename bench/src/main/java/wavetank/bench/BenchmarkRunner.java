@@ -14,18 +14,18 @@ import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** Runs benchmarks, each once: the median of their rates a second of processor time. */
+/** Runs JMH benchmarks and caches their scores, so that each benchmark runs only once. */
 final class BenchmarkRunner {
     private static final double NANOS_PER_SECOND = 1e9;
 
     /**
-     * What came of a benchmark.
+     * The result of a benchmark.
      *
-     * @param rate operations a second
-     * @param bytes allocated an operation
+     * @param rate median operations per second of CPU time, or of wall time for average-time benchmarks
+     * @param bytes bytes allocated per operation
      */
     record Score(double rate, double bytes) {
-        /** Time of an operation, ns. */
+        /** Returns the time per operation in ns. */
         double nanos() {
             return NANOS_PER_SECOND / rate;
         }

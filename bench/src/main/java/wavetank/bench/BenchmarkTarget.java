@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 import wavetank.bench.raft.LoadBench;
 
 /**
- * A line of the {@link Report}: what is asked, who answers, and what a good answer is. Everything is a rate, more is better.
+ * One row of the {@link Report}: a benchmark, its optional baseline and its performance targets.
  *
- * @param title what an operation is, how many peers, …
- * @param benchmark the benchmark of the product
- * @param baseline the benchmark that does the same work with somebody else's code, or null
- * @param unitsPerOperation units of work in an operation
- * @param minRate units a second that are wanted, 0 = none
- * @param minRatio of the product's rate to the peer's that is wanted, 0 = none
- * @param maxBytes that an operation of the product may allocate; infinite = as it likes
+ * @param title the row's label
+ * @param benchmark the wavetank benchmark
+ * @param baseline the benchmark to compare with, or null
+ * @param unitsPerOperation the units of work per operation
+ * @param minRate the minimum units per second, or 0 for no target
+ * @param minRatio the minimum ratio to the baseline's rate, or 0 for no target
+ * @param maxBytes the maximum bytes allocated per operation, or infinity for no limit
  */
 record BenchmarkTarget(
         String title,
@@ -25,46 +25,45 @@ record BenchmarkTarget(
         double minRate,
         double minRatio,
         double maxBytes) {
-    /** A benchmark method, as {@code Class.method}, with one value for each of the parameters named. */
+    /** A benchmark method, written as {@code Class.method}, with parameters written as {@code name=value}. */
     record BenchmarkRef(String method, List<String> parameters) {
         static BenchmarkRef of(String method, String... parameters) {
             return new BenchmarkRef(method, List.of(parameters));
         }
     }
 
-    /** What {@code -prof gc} shows for nothing. */
+    /** The bytes per operation that {@code -prof gc} may report for code that does not allocate. */
     private static final double NO_ALLOCATION = 0.1;
 
-    /** Of an idle group of three a second: a tick, two heartbeats, two answers. */
+    /** Events per simulated second in an idle three-peer group: one tick, two heartbeats and two responses. */
     static final int IDLE_EVENTS = 5;
 
-    /** Simulated seconds. */
     static final int SECONDS_PER_MINUTE = 60;
 
-    /** Simulated seconds of a hundred groups with ten entries each, a second. */
+    /** Target for 100 groups with ten entries per second each. */
     private static final double LOADED_SECONDS_PER_SECOND = 1_500;
 
-    /** Of ten thousand groups, a second. */
+    /** Target in simulated hours per second for 10,000 quiesced groups. */
     private static final double IDLE_HOURS = 100;
 
-    /** Ten thousand in half a second. */
+    /** Target in report rows per second. */
     private static final double REPORT_ROWS = 20_000;
 
     private static final double UNLIMITED = Double.POSITIVE_INFINITY;
     private static final double MILLION = 1e6;
 
-    /** How much longer it may take with all rules on. */
+    /** The maximum slowdown from enabling all invariant checks. */
     private static final double MAX_CHECK_SLOWDOWN = 2.5;
 
-    /** Of a group, in elections and transfers. */
+    /** Group sizes for elections and leadership transfers. */
     private static final int[] PEERS = {3, 5, 7};
 
-    /** Millions a second that are wanted with so many peers. */
+    /** Targets in millions of elections per second, by group size. */
     private static final double[] ELECTION_RATES = {0.8, 0.4, 0.25};
 
     private static final double[] MICRO_RAFT_RATIOS = {4.3, 7.5, 11};
 
-    /** All of them, in the order of the report. */
+    /** Returns all targets in report order. */
     static List<BenchmarkTarget> all() {
         List<BenchmarkTarget> targets = new ArrayList<>();
         elections(targets);
@@ -207,7 +206,7 @@ record BenchmarkTarget(
         }
     }
 
-    /** All rules on against all off: the ratio is that of the rates. */
+    /** Compares the rate with all invariant checks enabled to the rate without them. */
     private static void checks(List<BenchmarkTarget> targets) {
         for (String work : List.of("election", "entry", "idleSecond")) {
             targets.add(new BenchmarkTarget(
@@ -277,7 +276,7 @@ record BenchmarkTarget(
         }
     }
 
-    /** Nobody has said how many there must be. */
+    /** Returns a row that is measured but has no target. */
     private static BenchmarkTarget withoutTarget(String title, BenchmarkRef benchmark, double unitsPerOperation) {
         return new BenchmarkTarget(title, benchmark, null, unitsPerOperation, 0, 0, UNLIMITED);
     }

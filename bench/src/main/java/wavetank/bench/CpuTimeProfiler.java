@@ -13,8 +13,9 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * Operations a second of processor time, compiler and collector included: what to compare on a machine that is shared. {@code -prof
- * wavetank.bench.CpuTimeProfiler}.
+ * A JMH profiler that reports operations per second of process CPU time, including JIT compilation and garbage
+ * collection. On a shared machine this is more stable than wall time. Enable it with
+ * {@code -prof wavetank.bench.CpuTimeProfiler}.
  */
 public final class CpuTimeProfiler implements InternalProfiler {
     private static final double NANOS_PER_SECOND = 1e9;

@@ -4,7 +4,7 @@ import java.util.List;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** How long it is measured. */
+/** Presets for the number and length of JMH iterations. */
 enum MeasurementPreset {
     QUICK(5) {
         @Override
@@ -12,14 +12,14 @@ enum MeasurementPreset {
             setIterations(options, 3, TimeValue.milliseconds(500), 3);
         }
     },
-    /** As the benchmarks say. */
+    /** Uses the settings in the benchmark annotations. */
     DEFAULT(21) {
         @Override
         void configure(ChainedOptionsBuilder options) {
-            // nothing to change
+            // Keep the annotated settings.
         }
     },
-    /** On a machine that others use, compiling takes long and would be taken for the benchmark's own time. */
+    /** Uses a longer warm-up for shared machines, where slow JIT compilation would distort the results. */
     BUSY(21) {
         @Override
         void configure(ChainedOptionsBuilder options) {
@@ -33,7 +33,7 @@ enum MeasurementPreset {
         this.startupRuns = startupRuns;
     }
 
-    /** The one that {@code -quick} or {@code -busy} asks for; that word is taken out. */
+    /** Returns the preset selected by {@code -quick} or {@code -busy}, and removes that flag from the list. */
     static MeasurementPreset extractFrom(List<String> args) {
         if (args.remove("-quick")) {
             return QUICK;
@@ -41,7 +41,7 @@ enum MeasurementPreset {
         return args.remove("-busy") ? BUSY : DEFAULT;
     }
 
-    /** How often a process is started. */
+    /** Returns the number of runs for start-up measurements. */
     int startupRuns() {
         return startupRuns;
     }

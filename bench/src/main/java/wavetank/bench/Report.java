@@ -10,10 +10,13 @@ import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
- * Asks each {@link BenchmarkTarget} and prints the answers as a table of question, product, peer, ratio, target and whether it is met. Rates are
- * those of a second of processor time, the median of all iterations; a peer is measured right after the product, so that both see the same machine.
- * {@code java -cp bench/target/benchmarks.jar wavetank.bench.Report [-quick | -busy] [WORDS…]}: WORDS pick the questions whose title contains
- * one; {@code -busy} is for a machine that others use, on which compiling takes long and its time would be taken for the benchmark's.
+ * Runs the benchmark of each {@link BenchmarkTarget} and prints its rate, baseline and target. Rates are medians per second of
+ * CPU time. Each baseline runs directly after its benchmark, so that both see the same machine load.
+ * <pre>
+ * java -cp bench/target/benchmarks.jar wavetank.bench.Report [-quick | -busy] [FILTER...]
+ * </pre>
+ *
+ * <p>Filters select the rows whose titles contain them. See {@link MeasurementPreset} for the flags.
  */
 public final class Report {
     private static final String ROW = "%-44s %12s %12s %8s  %-22s %10s  %s%n";
@@ -57,14 +60,17 @@ public final class Report {
         print(benchmarkTarget, score, baseline);
     }
 
-    /** Whether the benchmark is part of this build: some peers are only in that of the profile {@code peers}. */
+    /**
+     * Returns whether the benchmark is in this build. Some baselines are built only with the Maven profile
+     * {@code peers}.
+     */
     private static boolean exists(BenchmarkTarget.BenchmarkRef benchmark) {
         String method = benchmark.method();
         String name = "wavetank/bench/" + method.substring(0, method.indexOf('.')) + ".class";
         return Report.class.getClassLoader().getResource(name) != null;
     }
 
-    // ---- printing
+    // ---- output
 
     private static void print(
             BenchmarkTarget benchmarkTarget, BenchmarkRunner.Score score, BenchmarkRunner.@Nullable Score baseline) {
@@ -100,9 +106,9 @@ public final class Report {
         return String.format(Locale.ROOT, "%,.0f", rate);
     }
 
-    // ---- the launcher
+    // ---- start-up time
 
-    /** Only where there is one: in the project's own directory. */
+    /** Measures start-up times if the working directory contains the {@code wavetank} start script. */
     private void measureStartups() throws IOException, InterruptedException {
         if (!Files.isExecutable(Path.of("wavetank")) || !isSelected("ms to the first report")) {
             return;

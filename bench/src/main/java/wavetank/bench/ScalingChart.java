@@ -21,12 +21,12 @@ import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 import org.w3c.dom.Document;
 
-/** Curves over logarithmic axes. */
+/** Draws scaling curves on logarithmic axes. */
 final class ScalingChart {
     private static final int WIDTH = 900;
     private static final int HEIGHT = 560;
 
-    /** Told apart by everybody (Okabe and Ito). */
+    /** The Okabe-Ito palette, which is safe for color-blind readers. */
     private static final Color[] COLOURS = {
         new Color(0x0072B2),
         new Color(0xE69F00),
@@ -41,7 +41,11 @@ final class ScalingChart {
 
     private final XYSeriesCollection curves = new XYSeriesCollection();
 
-    /** {@code nanos}: the time of a piece of work at each of its points. */
+    /**
+     * Adds a curve.
+     *
+     * @param nanos the time per unit of work at each point, in ns
+     */
     void add(ScalingCurve curve, double[] nanos) {
         XYSeries series = new XYSeries(curve.operation() + ", by " + curve.parameter());
         for (int i = 0; i < nanos.length; i++) {
@@ -50,7 +54,7 @@ final class ScalingChart {
         curves.addSeries(series);
     }
 
-    /** The chart as the text of an SVG file; its words are text, not outlines. */
+    /** Returns the chart as an SVG document. Labels are rendered as text, not as outlines. */
     String toSvg() throws IOException {
         SVGGraphics2D graphics = new SVGGraphics2D(document());
         chart().draw(graphics, new Rectangle2D.Double(0, 0, WIDTH, HEIGHT));
@@ -94,7 +98,7 @@ final class ScalingChart {
 
     private static LogAxis logarithmic(String label) {
         LogAxis axis = new LogAxis(label);
-        axis.setTickUnit(new NumberTickUnit(1)); // a power of ten
+        axis.setTickUnit(new NumberTickUnit(1)); // one tick per power of ten
         axis.setNumberFormatOverride(NumberFormat.getIntegerInstance(Locale.ROOT));
         return axis;
     }

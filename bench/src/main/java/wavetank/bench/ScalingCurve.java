@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How the time of a piece of work grows with one thing.
+ * A series of benchmarks that shows how the cost of an operation scales with one parameter.
  *
- * @param operation what is timed
- * @param parameter what grows
+ * @param operation the operation that is timed
+ * @param parameter the parameter that varies
  */
 record ScalingCurve(String operation, String parameter, List<Point> points) {
     /**
      * One measurement.
      *
-     * @param x how much there is of what grows
-     * @param size pieces of work in an operation
+     * @param x the value of the parameter
+     * @param size the units of work per benchmark operation
      */
     record Point(long x, BenchmarkTarget.BenchmarkRef benchmark, double size) {}
 
-    /** All of them. */
+    /** Returns all curves. */
     static List<ScalingCurve> all() {
         return List.of(
                 idleGroups("event of idle groups", "APART"),

@@ -9,9 +9,11 @@ import java.util.Locale;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
- * How the time of a piece of work grows with what there is of groups, servers, peers, entries and payload: a table on stdout and, if a file
- * is named, the same as a chart. {@code java -cp bench/target/benchmarks.jar wavetank.bench.Growth [-quick | -busy] [WORD …] [docs/growth.svg]}; words choose the pieces of work
- * whose names contain one. That of JetStream's clustered layer: {@link wavetank.bench.jetstream.TenfoldScalingReport}.
+ * Prints a table of how costs scale with the number of groups, servers, peers and entries and with payload size, and
+ * optionally writes it as an SVG chart. Filters select the curves whose names contain them.
+ * <pre>
+ * java -cp bench/target/benchmarks.jar wavetank.bench.ScalingReport [-quick | -busy] [FILTER...] [FILE.svg]
+ * </pre>
  */
 public final class ScalingReport {
     private ScalingReport() {}

@@ -8,25 +8,26 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How long a command of the launcher takes, from the start of its process to its first output and to its end: wall time, many runs, the
- * median. Good: the first report of a scenario of five servers and a hundred streams after 400 ms, the report of the empty default cluster after as
- * much. {@code java -cp bench/target/benchmarks.jar wavetank.bench.Startup 21 ./wavetank run bench/scenarios/hundred-streams.yaml}.
+ * Measures the median wall time from starting a command until its first report and until it exits.
+ * <pre>
+ * java -cp bench/target/benchmarks.jar wavetank.bench.StartupTimer RUNS COMMAND...
+ * </pre>
  */
 public final class StartupTimer {
     private static final double NANOS_PER_MILLI = 1e6;
     private static final String REPORT = "JetStream Summary";
 
     /**
-     * Medians of several runs, ms.
+     * Times in ms since the process started.
      *
-     * @param toReport until the beginning of a report had come out, or all if there was none
-     * @param toEnd until the process had ended
+     * @param toReport until the first report appeared, or until the output ended if there was none
+     * @param toEnd until the process exited
      */
     record Times(double toReport, double toEnd) {}
 
     private StartupTimer() {}
 
-    /** The number of runs, then the command. */
+    /** Takes the number of runs followed by the command. */
     public static void main(String[] args) throws IOException, InterruptedException {
         List<String> command = List.of(args).subList(1, args.length);
         Times times = measure(Integer.parseInt(args[0]), command);
@@ -38,7 +39,7 @@ public final class StartupTimer {
                 times.toEnd()));
     }
 
-    /** The first run, which may have to build, is not counted. */
+    /** Returns the median times. An initial run, which may trigger a build, is not counted. */
     static Times measure(int runs, List<String> command) throws IOException, InterruptedException {
         runOnce(command);
         double[] toReport = new double[runs];
@@ -65,7 +66,7 @@ public final class StartupTimer {
         return new Times(toReport, millisSince(start));
     }
 
-    /** Reads all there is. */
+    /** Reads the output to its end and returns the ms until the report appeared. */
     private static double millisUntilReport(InputStream out, long start) throws IOException {
         StringBuilder text = new StringBuilder();
         byte[] buffer = new byte[8_192];

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 
-/** A benchmark that was renamed, or has other parameters, is found here and not when the report is made. */
+/** Verifies that the reports refer to existing benchmarks and parameters, so that a rename fails the build. */
 class BenchmarkTargetTest {
-    /** Those of the product and of the peers that every build has. */
+    /** Returns the referenced benchmarks that are part of the default build. */
     static Stream<BenchmarkTarget.BenchmarkRef> benchmarks() {
         return Stream.concat(
                         BenchmarkTarget.all().stream()

@@ -12,9 +12,9 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** Each benchmark runs, with all its parameters but the large ones, for a moment; what it says about speed in that time means nothing. */
+/** Smoke test that runs every benchmark briefly with its small parameter values. The scores are not meaningful. */
 class BenchmarksRunTest {
-    /** Methods × parameters. */
+    /** Expected results per class: benchmark methods times parameter combinations. */
     private static final int ELECTION = 2 * 3;
 
     private static final int LEADER_LOSS = 2 * 3;

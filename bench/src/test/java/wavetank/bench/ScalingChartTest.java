@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The chart of growth is drawn from what it is given. */
+/** Tests SVG rendering of scaling curves. */
 class ScalingChartTest {
     @Test
     void rendersCurveLabelsAsText() throws IOException {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What would make a run depend on anything but its input: the same seed must give the same bytes on every machine. */
+/** ArchUnit rules that forbid sources of nondeterminism, so that a seed produces the same output on every machine. */
 public final class DeterminismRules {
     private static final List<String> RANDOM_GENERATORS = List.of(
             "java.util.Random", "java.util.SplittableRandom", "java.util.random.", "java.security.SecureRandom");
@@ -33,7 +33,7 @@ public final class DeterminismRules {
 
     private static final List<String> FILES_AND_STREAMS = List.of("java.io.", "java.nio.file.");
 
-    /** Sets and maps without an order of their own, even from one run of the Java machine to the next. */
+    /** Collections whose iteration order differs between JVM runs. */
     private static final List<String> HASH_ORDER = List.of("java.util.IdentityHashMap", "java.util.WeakHashMap");
 
     private static final Set<String> ITERATION_METHODS = new TreeSet<>(List.of(
@@ -50,17 +50,17 @@ public final class DeterminismRules {
 
     private DeterminismRules() {}
 
-    /** No random generator. */
+    /** Forbids the JDK's random number generators. */
     public static ArchRule noRandomGenerator() {
         return classes().should(ForbiddenAccess.of("use a random generator", DeterminismRules::usesRandomGenerator));
     }
 
-    /** No clock of the machine. */
+    /** Forbids reading the system clock. */
     public static ArchRule noWallClock() {
         return classes().should(ForbiddenAccess.of("read the wall clock", DeterminismRules::readsClock));
     }
 
-    /** No thread, and nothing that is for threads. */
+    /** Forbids threads and concurrency utilities. */
     public static ArchRule noThreads() {
         return classes()
                 .should(ForbiddenAccess.of(
@@ -71,14 +71,14 @@ public final class DeterminismRules {
         return classes().should(ForbiddenAccess.of("use sockets", access -> isOneOf(access.getTargetOwner(), SOCKETS)));
     }
 
-    /** No file, no stream, no console. */
+    /** Forbids file and stream I/O. */
     public static ArchRule noInputOrOutput() {
         return classes()
                 .should(ForbiddenAccess.of(
                         "do input or output", access -> isOneOf(access.getTargetOwner(), FILES_AND_STREAMS)));
     }
 
-    /** No output but through what a class is given. */
+    /** Forbids the standard streams, environment variables and {@code System.exit}. */
     public static ArchRule noConsole() {
         return classes()
                 .should(ForbiddenAccess.of(
@@ -88,19 +88,19 @@ public final class DeterminismRules {
                                         .contains(access.getName())));
     }
 
-    /** No walk over hash order, and no hash of an object's address. */
+    /** Forbids iterating in hash order and using identity hash codes. */
     public static ArchRule noHashOrder() {
         return classes().should(ForbiddenAccess.of("depend on hash order", DeterminismRules::iteratesHashTable));
     }
 
-    /** No text that the machine's language, time zone or character set changes. */
+    /** Forbids depending on the default locale, time zone or character set. */
     public static ArchRule noDefaultLocale() {
         return classes()
                 .should(ForbiddenAccess.of(
                         "depend on locale, time zone or character set", DeterminismRules::usesDefaultLocale));
     }
 
-    // ---- what is meant by each
+    // ---- predicates
 
     private static boolean usesRandomGenerator(JavaAccess<?> access) {
         return isOneOf(access.getTargetOwner(), RANDOM_GENERATORS)
@@ -154,8 +154,8 @@ public final class DeterminismRules {
     }
 
     /**
-     * A table by its declared type, or a {@code Map} or {@code Set} in a class that makes hash tables of that kind: which of its
-     * tables it is cannot be told, so such a class walks none.
+     * Returns whether the access targets a hash table. An access through {@code Map} or {@code Set} counts if the
+     * calling class creates any hash table of that kind, because the actual instance is unknown.
      */
     private static boolean isHashTable(JavaAccess<?> access) {
         String owner = owner(access);
@@ -178,7 +178,9 @@ public final class DeterminismRules {
         return created || type.getMethodCallsFromSelf().stream().anyMatch(call -> createsImmutableTable(call, kind));
     }
 
-    /** {@code Set.of} and {@code Map.of} are walked in another order in every run of the Java machine; none or one is fine. */
+    /**
+     * Detects {@code Set.of} and {@code Map.of} with several elements, whose iteration order differs between JVM runs.
+     */
     private static boolean createsImmutableTable(JavaAccess<?> call, String kind) {
         if (!owner(call).equals(kind) || parameters(call).isEmpty()) {
             return false;
@@ -223,7 +225,7 @@ public final class DeterminismRules {
                 || (isCall(access, "java.time.format.DateTimeFormatter", "ofPattern") && parameters.size() < 2);
     }
 
-    // ---- words
+    // ---- helpers
 
     private static boolean isOneOf(JavaClass type, List<String> names) {
         for (String name : names) {
@@ -249,7 +251,7 @@ public final class DeterminismRules {
                 : List.of();
     }
 
-    /** Types of a package and of those below it. */
+    /** Matches the classes in a package and its subpackages. */
     public static DescribedPredicate<JavaClass> in(String packageName) {
         return DescribedPredicate.describe(
                 "in " + packageName,

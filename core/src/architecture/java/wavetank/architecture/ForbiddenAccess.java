@@ -8,7 +8,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Comparator;
 import java.util.function.Predicate;
 
-/** A condition that classes do not do something; each place where one does is a violation of its own. */
+/** An ArchUnit condition that reports each forbidden access or type as a separate violation. */
 final class ForbiddenAccess extends ArchCondition<JavaClass> {
     private final String description;
     private final Predicate<JavaAccess<?>> banned;

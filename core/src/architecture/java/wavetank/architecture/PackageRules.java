@@ -15,16 +15,17 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.NullMarked;
 
-/** Who may know whom, and what every package has. */
+/** ArchUnit rules for dependencies between packages and for package annotations. */
 public final class PackageRules {
     private static final String PROJECT_PREFIX = "wavetank.";
 
     private PackageRules() {}
 
     /**
-     * Classes know only their own part and those allowed to it.
+     * Returns a rule that classes depend only on their own layer and the layers allowed for it.
      *
-     * @param allowed per part the parts it may use; a part is a package with those below it, the longest name counts
+     * @param allowed the permitted dependencies of each layer; a layer is a package with its subpackages, and the
+     *     longest matching name wins
      */
     public static ArchRule layers(SortedMap<String, List<String>> allowed) {
         return classes().should(new ArchCondition<>("use only the packages allowed to theirs") {
@@ -45,7 +46,10 @@ public final class PackageRules {
         });
     }
 
-    /** The part that a package belongs to; its own name when the table has none; empty for packages of others. */
+    /**
+     * Returns the layer of a package: the package itself if it is not listed, or an empty string for third-party
+     * packages.
+     */
     private static String layerOf(String packageName, SortedMap<String, List<String>> allowed) {
         String best = "";
         for (String layer : allowed.keySet()) {
@@ -57,7 +61,7 @@ public final class PackageRules {
         return best.isEmpty() && packageName.startsWith(PROJECT_PREFIX) ? packageName : best;
     }
 
-    /** Packages with classes but without a {@code package-info} that is {@code @NullMarked}. */
+    /** Returns the packages that have classes but no {@code @NullMarked} {@code package-info}. */
     public static List<String> unmarked(JavaClasses classes) {
         List<String> names = new ArrayList<>();
         classes.stream()

@@ -1,6 +1,6 @@
 /**
- * Rules of architecture that several modules hold their classes against, with {@link wavetank.architecture.DeterminismRules} as the
- * heart. Each module's tests choose the rules and prove each on a class that breaks it.
+ * ArchUnit rules shared by the modules' architecture tests. Each module selects its rules and verifies them against
+ * classes that violate them.
  */
 @NullMarked
 package wavetank.architecture;

@@ -1,4 +1,7 @@
-/** The protocol as pure state machines: they take (now, input) and put their consequences into a sink. */
+/**
+ * Raft and JetStream as deterministic state machines. They take the current time and an input, and report their outputs
+ * through interfaces that the simulator implements.
+ */
 @NullMarked
 package wavetank.core;
 

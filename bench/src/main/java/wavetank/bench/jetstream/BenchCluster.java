@@ -13,7 +13,9 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
 
-/** A whole cluster of servers {@code n1} and so on, and a client that makes requests and counts the answers. */
+/**
+ * A simulated cluster of servers {@code n1}, {@code n2}, ... with helpers that send requests and count the responses.
+ */
 final class BenchCluster {
     private static final class ResponseCounter implements ResponseListener {
         long count;
@@ -49,7 +51,7 @@ final class BenchCluster {
         return simulated;
     }
 
-    /** A client of the first server. */
+    /** Connects a new client to the first server. */
     SimClient client(String account) {
         return simulated.connect(simulated.servers().get(0), account, "bench");
     }
@@ -58,19 +60,19 @@ final class BenchCluster {
         simulated.loop().runUntil(simulated.now() + micros);
     }
 
-    /** Runs until that is so, looking after each event. */
+    /** Runs the simulation until the condition is true, checking it after each event. */
     void await(String description, BooleanSupplier condition) {
         if (!simulated.loop().runUntil(simulated.now() + 10 * MINUTE, condition)) {
             throw new IllegalStateException("waited in vain for " + description);
         }
     }
 
-    /** Sends a request whose answer {@link #awaitResponses} waits for; gives its number. */
+    /** Sends a request and returns its id. Use {@link #awaitResponses} to wait for the response. */
     long sendRequest(SimClient client, String subject, String body) {
         return client.request(subject, Headers.NONE, Payload.of(body), responses);
     }
 
-    /** Answers so far. */
+    /** Returns the number of responses received so far. */
     long responseCount() {
         return responses.count;
     }
@@ -79,7 +81,7 @@ final class BenchCluster {
         await(count + " answers", () -> responses.count >= count);
     }
 
-    /** Makes a request and waits for its answer. */
+    /** Sends a request and waits for its response. */
     void request(SimClient client, String subject, String body) {
         long expected = responses.count + 1;
         long requestId = sendRequest(client, subject, body);

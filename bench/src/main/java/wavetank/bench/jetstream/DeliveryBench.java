@@ -20,8 +20,10 @@ import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
 
 /**
- * So many messages an operation, from a client's pull to the answers to its acknowledgments: each is given out and acknowledged through the RAFT group of a consumer of
- * three replicas. They are published before, outside of what is timed; so this is wall time. Good: 30 µs a message, for 1,000 as for 100.
+ * Measures pulling and acknowledging a batch of messages through an R3 consumer. The messages are published in an
+ * untimed setup step, so the score is wall time.
+ *
+ * <p>Target: 30 µs per message for both batch sizes.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)
@@ -58,9 +60,7 @@ public class DeliveryBench extends BenchmarkDefaults {
         }
         cluster.awaitResponses(expected);
         requests.forEach(client::cancelRequest);
-        cluster.advance(
-                SECOND); // disks are synced every two minutes, and keep until then what a power failure would bring
-        // back
+        cluster.advance(SECOND); // let the periodic sync run, so that unsynced data does not accumulate
     }
 
     @Benchmark

@@ -7,13 +7,15 @@ import wavetank.bench.support.BenchmarkDefaults;
 import wavetank.sim.cluster.client.SimClient;
 
 /**
- * Entries of the meta group's log, from beginning to end: from the request until all three servers have applied it and the client knows. Streams are made, all of them in a new
- * cluster, or one among them is edited. Good: ten times as many streams take ten times as long to make, and editing one takes as long as before.
+ * Measures meta group entries end to end, from the API request to its response, by creating streams in a new cluster or
+ * updating one of them.
+ *
+ * <p>Target: creation time is linear in the number of streams, and update time is constant.
  */
 public class MetaEntryBench extends BenchmarkDefaults {
     private static final int SERVERS = 3;
 
-    /** A prime: from one stream to another that is far away. */
+    /** A prime stride that spreads the updates over the streams. */
     private static final int STRIDE = 7_919;
 
     @Param({"1000", "10000"})

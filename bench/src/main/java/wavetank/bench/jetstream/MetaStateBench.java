@@ -19,8 +19,10 @@ import wavetank.core.meta.MetaState;
 import wavetank.core.meta.StreamAssignment;
 
 /**
- * What the meta group agrees on, half of it streams of three replicas, half their consumers. An operation is a stream and its consumer assigned again, or a snapshot of all.
- * Good: a million of the former and 500 of the latter a second with 10,000 assignments; an assignment costs about the same among ten times fewer.
+ * Measures the meta state with equal numbers of R3 stream and consumer assignments. An operation either reassigns one
+ * stream and its consumer or takes a snapshot.
+ *
+ * <p>Target: one million reassignments and 500 snapshots per second with 10,000 assignments.
  */
 public class MetaStateBench extends BenchmarkDefaults {
     private static final int SERVERS = 9;

@@ -12,8 +12,10 @@ import wavetank.core.placement.PlacementResult;
 import wavetank.core.placement.ServerView;
 
 /**
- * One decision an operation: where the three replicas of a stream go that wants a tag and zones of its own, among servers that differ in room and load. Good: 0.4
- * million a second among nine servers, and a server costs the same among a hundred.
+ * Measures one placement decision for an R3 stream that requires a tag and distinct zones, among servers with different
+ * free space and load.
+ *
+ * <p>Target: 0.4 million per second with nine servers, and a cost that is linear in the number of servers.
  */
 public class PlacementBench extends BenchmarkDefaults {
     private static final int ZONES = 3;

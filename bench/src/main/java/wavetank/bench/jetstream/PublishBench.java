@@ -18,9 +18,10 @@ import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
 
 /**
- * One published message an operation, all the way: from a client of a cluster of five servers by subject to the leader of the stream, through
- * its RAFT group into the stores of the replicas, and as a PubAck back to the client. 128 B each, a stream that keeps the last 10,000. Good: 0.5,
- * 0.3 and 0.2 million a second with 1, 3 and 5 replicas one by one; there is no peer and no issue that says more.
+ * Measures one JetStream publish end to end in a five-server cluster: from the client to the stream leader, through
+ * Raft into the replicas' stores, and back as a PubAck. The stream keeps the last 10,000 messages.
+ *
+ * <p>Target: 0.5, 0.3 and 0.2 million single publishes per second with 1, 3 and 5 replicas.
  */
 public class PublishBench extends BenchmarkDefaults {
     private static final int SERVERS = 5;
@@ -31,11 +32,11 @@ public class PublishBench extends BenchmarkDefaults {
     @Param({"1", "3", "5"})
     public int replicas = 1;
 
-    /** Bytes. */
+    /** Payload size in bytes. */
     @Param("128")
     public int payload = 128;
 
-    /** Counts acknowledgements; anything else is a fault of the benchmark. */
+    /** Counts PubAcks and fails on any other outcome. */
     private static final class AckCounter implements ResponseListener {
         long count;
 
@@ -88,13 +89,13 @@ public class PublishBench extends BenchmarkDefaults {
         return cluster.connect(cluster.servers().get(0), "APP", "app");
     }
 
-    /** One message in flight at a time. */
+    /** Keeps one message in flight at a time. */
     @Benchmark
     public long oneByOne() {
         return publish(1);
     }
 
-    /** 64 messages in flight at a time, sent at one instant. */
+    /** Publishes 64 messages at the same instant. */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public long batch64() {

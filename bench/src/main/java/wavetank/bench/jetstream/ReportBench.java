@@ -28,8 +28,10 @@ import wavetank.sim.natscli.server.JetStreamReport;
 import wavetank.sim.natscli.stream.StreamReport;
 
 /**
- * One {@code nats stream report} and one {@code nats server report jetstream} an operation, from answers to text: streams of three replicas on nine
- * servers. Good: half a second for 10,000 streams, so two a second, and ten times that for 1,000: a row costs the same in a long table.
+ * Measures rendering {@code nats stream report} and {@code nats server report jetstream} from prepared responses, for
+ * R3 streams on nine servers.
+ *
+ * <p>Target: 0.5 s for 10,000 streams, and a cost that is linear in the number of rows.
  */
 public class ReportBench extends BenchmarkDefaults {
     private static final int SERVERS = 9;
@@ -70,7 +72,7 @@ public class ReportBench extends BenchmarkDefaults {
         return new ApiResponse.StreamList(new Page(streams, 0, streams), all, List.of(), new TreeMap<>());
     }
 
-    /** Sizes are in no order, so that the report has to sort them. */
+    /** Returns a stream with a pseudo-random size, so that the report has to sort. */
     private static StreamInfo stream(int i) {
         StreamConfig.Builder config = StreamConfig.builder();
         config.name = "ORDERS_" + i;

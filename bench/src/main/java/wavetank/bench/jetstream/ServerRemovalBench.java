@@ -21,8 +21,10 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.client.SimClient;
 
 /**
- * A server an operation that is removed from a cluster of six: until each of the streams of three replicas that it held has a new replica on the sixth, which was empty, and a
- * leader. The removed one then comes back empty and is the next one's spare, outside of what is timed; so this is wall time. Good: 1 ms a stream, for 1,000 as for 100.
+ * Measures removing one of six servers, until each of its R3 streams has a replacement replica and a leader. The
+ * removed server rejoins empty in an untimed setup step, so the score is wall time.
+ *
+ * <p>Target: 1 ms per stream for both sizes.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)
@@ -30,7 +32,7 @@ public class ServerRemovalBench extends BenchmarkDefaults {
     private static final int LOADED_SERVERS = 5;
     private static final int REPLICAS = 3;
 
-    /** Streams that each of the five servers holds that are not empty. */
+    /** The number of stream replicas on each of the five loaded servers. */
     @Param({"100", "1000"})
     public int held = 100;
 
@@ -54,7 +56,7 @@ public class ServerRemovalBench extends BenchmarkDefaults {
         cluster.advance(15 * SECOND);
     }
 
-    /** The one that was removed last is started again with an empty disk. */
+    /** Restarts the last removed server with an empty disk. */
     @Setup(Level.Invocation)
     public void restartRemovedServer() {
         SimServer server = removed;
@@ -92,7 +94,7 @@ public class ServerRemovalBench extends BenchmarkDefaults {
         return leader().assignments();
     }
 
-    /** Neither the client's server nor the meta leader. */
+    /** Returns the server with the most streams, excluding the client's server and the meta leader. */
     private SimServer mostLoadedServer() {
         SimServer mostLoaded = null;
         for (SimServer server : cluster.simulated().servers()) {

@@ -16,9 +16,14 @@ import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**
- * Three clusters of three servers with 1,000 streams of three replicas and three replicated consumers each. They are made and settle; the cluster of the meta leader is lost
- * and all else goes on; the tool reports. All rules are held against it. Prints how long each part takes, by the wall clock and of processor time, and the heap. Good: a minute
- * and 2 GiB. {@code java -Xmx2g -XX:+UseSerialGC -cp bench/target/benchmarks.jar wavetank.bench.Supercluster}.
+ * Load test with three clusters of three servers and 1,000 R3 streams, each with three consumers. It creates the
+ * assets, kills the meta leader's cluster and runs two {@code nats} reports, with all invariant checks enabled. It
+ * prints the wall and CPU time of each phase and the peak heap.
+ *
+ * <p>Target: one minute and 2 GiB.
+ * <pre>
+ * java -Xmx2g -XX:+UseSerialGC -cp bench/target/benchmarks.jar wavetank.bench.jetstream.SuperclusterLoad
+ * </pre>
  */
 public final class SuperclusterLoad {
     private static final int CLUSTERS = 3;
@@ -73,7 +78,10 @@ public final class SuperclusterLoad {
                 (cpuNanos() - cpu) / NANOS_PER_SECOND);
     }
 
-    /** The first cluster, that of the meta leader: half a minute later there is another one, and the streams elsewhere are led. */
+    /**
+     * Kills the meta leader's cluster and verifies that, 30 s later, the meta group and the streams of the other
+     * clusters have leaders.
+     */
     static void loseCluster(ScenarioRun run, int streams) {
         List<SimServer> lost = run.cluster().servers().subList(0, CLUSTERS);
         lost.forEach(run.cluster()::kill);

@@ -6,9 +6,14 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * What a piece of work of JetStream's clustered layer costs where there is ten times as much. Both sizes take turns in one process, for a process that has done more is quicker, and
- * others use the machine, too; what counts is the median of the ratios of a round. Time is that of the thread alone. {@code java -Xms1g -Xmx1g -XX:+UseParallelGC
- * -XX:+UseTransparentHugePages -cp bench/target/benchmarks.jar wavetank.bench.TenfoldScalingReport}; that collector puts together what belongs together.
+ * Prints how the unit cost of JetStream operations changes when their size grows tenfold.
+ *
+ * <p>Both sizes alternate in one JVM, which cancels out JIT warm-up and machine load. The result is the median ratio of
+ * thread CPU times. The parallel collector is recommended because it keeps related objects adjacent.
+ * <pre>
+ * java -Xms1g -Xmx1g -XX:+UseParallelGC -XX:+UseTransparentHugePages \
+ * -cp bench/target/benchmarks.jar wavetank.bench.jetstream.TenfoldScalingReport
+ * </pre>
  */
 public final class TenfoldScalingReport {
     private static final int ROUNDS = 25;
@@ -17,13 +22,13 @@ public final class TenfoldScalingReport {
     private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /**
-     * One side of a measurement.
+     * One of the two sizes being compared.
      *
-     * @param size how much there is
-     * @param repetitions how often it is prepared and timed in a round
+     * @param size the value of the scaled parameter
+     * @param repetitions how often the work is prepared and timed per round
      */
     private record Variant(int size, int repetitions, Runnable preparation, Runnable work) {
-        /** Needs no preparation, and is timed as a whole. */
+        /** Returns a variant that needs no preparation and times all repetitions together. */
         static Variant of(int size, int repetitions, Runnable work) {
             return new Variant(size, 1, () -> {}, () -> {
                 for (int i = 0; i < repetitions; i++) {
@@ -109,7 +114,7 @@ public final class TenfoldScalingReport {
         return new Variant(messages, 1_000 / messages, bench::publish, bench::pullAndAcknowledge);
     }
 
-    // ---- in turns
+    // ---- alternating measurement
 
     private static void measure(String label, int units, String parameter, Variant small, Variant large) {
         Variant[] variants = {small, large};

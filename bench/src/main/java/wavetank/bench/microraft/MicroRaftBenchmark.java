@@ -5,7 +5,7 @@ import org.openjdk.jmh.annotations.Setup;
 import wavetank.bench.support.BenchmarkDefaults;
 import wavetank.bench.support.RaftSimulations;
 
-/** A benchmark of one group of MicroRaft that elects. */
+/** Base class for benchmarks that run a single MicroRaft group with an elected leader. */
 public abstract class MicroRaftBenchmark extends BenchmarkDefaults {
     @Param({"3", "5", "7"})
     public int peers = 3;

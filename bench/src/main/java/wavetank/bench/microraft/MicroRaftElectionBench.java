@@ -2,12 +2,9 @@ package wavetank.bench.microraft;
 
 import org.openjdk.jmh.annotations.Benchmark;
 
-/**
- * One election of MicroRaft an operation: the peer of {@link wavetank.bench.raft.ElectionBench}. Good is that the product does 4.3, 7.5 and 11 times as many with
- * 3, 5 and 7 peers.
- */
+/** The MicroRaft baseline for {@link wavetank.bench.raft.ElectionBench}: one failover per operation. */
 public class MicroRaftElectionBench extends MicroRaftBenchmark {
-    /** The same work as the product's: the leader's connections break, another leads, the old one comes back and follows. */
+    /** Disconnects the leader, waits for a new one, then reconnects the old leader and waits until it follows. */
     @Benchmark
     public long leaderDisconnected() {
         int oldLeader = group.leader();

@@ -21,28 +21,30 @@ import wavetank.sim.cluster.ClusterSpec;
 import wavetank.sim.net.Latency;
 
 /**
- * A group of MicroRaft nodes in one thread under virtual time: the links' delays are those of the product's clusters and keep order, what is
- * applied is counted and forgotten, nothing is stored on disk. Heartbeats go out each second and are missed after four, as in NATS; the
- * periodic report of each node, which costs and which nobody reads, comes once in a thousand seconds.
+ * A group of MicroRaft nodes that runs on one thread in virtual time.
+ *
+ * <p>Links are FIFO and have wavetank's default latency. Applied operations are only counted, and nothing is persisted.
+ * As in NATS, heartbeats are sent every second and time out after four. The periodic node report is reduced to one per
+ * 1,000 s so that it does not slow MicroRaft down.
  */
 public final class MicroRaftGroup {
-    /** As NATS {@code hbInterval}. */
+    /** Matches NATS {@code hbInterval}. */
     private static final int HEARTBEAT_SECONDS = 1;
 
-    /** As the shortest election timeout of NATS. */
+    /** Matches the minimum election timeout of NATS. */
     private static final int HEARTBEAT_TIMEOUT_SECONDS = 4;
 
     private static final int REPORT_SECONDS = 1_000;
 
-    /** Longer than anything that is waited for; reaching it is a fault of the benchmark. */
+    /** The limit for every wait, in virtual µs. Reaching it indicates a bug in the benchmark. */
     private static final long TIMEOUT = 10 * MINUTE;
 
     private static final int NO_PEER = -1;
 
-    /** What a new leader commits first. */
+    /** The first operation that a new leader commits. */
     private static final Object NEW_TERM = "new term";
 
-    /** A member's name: its number. */
+    /** An endpoint identified by its member number. */
     private record Peer(int number) implements RaftEndpoint {
         @Override
         public Object getId() {
@@ -50,7 +52,7 @@ public final class MicroRaftGroup {
         }
     }
 
-    /** What one member sends goes through this. */
+    /** The outgoing transport of one member. */
     private final class Link implements Transport {
         private final int from;
 
@@ -78,7 +80,7 @@ public final class MicroRaftGroup {
         }
     }
 
-    /** Counts what is applied, and is the first to hear that its member leads. */
+    /** Counts applied operations and records when its member becomes leader. */
     private final class CountingStateMachine implements StateMachine {
         private final int number;
 
@@ -101,7 +103,7 @@ public final class MicroRaftGroup {
 
         @Override
         public void installSnapshot(long index, List<Object> chunks) {
-            // there is no state
+            // There is no state to restore.
         }
 
         @Override
@@ -118,16 +120,16 @@ public final class MicroRaftGroup {
     private final List<RaftNode> nodes = new ArrayList<>();
     private final boolean[] connected;
 
-    /** When the last message arrives, by link: none overtakes it. */
+    /** The arrival time of the last message on each link, which keeps links FIFO. */
     private final long[] lastArrival;
 
-    /** The member that became leader last. */
+    /** The most recently elected member. */
     private int leader = NO_PEER;
 
     private long applied;
     private long messages;
 
-    /** Starts a group and waits until all its members know a leader. */
+    /** Starts a group and runs until all members know the leader. */
     public MicroRaftGroup(long seed, int size) {
         this.random = new RandomSource(seed);
         this.connected = new boolean[size];
@@ -180,36 +182,36 @@ public final class MicroRaftGroup {
         return lastArrival[link];
     }
 
-    // ---- what there is
+    // ---- queries
 
-    /** Operations applied, each counted once a member. */
+    /** Returns the number of applied operations, summed over the members. */
     public long applied() {
         return applied;
     }
 
-    /** Messages delivered. */
+    /** Returns the number of delivered messages. */
     public long messages() {
         return messages;
     }
 
-    /** Tasks that have run. */
+    /** Returns the number of executed tasks. */
     public long steps() {
         return time.steps();
     }
 
-    /** Virtual µs since the start. */
+    /** Returns the virtual time in µs. */
     public long now() {
         return time.now();
     }
 
-    /** The member that became leader last. */
+    /** The most recently elected member. */
     public int leader() {
         return leader;
     }
 
-    // ---- what may be done
+    // ---- actions
 
-    /** What this member sends goes nowhere, nobody reaches it. */
+    /** Drops all messages to and from the member. */
     public void disconnect(int member) {
         connected[member] = false;
     }
@@ -218,18 +220,18 @@ public final class MicroRaftGroup {
         connected[member] = true;
     }
 
-    /** Whoever was disconnected comes back; runs until all follow one leader. */
+    /** Reconnects all members and runs until they follow the same leader. */
     public void reconnectAll() {
         Arrays.fill(connected, true);
         awaitAgreement();
     }
 
-    /** Asks the leader to replicate a payload. */
+    /** Proposes a payload on the leader. */
     public void replicate(byte[] payload) {
         checkNotFailed(nodes.get(leader).replicate(payload));
     }
 
-    /** The leader hands over to that member, which may take more than one attempt. */
+    /** Transfers leadership to the member, retrying until the leader changes. */
     public void transferLeadership(int member) {
         long limit = time.now() + TIMEOUT;
         int oldLeader = leader;
@@ -242,7 +244,7 @@ public final class MicroRaftGroup {
         }
     }
 
-    /** Runs until so many operations have been applied, each counted once a member. */
+    /** Runs until the number of applied operations, summed over the members, reaches {@code count}. */
     public void awaitApplied(long count) {
         long limit = time.now() + TIMEOUT;
         while (applied < count) {
@@ -250,7 +252,7 @@ public final class MicroRaftGroup {
         }
     }
 
-    /** Runs until a member other than {@code oldLeader} leads; returns it. */
+    /** Runs until a member other than {@code oldLeader} is the leader, and returns it. */
     public int awaitLeaderOtherThan(int oldLeader) {
         long limit = time.now() + TIMEOUT;
         while (leader == oldLeader) {
@@ -259,7 +261,7 @@ public final class MicroRaftGroup {
         return leader;
     }
 
-    /** Runs until that member takes the member that became leader last for its leader. */
+    /** Runs until the member follows the most recently elected leader. */
     public void awaitFollows(int member) {
         long limit = time.now() + TIMEOUT;
         while (!peers.get(leader).equals(nodes.get(member).getTerm().getLeaderEndpoint())) {

@@ -10,8 +10,8 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
- * From the loss of a MicroRaft leader that all follow until the next one begins to lead: the peer of {@link wavetank.bench.raft.LeaderLossBench}, which goes on until that one's
- * first entry is committed. Good is that the product does 4.3, 7.5 and 11 times as many with 3, 5 and 7 peers.
+ * The MicroRaft baseline for {@link wavetank.bench.raft.LeaderLossBench}. It stops as soon as a new leader is elected, whereas the wavetank
+ * benchmark also waits for the first commit.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)

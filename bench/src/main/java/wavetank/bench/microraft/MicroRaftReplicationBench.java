@@ -9,8 +9,8 @@ import wavetank.bench.support.BenchmarkDefaults;
 import wavetank.bench.support.RaftSimulations;
 
 /**
- * One replicated entry of MicroRaft an operation, from the request at the leader until all members have applied it: the peer of {@link
- * wavetank.bench.raft.ReplicationBench}. Good is that the product does 2.4 times as many one by one and 7 times as many in batches of 64.
+ * The MicroRaft baseline for {@link wavetank.bench.raft.ReplicationBench}: one entry per operation, from the proposal until all members
+ * have applied it.
  */
 public class MicroRaftReplicationBench extends BenchmarkDefaults {
     private static final int BATCH = 64;
@@ -32,13 +32,13 @@ public class MicroRaftReplicationBench extends BenchmarkDefaults {
         }
     }
 
-    /** One entry in flight at a time. */
+    /** Keeps one entry in flight at a time. */
     @Benchmark
     public long oneByOne() {
         return replicate(1);
     }
 
-    /** 64 entries in flight at a time, asked for at one instant. */
+    /** Proposes 64 entries at the same instant. */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public long batch64() {

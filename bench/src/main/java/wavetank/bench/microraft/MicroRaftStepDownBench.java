@@ -2,12 +2,9 @@ package wavetank.bench.microraft;
 
 import org.openjdk.jmh.annotations.Benchmark;
 
-/**
- * One transfer of MicroRaft an operation, to the next member: the peer of {@link wavetank.bench.raft.StepDownBench}. Good is that the product does 4.3, 7.5 and 11
- * times as many with 3, 5 and 7 peers, as with elections.
- */
+/** The MicroRaft baseline for {@link wavetank.bench.raft.StepDownBench}: one leadership transfer per operation. */
 public class MicroRaftStepDownBench extends MicroRaftBenchmark {
-    /** The leader hands over; the new one leads; the old one follows it. */
+    /** Transfers leadership to the next member and waits until the old leader follows it. */
     @Benchmark
     public long transfer() {
         int oldLeader = group.leader();

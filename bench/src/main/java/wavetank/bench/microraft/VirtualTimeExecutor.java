@@ -14,11 +14,11 @@ import wavetank.core.kernel.Event;
 import wavetank.sim.loop.EventQueue;
 
 /**
- * The executor and the clock of all nodes of a group: one thread, virtual time, our own queue. What a node wants done at once is done after
- * what is being done, in the order of asking and without a way through the queue: the least that a peer can be made to pay.
+ * The single-threaded executor and virtual clock shared by all nodes of a MicroRaft group. Immediate tasks run in FIFO
+ * order and bypass the event queue, which minimizes the overhead charged to MicroRaft.
  */
 final class VirtualTimeExecutor extends Clock implements RaftNodeExecutor {
-    /** Something that happens later. */
+    /** A task scheduled for a later time. */
     private static final class ScheduledTask extends Event {
         final Runnable body;
 
@@ -32,12 +32,12 @@ final class VirtualTimeExecutor extends Clock implements RaftNodeExecutor {
     private long now;
     private long steps;
 
-    /** Virtual µs since the start. */
+    /** Returns the virtual time in µs. */
     long now() {
         return now;
     }
 
-    /** Tasks that have run. */
+    /** Returns the number of executed tasks. */
     long steps() {
         return steps;
     }
@@ -48,7 +48,7 @@ final class VirtualTimeExecutor extends Clock implements RaftNodeExecutor {
         queue.schedule(scheduled);
     }
 
-    /** Lets one thing happen, if there is one up to {@code limit}. */
+    /** Runs the next task that is due by {@code limit}. Returns false if there is none. */
     boolean step(long limit) {
         Runnable task = ready.poll();
         if (task == null) {

@@ -1,6 +1,6 @@
 /**
- * MicroRaft as a peer of the engine: its RAFT nodes, unchanged, under virtual time and links of ours. {@link
- * wavetank.bench.microraft.MicroRaftGroup} is the entry point; {@link wavetank.bench.microraft.VirtualTimeExecutor} drives it. Knows nothing of JMH.
+ * Baseline benchmarks that run unmodified MicroRaft nodes in virtual time over simulated links.
+ * {@link wavetank.bench.microraft.MicroRaftGroup} sets up the nodes.
  */
 @NullMarked
 package wavetank.bench.microraft;

@@ -14,9 +14,10 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.sim.loop.EventQueue;
 
 /**
- * One event taken and scheduled again an operation, with a fixed number of them pending (the hold model): the wheel beside a
- * {@link PriorityQueue} that keeps the same order. Delays as RAFT has them: four of five are messages of 0.2 to 2.2 ms, one is a timer of 1 to
- * 9 s. Good: the wheel is faster at 100 pending and at 10,000, by more the more there are.
+ * Compares the timing wheel with a {@link PriorityQueue} in the hold model: each operation removes one event and
+ * reschedules it. The delays resemble Raft traffic: 80% messages of 0.2 to 2.2 ms and 20% timers of 1 to 9 s.
+ *
+ * <p>Target: the wheel is faster with 100 or more pending events.
  */
 public class EventQueueBench extends BenchmarkDefaults {
     private static final int DELAYS = 4_096;
@@ -24,7 +25,7 @@ public class EventQueueBench extends BenchmarkDefaults {
     @Param({"10", "100", "1000", "10000"})
     public int pending = 100;
 
-    /** An event that knows when it was scheduled. */
+    /** An event with a sequence number that breaks ties. */
     private static final class SequencedEvent extends Event {
         long sequence;
     }
@@ -46,7 +47,7 @@ public class EventQueueBench extends BenchmarkDefaults {
         }
     }
 
-    /** A power of two of them, µs. */
+    /** Returns delays in µs. The array length is a power of two. */
     static long[] delays() {
         RandomSource random = new RandomSource(RaftSimulations.SEED);
         long[] delays = new long[DELAYS];

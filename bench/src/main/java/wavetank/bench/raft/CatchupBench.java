@@ -11,9 +11,10 @@ import wavetank.sim.cluster.RaftSimulation;
 import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
- * One whole catch-up an operation: a follower comes back with an empty disk and the leader, which has no snapshot, sends it a log of a million
- * indices, 128 B each, in bursts of 2 MiB. Good: an operation a second, which is 1 µs an entry, its write at the follower and its applying there
- * included.
+ * Measures one complete catch-up per operation. A follower restarts with an empty disk, and the leader, which has no
+ * snapshot, sends it a million 128-byte entries in bursts of 2 MiB.
+ *
+ * <p>Target: one operation per second, or 1 µs per entry including the follower's write and apply.
  */
 public class CatchupBench extends BenchmarkDefaults {
     private static final int PAYLOAD = 128;

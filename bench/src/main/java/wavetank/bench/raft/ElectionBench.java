@@ -9,13 +9,14 @@ import wavetank.sim.cluster.RaftSimulation;
 import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
- * One election an operation: the leader is lost, the others notice after 4 to 9 virtual seconds, elect, the new leader's first entry is
- * committed and it is announced; then the old leader comes back, learns who leads, and is caught up: 24, 42 and 61
- * events with 3, 5 and 7 peers. Good: 0.8, 0.4 and 0.25 million a second
- * with 3, 5 and 7 peers, and nothing allocated where no process is started anew.
+ * Measures one complete failover per operation. The leader is lost, the followers time out after 4 to 9 virtual
+ * seconds, a new leader commits its first entry, and the old leader returns and catches up. This takes 24, 42 and 61
+ * events with 3, 5 and 7 peers.
+ *
+ * <p>Target: 0.8, 0.4 and 0.25 million per second, with no allocation unless a process restarts.
  */
 public class ElectionBench extends BenchmarkDefaults {
-    /** Restarting replays the log since the last snapshot. */
+    /** Keeps the log short, because a restart replays everything since the last snapshot. */
     private static final int SNAPSHOT_EVERY_KILLED = 64;
 
     @Param({"3", "5", "7"})
@@ -38,14 +39,14 @@ public class ElectionBench extends BenchmarkDefaults {
         RaftSimulations.awaitLeaders(killSimulation);
     }
 
-    /** The leader's connections break and come back. */
+    /** Disconnects and later reconnects the leader. */
     @Benchmark
     public long leaderDisconnected() {
         RaftSimulations.failOver(disconnectSimulation, disconnectGroup);
         return disconnectSimulation.digest();
     }
 
-    /** The leader's process dies and starts again over its log: a new node, and a replay of some 32 entries. */
+    /** Kills and later restarts the leader, which creates a new node and replays about 32 entries. */
     @Benchmark
     public long leaderKilled() {
         int oldLeader = killGroup.leader();

@@ -15,9 +15,13 @@ import wavetank.sim.cluster.RaftSimulation;
 import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
- * What a group of three peers at rest takes of the heap, names and logs included, by class: the virtual machine's own count of live objects with some groups
- * and with thousands more. {@code java -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -cp bench/target/benchmarks.jar wavetank.bench.HeapFootprint}; without that ratio,
- * the collector may leave dead memory, which counts, too.
+ * Measures the heap used by a quiesced three-peer group and by a log entry, from JVM class histograms taken before and
+ * after adding many of them.
+ * <pre>
+ * java -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -cp bench/target/benchmarks.jar wavetank.bench.raft.HeapFootprint
+ * </pre>
+ *
+ * <p>Without {@code MarkSweepDeadRatio=0}, the collector may leave dead objects that would be counted.
  */
 public final class HeapFootprint {
     private static final int SERVERS = 5;
@@ -25,10 +29,10 @@ public final class HeapFootprint {
     private static final int MEASURED_GROUPS = 10_000;
     private static final int ENTRIES = 320_000;
 
-    /** The classes of a text. */
+    /** The classes that make up strings. */
     private static final Set<String> STRING_CLASSES = Set.of(String.class.getName(), byte[].class.getName());
 
-    /** Bytes a group below which a class is not worth a line. */
+    /** Classes that use fewer bytes per group are not listed. */
     private static final double MIN_REPORTED_BYTES = 0.5;
 
     private HeapFootprint() {}
@@ -61,7 +65,11 @@ public final class HeapFootprint {
         System.out.printf(Locale.ROOT, "%8.1f  %s%n", bytes, label);
     }
 
-    /** Bytes a group by class, as the mean of many. {@code quiesced}: whether their heartbeats are skipped. */
+    /**
+     * Returns the mean bytes per group, by class.
+     *
+     * @param quiesced whether the groups are quiesced
+     */
     private static Map<String, Double> perGroup(boolean quiesced) throws JMException {
         RaftSimulation simulation = RaftSimulations.of(SERVERS);
         simulation.skipHeartbeats(quiesced);
@@ -74,7 +82,7 @@ public final class HeapFootprint {
         simulation.runUntil(simulation.now() + RaftSimulations.QUIESCE_TIME);
     }
 
-    /** All that is kept of an operation that is proposed, but the operation: it is always the same. */
+    /** Returns the bytes retained per proposed operation, excluding the operation itself, which is shared. */
     private static double perEntry(int peers, int inFlight, int batch) throws JMException {
         RaftSimulation simulation = new RaftSimulation(
                 RaftSimulation.Spec.of(RaftSimulations.SEED, peers).withSnapshotEvery(Integer.MAX_VALUE));
@@ -97,7 +105,7 @@ public final class HeapFootprint {
         }));
     }
 
-    /** By class: the bytes that each of so many things takes which are added to what {@code work} holds. */
+    /** Runs {@code work}, which adds {@code count} items, and returns the heap growth per item by class. */
     private static Map<String, Double> growth(int count, Runnable work) throws JMException {
         liveBytesByClass();
         Map<String, Long> before = liveBytesByClass();
@@ -113,7 +121,7 @@ public final class HeapFootprint {
         return bytesPerItem;
     }
 
-    /** Bytes of live objects by class, after a collection. */
+    /** Returns the bytes of live objects by class, after a full collection. */
     private static Map<String, Long> liveBytesByClass() throws JMException {
         String table = (String) ManagementFactory.getPlatformMBeanServer()
                 .invoke(

@@ -9,18 +9,18 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.cluster.RaftSimulation;
 
 /**
- * A simulated minute an operation, which nobody looks at before it is over: some servers, groups of three peers, nothing but heartbeats and their
- * answers. Good where each is an event: 25,000 simulated seconds a second with 100 groups, 2,500 with 1,000, 300 with 10,000, and nothing allocated.
- * Where they are skipped, the number of groups must not matter.
+ * Measures one simulated minute of idle three-peer groups, which exchange only heartbeats and responses.
+ *
+ * <p>Target: no allocation, and with quiescence a cost that does not depend on the number of groups.
  */
 public class IdleBench extends BenchmarkDefaults {
-    /** How the groups are played. */
+    /** How heartbeats are simulated. */
     public enum Played {
-        /** Each event in the order of time. */
+        /** Every event runs in time order. */
         TOGETHER,
-        /** Each event, one group after the other. */
+        /** Every event runs, one group after another. */
         APART,
-        /** Heartbeats are skipped. */
+        /** The groups are quiesced and heartbeats are skipped. */
         SKIPPED
     }
 
@@ -30,7 +30,7 @@ public class IdleBench extends BenchmarkDefaults {
     @Param("5")
     public int servers = 5;
 
-    /** Simulated seconds in an operation. */
+    /** Simulated seconds per operation. */
     @Param("60")
     public int seconds = 60;
 

@@ -12,8 +12,10 @@ import wavetank.sim.cluster.RaftSimulation;
 import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
- * One simulated hour an operation: groups of three peers at rest, whose heartbeats are skipped. At the end somebody wants to know how many events
- * that were, or when each follower was heard last. Good: 100 hours a second with 10,000 groups.
+ * Measures one simulated hour of quiesced three-peer groups, followed by a query of the event count or of each
+ * follower's last contact.
+ *
+ * <p>Target: 100 simulated hours per second with 10,000 groups.
  */
 public class IdleHourBench extends BenchmarkDefaults {
     private static final int SERVERS = 5;

@@ -12,8 +12,10 @@ import wavetank.sim.cluster.RaftSimulation;
 import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
- * What it costs to hold every rule of RAFT against a group of three after each of its events: elections, entries one by one and a second of
- * a hundred idle groups, each with and without. Good: 2.5 times the time at most.
+ * Measures the cost of checking all Raft invariants after each event, for elections, single entries and 100 idle
+ * groups.
+ *
+ * <p>Target: at most 2.5 times the time without checks.
  */
 public class InvariantCheckBench extends BenchmarkDefaults {
     private static final int PEERS = 3;
@@ -48,21 +50,21 @@ public class InvariantCheckBench extends BenchmarkDefaults {
         }
     }
 
-    /** As {@link ElectionBench#leaderDisconnected}. */
+    /** Same workload as {@link ElectionBench#leaderDisconnected}. */
     @Benchmark
     public long election() {
         RaftSimulations.failOver(simulation, group);
         return simulation.digest();
     }
 
-    /** As {@link ReplicationBench#oneByOne}. */
+    /** Same workload as {@link ReplicationBench#oneByOne}. */
     @Benchmark
     public long entry() {
         RaftSimulations.replicate(simulation, group, ENTRY, PEERS);
         return simulation.now();
     }
 
-    /** As {@link IdleBench#stretch}, a second of it. */
+    /** One simulated second of the {@link IdleBench#stretch} workload. */
     @Benchmark
     public long idleSecond() {
         idle.runUntil(idle.now() + Micros.SECOND);

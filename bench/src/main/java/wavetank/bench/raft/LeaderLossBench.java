@@ -12,9 +12,10 @@ import wavetank.bench.support.RaftSimulations;
 import wavetank.core.raft.RaftView;
 
 /**
- * From the loss of a leader that all follow until the next one has committed its first entry and is announced: one election an operation. Before each, outside
- * of what is timed, the old leader comes back and is caught up; so this is wall time, and the processor time of the profiler means nothing. Good: 0.8, 0.4
- * and 0.25 million a second with 3, 5 and 7 peers.
+ * Measures the time from losing the leader until a new leader is announced. The old leader returns in an untimed setup
+ * step, so the score is wall time and the CPU time profiler does not apply.
+ *
+ * <p>Target: 0.8, 0.4 and 0.25 million per second with 3, 5 and 7 peers.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)
@@ -32,11 +33,11 @@ public class LeaderLossBench extends SingleGroupBenchmark {
         } else {
             simulation.restart(lostLeader);
             RaftSimulations.awaitCaughtUp(simulation, group, lostLeader);
-            group.snapshot(group.leader()); // it is the next to die, and would replay its whole log
+            group.snapshot(group.leader()); // the leader is killed next and would otherwise replay its whole log
         }
     }
 
-    /** The leader's connections break; it goes on by itself. */
+    /** Disconnects the leader, which keeps running. */
     @Benchmark
     public int nextLeader() {
         lostLeader = group.leader();
@@ -46,7 +47,7 @@ public class LeaderLossBench extends SingleGroupBenchmark {
         return group.leader();
     }
 
-    /** The leader's process dies. */
+    /** Kills the leader. */
     @Benchmark
     public int nextLeaderAfterKill() {
         lostLeader = group.leader();

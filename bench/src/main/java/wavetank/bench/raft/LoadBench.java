@@ -14,11 +14,11 @@ import wavetank.sim.cluster.RaftSimulation;
 import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
- * Ten simulated seconds an operation: five servers, groups of three peers, an entry each every 100 ms, which is proposed at the leader, written,
- * acknowledged, committed and applied everywhere. Good: 1,500 simulated seconds a second with 100 groups.
+ * Measures ten simulated seconds of three-peer groups on five servers. Each group replicates and applies one entry
+ * every 100 ms.
  */
 public class LoadBench extends BenchmarkDefaults {
-    /** Simulated seconds in an operation. */
+    /** Simulated seconds per operation. */
     public static final int SECONDS = 10;
 
     private static final int SERVERS = 5;
@@ -28,7 +28,7 @@ public class LoadBench extends BenchmarkDefaults {
     @Param({"100", "1000"})
     public int groups = 100;
 
-    /** Whether one group is played after the other. */
+    /** Whether the groups run one after another. */
     @Param({"true", "false"})
     public boolean apart = true;
 

@@ -13,14 +13,16 @@ import wavetank.sim.cluster.RaftSimulation;
 import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
- * One replicated entry an operation: proposed at the leader, written there, sent, written and acknowledged by the followers, committed, made
- * known to all by the heartbeat that NATS sends at once, applied everywhere. Good: 2 and 1 million a second with 3 and 5 peers one by one,
- * 25 and 12 million in batches of 64. The entries themselves are made once; apart from them nothing is allocated.
+ * Measures one replicated entry per operation: from the proposal until every member has applied it, including the
+ * heartbeat with which NATS announces the commit.
+ *
+ * <p>Target: 2 and 1 million single entries per second with 3 and 5 peers, 25 and 12 million in batches of 64, and no
+ * allocation.
  */
 public class ReplicationBench extends BenchmarkDefaults {
     private static final int BATCH = 64;
 
-    /** Bytes of the payload that an operation stands for. */
+    /** The nominal payload size of an operation, in bytes. */
     private static final int PAYLOAD = 128;
 
     private static final int VARIANTS = 256;
@@ -46,20 +48,20 @@ public class ReplicationBench extends BenchmarkDefaults {
         }
     }
 
-    /** One entry in flight at a time, appended at once. */
+    /** Keeps one entry in flight at a time and bypasses the proposal queue. */
     @Benchmark
     public long oneByOne() {
         return replicate(operations);
     }
 
-    /** An append entry of 64 entries in flight at a time. */
+    /** Keeps one append entry of 64 entries in flight at a time. */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public long batch64() {
         return replicate(batches);
     }
 
-    /** One entry in flight at a time, by way of the leader's queue of proposals. */
+    /** Keeps one entry in flight at a time and sends it through the proposal queue. */
     @Benchmark
     public long proposed() {
         long applied = group.applied();

@@ -7,7 +7,7 @@ import wavetank.bench.support.RaftSimulations;
 import wavetank.sim.cluster.RaftSimulation;
 import wavetank.sim.cluster.RaftSimulationGroup;
 
-/** A benchmark of one group that elects, all by itself in its tank. */
+/** Base class for benchmarks that run a single Raft group with an elected leader. */
 public abstract class SingleGroupBenchmark extends BenchmarkDefaults {
     @Param({"3", "5", "7"})
     public int peers = 3;

@@ -18,9 +18,10 @@ import wavetank.sim.cluster.RaftSimulation;
 import wavetank.sim.cluster.RaftSimulationGroup;
 
 /**
- * One snapshot an operation, after which the member's log holds nothing: what was in it is {@code entries} indices. Before each, outside of
- * what is timed, the logs are filled again; so this is wall time, and the processor time of the profiler means nothing. Good: 25 ns an index
- * dropped, a twentieth of what its replication costs: 25 µs for 1,000, 2.5 ms for 100,000.
+ * Measures taking a snapshot and compacting a log of {@code entries} entries. The logs are refilled in an untimed setup
+ * step, so the score is wall time and the CPU time profiler does not apply.
+ *
+ * <p>Target: 25 ns per compacted entry.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(NANOSECONDS)

@@ -4,8 +4,9 @@ import org.openjdk.jmh.annotations.Benchmark;
 import wavetank.bench.support.RaftSimulations;
 
 /**
- * One transfer an operation: the leader steps down in favour of a follower, which campaigns at once, commits its first entry and is announced; the
- * old leader follows. Good: as many as elections of {@link ElectionBench}, that is 0.8, 0.4 and 0.25 million a second with 3, 5 and 7 peers.
+ * Measures one leadership transfer per operation, until the new leader is announced and the old leader follows it.
+ *
+ * <p>Target: the same rates as {@link ElectionBench}.
  */
 public class StepDownBench extends SingleGroupBenchmark {
     @Benchmark

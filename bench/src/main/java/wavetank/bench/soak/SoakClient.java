@@ -12,7 +12,9 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import wavetank.sim.serve.ServedCluster;
 
-/** One of the clients of {@link SoakRunner}: connects to one server after the other, and behaves differently each time. */
+/**
+ * A client of {@link SoakRunner} that repeatedly connects to a random server and picks a random behavior for each connection.
+ */
 final class SoakClient {
     private static final String LOGIN = "CONNECT"
             + " {\"user\":\"app\",\"pass\":\"app\",\"verbose\":false,\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\nPING\r\n";
@@ -45,12 +47,12 @@ final class SoakClient {
         thread.join();
     }
 
-    /** How many it has had. */
+    /** Returns the number of connections opened so far. */
     long connections() {
         return connections.get();
     }
 
-    /** How many it has published. */
+    /** Returns the number of commands sent so far. */
     long messages() {
         return messages.get();
     }
@@ -69,7 +71,7 @@ final class SoakClient {
                     socket.setSoLinger(true, 0);
                 }
             } catch (IOException e) {
-                sleep(20); // its server is down, silent, or has had enough
+                sleep(20); // the server is down, unresponsive or has closed the connection
             }
         }
     }
@@ -94,7 +96,11 @@ final class SoakClient {
         out.write(bytes);
     }
 
-    /** {@code reads}: whether it reads what it is sent. */
+    /**
+     * Sends a random mix of commands.
+     *
+     * @param reads whether the client reads the server's output
+     */
     private void sendTraffic(Socket socket, boolean reads) throws IOException {
         send(socket.getOutputStream(), LOGIN + "SUB " + inbox + "* 1\r\nSUB " + randomSubject() + " 2\r\n");
         int steps = 10 + random.nextInt(100);
@@ -107,7 +113,7 @@ final class SoakClient {
         }
     }
 
-    /** Most want one subject, some want all. */
+    /** Returns a single subject, or occasionally a wildcard. */
     private String randomSubject() {
         return random.nextInt(20) == 0 ? "soak.>" : "soak." + random.nextInt(SUBJECTS);
     }
@@ -125,7 +131,7 @@ final class SoakClient {
 
     private void drain(InputStream in) throws IOException {
         while (in.available() > 0 && in.read(readBuffer) > 0) {
-            // all of it
+            // Discard the data.
         }
     }
 

@@ -12,10 +12,13 @@ import wavetank.sim.serve.ServedCluster;
 import wavetank.sim.serve.SessionRecording;
 
 /**
- * A served cluster under clients that behave well and badly, while servers are killed, stopped, paused and cut off: a line each tenth of the time with the heap that is left after
- * a collection and the longest time that an operator's order took. Good: it ends with "flat", and with "the same" when the session is played again.
- * {@code java -cp bench/target/benchmarks.jar wavetank.bench.Soak 600 200 10x 1} takes seconds, clients, speed and seed; {@code replay} behind it
- * records the session, in memory, and plays it again.
+ * Soak test of a served cluster. Well-behaved and misbehaving clients run while servers are killed, stopped, paused and
+ * isolated. It prints the live heap and the slowest control command ten times, and fails if the heap keeps growing.
+ * <pre>
+ * java -cp bench/target/benchmarks.jar wavetank.bench.soak.SoakRunner SECONDS CLIENTS SPEED SEED [replay]
+ * </pre>
+ *
+ * <p>With {@code replay}, it also records the session in memory and fails if the replay differs.
  */
 public final class SoakRunner {
     private static final int LINES = 10;
@@ -37,7 +40,6 @@ public final class SoakRunner {
         this.random = new Random(seed);
     }
 
-    /** See above. */
     public static void main(String[] args) throws InterruptedException, SessionRecording.InvalidRecordingException {
         long seconds = Long.parseLong(args[0]);
         int clients = Integer.parseInt(args[1]);
@@ -115,7 +117,7 @@ public final class SoakRunner {
         return (runtime.totalMemory() - runtime.freeMemory()) / (double) (1 << 20);
     }
 
-    /** A fault, and its end, each second or so. */
+    /** Injects or reverts a random fault about once per second. */
     private void injectFaultsUntil(long end) throws InterruptedException {
         while (System.nanoTime() < end && cluster.failure() == null) {
             Thread.sleep(Math.min(200 + random.nextInt(1_500), Math.max(1, (end - System.nanoTime()) / 1_000_000)));

@@ -11,7 +11,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** How a benchmark is measured unless it says otherwise: operations a second, one thread, two processes one after the other, serial collector. */
+/** Base class with the default JMH settings: throughput per second, one thread, two forks and the serial collector. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(SECONDS)

@@ -8,14 +8,14 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.sim.cluster.RaftSimulation;
 import wavetank.sim.cluster.RaftSimulationGroup;
 
-/** What the benchmarks of the engine share. */
+/** Helpers that set up and drive Raft simulations in benchmarks. */
 public final class RaftSimulations {
     public static final long SEED = 42;
 
-    /** Longer than anything a benchmark waits for; reaching it is a fault of the benchmark. */
+    /** The limit for every wait, in virtual µs. Reaching it indicates a bug in the benchmark. */
     private static final long TIMEOUT = 10 * MINUTE;
 
-    /** After so long, a group that was elected is at rest. */
+    /** The time after an election by which an idle group is quiesced, in virtual µs. */
     public static final long QUIESCE_TIME = MINUTE;
 
     private static final int IN_FLIGHT = 512;
@@ -26,7 +26,7 @@ public final class RaftSimulations {
         return new RaftSimulation(RaftSimulation.Spec.of(SEED, servers));
     }
 
-    /** So many groups of three peers, each of which has a leader; they lie evenly on the servers. */
+    /** Adds three-peer groups, spread evenly over the servers, and waits until each has a leader. */
     public static List<RaftSimulationGroup> addGroupsWithLeaders(RaftSimulation simulation, int servers, int count) {
         List<RaftSimulationGroup> groups = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -36,7 +36,7 @@ public final class RaftSimulations {
         return groups;
     }
 
-    /** The set of the servers 0 to {@code peers} − 1. */
+    /** Returns the peer set of servers 0 to {@code peers - 1}. */
     public static long firstServers(int peers) {
         return (1L << peers) - 1;
     }
@@ -47,7 +47,7 @@ public final class RaftSimulations {
         }
     }
 
-    /** Runs until a leader has been announced that was not at {@code elections}. */
+    /** Runs until the group's election count differs from {@code elections}. */
     public static void awaitElection(RaftSimulation simulation, RaftSimulationGroup group, long elections) {
         long limit = simulation.now() + TIMEOUT;
         while (group.elections() == elections) {
@@ -55,7 +55,7 @@ public final class RaftSimulations {
         }
     }
 
-    /** The leader's connections break; when another one leads they come back, and it is caught up. */
+    /** Disconnects the leader, waits for a new one, then reconnects the old leader and waits until it has caught up. */
     public static void failOver(RaftSimulation simulation, RaftSimulationGroup group) {
         int oldLeader = group.leader();
         long elections = group.elections();
@@ -65,7 +65,7 @@ public final class RaftSimulations {
         awaitCaughtUp(simulation, group, oldLeader);
     }
 
-    /** One append entry, until all {@code peers} have applied it. */
+    /** Proposes one append entry and runs until all {@code peers} have applied it. */
     public static void replicate(RaftSimulation simulation, RaftSimulationGroup group, EntryBatch entries, int peers) {
         long applied = group.applied();
         if (!group.proposeBatch(entries)) {
@@ -75,7 +75,7 @@ public final class RaftSimulations {
         awaitApplied(simulation, group, applied + peers);
     }
 
-    /** Runs until so many indices have been applied, each counted once a member. */
+    /** Runs until the number of applied indexes, summed over the members, reaches {@code applied}. */
     public static void awaitApplied(RaftSimulation simulation, RaftSimulationGroup group, long applied) {
         long limit = simulation.now() + TIMEOUT;
         while (group.applied() < applied) {
@@ -83,7 +83,7 @@ public final class RaftSimulations {
         }
     }
 
-    /** Runs until the log of the member on that server is as long as the leader's. */
+    /** Runs until the server's log is as long as the leader's. */
     public static void awaitCaughtUp(RaftSimulation simulation, RaftSimulationGroup group, int server) {
         long limit = simulation.now() + TIMEOUT;
         while (group.node(server).lastIndex() < group.node(group.leader()).lastIndex()) {
@@ -91,7 +91,7 @@ public final class RaftSimulations {
         }
     }
 
-    /** Runs until the member on that server has applied all that the leader has. */
+    /** Runs until the server has applied as much as the leader. */
     public static void awaitAppliedBy(RaftSimulation simulation, RaftSimulationGroup group, int server) {
         long limit = simulation.now() + TIMEOUT;
         while (group.applied(server) < group.applied(group.leader())) {
@@ -99,7 +99,10 @@ public final class RaftSimulations {
         }
     }
 
-    /** Replicates these batches again and again, so many in all, hundreds of them in flight; until all have been applied everywhere. */
+    /**
+     * Proposes {@code count} batches, cycling through the array with up to 512 in flight, and runs until all members
+     * have applied them.
+     */
     public static void replicate(
             RaftSimulation simulation, RaftSimulationGroup group, EntryBatch[] batches, int count) {
         int members = Long.bitCount(group.node(group.leader()).peers());

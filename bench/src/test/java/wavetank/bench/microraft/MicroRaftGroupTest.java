@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** MicroRaft under our virtual time elects, replicates and repeats itself: what is compared is work that was done. */
+/**
+ * Verifies that MicroRaft elects, replicates and is deterministic in virtual time, so that the baselines measure real
+ * work.
+ */
 class MicroRaftGroupTest {
     private static final int PEERS = 5;
 

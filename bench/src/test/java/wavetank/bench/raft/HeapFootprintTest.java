@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The limits of the heap, counted in a Java machine of their own: they do not depend on how quick it is. */
+/** Checks the heap limits in a separate JVM. The results do not depend on the machine's speed. */
 class HeapFootprintTest {
     @Test
     void idleGroupUsesAtMostOneKibibyteAndEntryAtMostEightBytes() throws IOException {

@@ -3,9 +3,11 @@ package wavetank.core.api;
 import wavetank.core.api.monitor.ApiStats;
 
 /**
- * What {@code $JS.API.INFO} tells about an account: use over the whole cluster, every replica counted.
+ * Account usage and limits, as reported by {@code $JS.API.INFO}. Usage is in bytes, summed over all replicas in the
+ * cluster.
  *
- * @param reservedStorage bytes that its streams in files may grow to, those without a limit apart; replicas do not count
+ * @param reservedStorage sum of the byte limits of the account's file streams, each counted once regardless of its
+ *     replica count; unlimited streams are excluded
  */
 public record AccountInfo(
         long memory,

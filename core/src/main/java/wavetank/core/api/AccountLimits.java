@@ -2,7 +2,7 @@ package wavetank.core.api;
 
 import wavetank.core.api.stream.Storage;
 
-/** Limits of an account; −1 = unlimited, bytes and counts. */
+/** JetStream limits of an account, in bytes and counts; −1 means unlimited. */
 public record AccountLimits(
         long maxMemory,
         long maxStorage,
@@ -14,7 +14,7 @@ public record AccountLimits(
         boolean maxBytesRequired) {
     public static final AccountLimits UNLIMITED = new AccountLimits(-1, -1, -1, -1, -1, -1, -1, false);
 
-    /** How much its streams may take of that kind of storage. */
+    /** Returns the byte limit for the given storage type, or −1 if unlimited. */
     public long max(Storage kind) {
         return kind == Storage.FILE ? maxStorage : maxMemory;
     }

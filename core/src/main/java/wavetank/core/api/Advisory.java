@@ -11,24 +11,29 @@ import wavetank.core.api.monitor.ServerInfo;
 import wavetank.core.api.stream.StreamState;
 
 /**
- * What a server tells by itself, without being asked: the advisories of JetStream (section 14 of the spec) and the events of the system account.
- * An {@code account} is empty in what the account itself hears, and told to the system account only; replicas include who tells.
+ * A JetStream advisory or system event that a server publishes without a request.
+ *
+ * <p>The {@code account} component is set only in the copy sent to the system account and is empty otherwise. Replica
+ * lists include the publishing server.
  */
 public sealed interface Advisory {
-    /** Where it is published. */
+    /** Returns the subject on which this advisory is published. */
     String subject();
 
-    /** Its schema's name, {@code io.nats.jetstream.advisory.v1.stream_action} for example; empty where the body has none. */
+    /**
+     * Returns the schema name, such as {@code io.nats.jetstream.advisory.v1.stream_action}, or an empty string if the
+     * body has none.
+     */
     String type();
 
     /**
-     * An advisory on its way.
+     * An advisory with the id and timestamp under which it is published.
      *
-     * @param id 22 letters and digits
+     * @param id 22 alphanumeric characters
      */
     record Event(String id, Instant time, Advisory advisory) {}
 
-    /** {@code leader}: a peer id, not a name. */
+    /** Election of a meta leader. {@code leader} is a peer id, not a server name. */
     record DomainLeaderElected(String leader, List<PeerInfo> replicas, String cluster, String domain)
             implements Advisory {
         @Override
@@ -42,7 +47,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** {@code leader}: a server's name. */
+    /** Election of a stream leader. {@code leader} is a server name. */
     record StreamLeaderElected(String account, String stream, String leader, List<PeerInfo> replicas, String domain)
             implements Advisory {
         @Override
@@ -56,7 +61,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** Messages of an atomic batch that are not stored. {@code reason}: {@code incomplete}, {@code large} or {@code timeout}. */
+    /** Abandonment of an atomic batch. {@code reason} is {@code incomplete}, {@code large} or {@code timeout}. */
     record BatchAbandoned(String account, String stream, String domain, String batch, String reason)
             implements Advisory {
         @Override
@@ -109,7 +114,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** What has been done to a stream or consumer. */
+    /** The operation performed on a stream or consumer. */
     enum ActionType {
         CREATE,
         DELETE,
@@ -140,7 +145,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** {@code until}: when the pause ends, or ended. */
+    /** Start or end of a consumer pause. {@code until} is the pause deadline. */
     record ConsumerPause(String stream, String consumer, boolean paused, Instant until, String domain)
             implements Advisory {
         @Override
@@ -154,7 +159,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** One client of a priority group has the consumer for itself, known as {@code client}. */
+    /** Pinning of a priority group to one client, whose pin id is {@code client}. */
     record ConsumerPinned(String account, String stream, String consumer, String group, String client, String domain)
             implements Advisory {
         @Override
@@ -168,7 +173,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** {@code reason}: {@code admin} or {@code timeout}. */
+    /** Removal of a pin. {@code reason} is {@code admin} or {@code timeout}. */
     record ConsumerUnpinned(String account, String stream, String consumer, String group, String reason, String domain)
             implements Advisory {
         @Override
@@ -182,7 +187,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** A sample: a client has acknowledged a message, {@code ackNanos} after it got it. */
+    /** A sampled acknowledgment. {@code ackNanos} is the time from delivery to acknowledgment. */
     record ConsumerAck(
             String stream,
             String consumer,
@@ -249,7 +254,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** A backup of a stream is sent to a client from now on, or comes from one. {@code state}: what is in it; null if it comes. */
+    /** Start of a stream backup or restore. {@code state} is the state being backed up, or null for a restore. */
     record BackupStarted(String stream, @Nullable StreamState state, ClientInfo client, String domain)
             implements Advisory {
         @Override
@@ -263,7 +268,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** {@code bytes}: how many have come; −1 if the backup was sent. */
+    /** Completion of a stream backup or restore. {@code bytes} is the number of bytes restored, or −1 for a backup. */
     record BackupCompleted(String stream, Instant start, Instant end, long bytes, ClientInfo client, String domain)
             implements Advisory {
         @Override
@@ -314,7 +319,7 @@ public sealed interface Advisory {
         }
     }
 
-    /** {@code server} has answered a call. */
+    /** Audit record of an API request that {@code server} responded to. */
     record ApiAudit(String server, AuditedRequest request, ApiResponse response, String domain) implements Advisory {
         @Override
         public String type() {
@@ -338,13 +343,13 @@ public sealed interface Advisory {
             return subject(client.account());
         }
 
-        /** Where connections of that account are told. */
+        /** Returns the subject of the account's connect events. */
         public static String subject(String account) {
             return "$SYS.ACCOUNT." + account + ".CONNECT";
         }
     }
 
-    /** {@code sent} and {@code received} as the server counts: what it gave to the client and got from it. */
+    /** A client disconnect. {@code sent} and {@code received} are counted from the server's side. */
     record ClientDisconnect(
             ServerInfo server, ClientInfo client, Instant stop, DataStats sent, DataStats received, String reason)
             implements Advisory {
@@ -358,26 +363,26 @@ public sealed interface Advisory {
             return subject(client.account());
         }
 
-        /** Where lost connections of that account are told. */
+        /** Returns the subject of the account's disconnect events. */
         public static String subject(String account) {
             return "$SYS.ACCOUNT." + account + ".DISCONNECT";
         }
     }
 
-    /** How many clients an account has at a server; told under an old and a new subject. */
+    /** The number of an account's connections on one server, published on both a legacy and a current subject. */
     record AccountConnections(String subject, ServerInfo server, MonitorData.AccountStat stat) implements Advisory {
         @Override
         public String type() {
             return SERVER_TYPE_PREFIX + "account_connections";
         }
 
-        /** Where that is told of an account. */
+        /** Returns the subjects on which the account's connection counts are published. */
         public static List<String> subjects(String account) {
             return List.of("$SYS.ACCOUNT." + account + ".SERVER.CONNS", "$SYS.SERVER.ACCOUNT." + account + ".CONNS");
         }
     }
 
-    /** A server stops, or goes into lame-duck mode. Its body is nothing but the server. */
+    /** Shutdown of a server, or its entry into lame duck mode. The body contains only the server info. */
     record ServerShutdown(ServerInfo server, boolean lameDuck) implements Advisory {
         @Override
         public String type() {
@@ -389,19 +394,19 @@ public sealed interface Advisory {
             return subject(server.id(), lameDuck);
         }
 
-        /** Where a server of that id tells it. */
+        /** Returns the subject on which the given server publishes this event. */
         public static String subject(String serverId, boolean lameDuck) {
             return "$SYS.SERVER." + serverId + (lameDuck ? ".LAMEDUCK" : ".SHUTDOWN");
         }
     }
 
-    /** What the subjects of JetStream's advisories begin with. */
+    /** Subject prefix of JetStream advisories. */
     String SUBJECT_PREFIX = "$JS.EVENT.ADVISORY.";
 
-    /** What the schemas' names of JetStream's advisories begin with. */
+    /** Schema name prefix of JetStream advisories. */
     String JETSTREAM_TYPE_PREFIX = "io.nats.jetstream.advisory.v1.";
 
-    /** What the schemas' names of events of clients begin with. */
+    /** Schema name prefix of client events. */
     String SERVER_TYPE_PREFIX = "io.nats.server.advisory.v1.";
 
     private static String subjectToken(ActionType action) {

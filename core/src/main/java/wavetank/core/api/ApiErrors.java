@@ -3,16 +3,15 @@ package wavetank.core.api;
 import wavetank.core.api.common.ApiError;
 
 /**
- * The errors of the JetStream API with their numbers and exact texts (nats-server v2.14.5). Those without values are constants,
- * those with values are methods that fill them in. A parameter {@code text} is the whole of what the description leaves open, in the
- * words of whoever refused.
+ * The JetStream API errors, with the codes and exact texts of nats-server v2.14.5. Errors with a fixed text are
+ * constants. Errors with placeholders are factory methods whose parameters fill the placeholders.
  */
 public final class ApiErrors {
-    // Any call.
+    // General errors.
 
     public static final ApiError BAD_REQUEST = new ApiError(400, 10003, "bad request");
 
-    /** No meta leader, or no leader of the asset, as far as this server knows. */
+    /** The responding server knows of no meta leader, or of no leader for the stream or consumer. */
     public static final ApiError NOT_AVAILABLE = new ApiError(503, 10008, "JetStream system temporarily unavailable");
 
     public static final ApiError CLUSTERING_REQUIRED =
@@ -63,7 +62,7 @@ public final class ApiErrors {
     public static final ApiError STREAM_MAX_STREAM_BYTES_EXCEEDED =
             new ApiError(400, 10122, "stream max bytes exceeds account limit max stream bytes");
 
-    // Members of groups.
+    // Group membership.
 
     public static final ApiError PEER_NOT_MEMBER = new ApiError(400, 10040, "peer not a member");
 
@@ -114,7 +113,7 @@ public final class ApiErrors {
 
     public static final ApiError MESSAGE_TTL_DISABLED = new ApiError(400, 10166, "per-message TTL is disabled");
 
-    // Messages that count.
+    // Counters.
 
     public static final ApiError COUNTERS_DISABLED = new ApiError(400, 10168, "message counters is disabled");
 
@@ -387,7 +386,7 @@ public final class ApiErrors {
 
     private ApiErrors() {}
 
-    /** Placement or step-down found nobody; the text says why. */
+    /** Returns the error for a placement or step-down that found no suitable peer. */
     public static ApiError noPeers(String detail) {
         return new ApiError(400, 10005, detail);
     }
@@ -396,12 +395,12 @@ public final class ApiErrors {
         return new ApiError(500, 10012, detail);
     }
 
-    /** {@code decodeError} in the words of Go's decoder. */
+    /** Returns the error for a malformed body, given the error text of Go's JSON decoder. */
     public static ApiError invalidJson(String decodeError) {
         return new ApiError(400, 10025, "invalid JSON: " + decodeError);
     }
 
-    /** A text of the RAFT layer, for example {@code raft: not leader}. */
+    /** Wraps a Raft error, such as {@code raft: not leader}. */
     public static ApiError raft(String detail) {
         return new ApiError(500, 10041, detail);
     }
@@ -422,7 +421,7 @@ public final class ApiErrors {
         return new ApiError(500, 10051, detail);
     }
 
-    /** Also for what is wrong with the name of a consumer. */
+    /** Returns the error for an invalid stream configuration. NATS also uses it for invalid consumer names. */
     public static ApiError streamInvalidConfig(String detail) {
         return new ApiError(500, 10052, detail);
     }
@@ -447,7 +446,7 @@ public final class ApiErrors {
         return new ApiError(400, 10071, "wrong last sequence: " + seq);
     }
 
-    /** For example {@code maximum messages exceeded}. */
+    /** Returns the error for a failed store, with a reason such as {@code maximum messages exceeded}. */
     public static ApiError storeFailed(String detail) {
         return new ApiError(503, 10077, detail);
     }
@@ -543,7 +542,7 @@ public final class ApiErrors {
         return new ApiError(400, 10199, "atomic publish batch is too large: " + max);
     }
 
-    /** {@code detail}: why a consumer cannot begin again there. */
+    /** Returns the error for a consumer that cannot be reset to the requested sequence. */
     public static ApiError consumerInvalidReset(String detail) {
         return new ApiError(400, 10204, "invalid reset: " + detail);
     }

@@ -10,15 +10,15 @@ import wavetank.core.api.monitor.JszOptions;
 import wavetank.core.api.monitor.MonitorOptions;
 import wavetank.core.api.stream.StreamConfig;
 
-/** The body of a request, read. Which call it belongs to says its subject. */
+/** The parsed body of an API request. The request's subject determines the endpoint. */
 public sealed interface ApiRequest {
-    /** No body at all. */
+    /** A request without a body. */
     record Empty() implements ApiRequest {}
 
-    /** A body that is not what the call takes; {@code error} completes {@code invalid JSON: …}. */
+    /** A body that could not be decoded. {@code error} is the text that follows {@code invalid JSON:}. */
     record Malformed(String error) implements ApiRequest {}
 
-    /** A body where the call takes none. */
+    /** A non-empty body sent to an endpoint that expects none. */
     record Unexpected() implements ApiRequest {}
 
     record StreamCreate(StreamConfig config, boolean pedantic) implements ApiRequest {}
@@ -27,15 +27,15 @@ public sealed interface ApiRequest {
 
     record StreamDetails(int offset, boolean deletedDetails, String subjectsFilter) implements ApiRequest {}
 
-    /** Names or a list of streams; {@code subject} empty: all. */
+    /** A request for a page of stream names or stream infos. An empty {@code subject} matches all streams. */
     record StreamPage(int offset, String subject) implements ApiRequest {}
 
     record StreamPurge(long seq, String filter, long keep) implements ApiRequest {}
 
     /**
-     * Asks for a message, by its sequence or time, the last one or the next one of a subject.
+     * A request for a stored message: by sequence, by time, or the last or next message on a subject.
      *
-     * @param startTime the first one stored then or later; null = any
+     * @param startTime selects the first message stored at or after this time; null if not set
      */
     record MessageGet(
             long seq,
@@ -51,7 +51,8 @@ public sealed interface ApiRequest {
     }
 
     /**
-     * Several messages at once: so many, so many bytes (0 = what the server allows), or the last ones of subjects up to a sequence or time.
+     * Options for getting several messages: a batch bounded by count and bytes (0 selects the server's byte limit), or
+     * the last message of each subject up to a sequence or time.
      */
     record MultiGet(int batch, int maxBytes, List<String> lastForSubjects, long upToSeq, @Nullable Instant upToTime) {
         public static final MultiGet NONE = new MultiGet(0, 0, List.of(), 0, null);
@@ -59,33 +60,41 @@ public sealed interface ApiRequest {
 
     record MessageDelete(long seq, boolean noErase) implements ApiRequest {}
 
-    /** A stream's backup shall go to a subject, in chunks of so many bytes, so many at once; 0: as the server likes. */
+    /**
+     * A request to send a stream backup to a subject. Chunk and window sizes are in bytes; 0 selects the server
+     * default.
+     */
     record StreamBackup(String deliverSubject, boolean withoutConsumers, int chunkSize, int windowSize)
             implements ApiRequest {}
 
-    /** A stream shall come back from a backup. */
+    /** A request to restore a stream from a backup. */
     record StreamRestore(StreamConfig config) implements ApiRequest {}
 
     record PeerRemove(String peer) implements ApiRequest {}
 
-    /** Step-down of a leader; {@code placement} empty: any. */
+    /** A leader step-down request. An empty {@code placement} allows any successor. */
     record StepDown(Placement placement) implements ApiRequest {}
 
-    /** A stream shall leave {@code server}, or go to a cluster or to servers with tags; each may be empty. */
+    /**
+     * A request to move a stream off {@code server}, optionally to a cluster or to servers with given tags. Every
+     * component may be empty.
+     */
     record StreamMove(String server, String cluster, String domain, List<String> tags) implements ApiRequest {}
 
     record ServerRemove(String peer, String peerId) implements ApiRequest {}
 
-    /** {@code action}: empty, {@code create} or {@code update}. */
+    /**
+     * A request to create or update a consumer. {@code action} is {@code create}, {@code update} or empty for either.
+     */
     record ConsumerCreate(String stream, ConsumerConfig config, String action, boolean pedantic)
             implements ApiRequest {}
 
     record ConsumerPage(int offset) implements ApiRequest {}
 
-    /** A pull: {@code batch} messages at most, within {@code expiresNanos} (0 = for ever). */
+    /** A pull request for at most {@code batch} messages. It expires after {@code expiresNanos}; 0 means never. */
     record Next(int batch, long expiresNanos, boolean noWait, int maxBytes, long idleHeartbeatNanos, Priority priority)
             implements ApiRequest {
-        /** One message, whenever it comes. */
+        /** A pull request for one message, without expiry. */
         public static final Next ONE = new Next(1, 0, false, 0, 0);
 
         public Next(int batch, long expiresNanos, boolean noWait, int maxBytes, long idleHeartbeatNanos) {
@@ -94,31 +103,32 @@ public sealed interface ApiRequest {
     }
 
     /**
-     * When a pull of a priority group has its turn.
+     * The priority group options of a pull request.
      *
-     * @param isSpecified whether the request could have said so: it was an object
-     * @param minPending only when so many messages are still to come; 0 = always
-     * @param minAckPending only when so many are open; 0 = always
-     * @param id by which the only client is known that gets messages
-     * @param priority 0 comes first
+     * @param isSpecified whether the request body was a JSON object, the only form that can carry these options
+     * @param minPending deliver only while at least this many messages are undelivered; 0 disables the threshold
+     * @param minAckPending deliver only while at least this many messages are unacknowledged; 0 disables the
+     *     threshold
+     * @param id the client's pin id, or empty
+     * @param priority 0 is the highest priority
      */
     record Priority(boolean isSpecified, String group, long minPending, long minAckPending, String id, int priority) {
         public static final Priority NONE = new Priority(false, "", 0, 0, "", 0);
     }
 
-    /** A consumer shall rest until then; {@link wavetank.core.api.common.ApiTime#ZERO}: go on. */
+    /** A request to pause a consumer until the given time. {@link wavetank.core.api.common.ApiTime#ZERO} resumes it. */
     record Pause(Instant until) implements ApiRequest {}
 
-    /** The client that has a consumer for itself shall have it no more. */
+    /** A request to unpin the pinned client of a priority group. */
     record Unpin(String group) implements ApiRequest {}
 
-    /** A consumer shall begin again, at {@code seq} or, if that is 0, with the first message that is not acknowledged. */
+    /** A request to reset a consumer to {@code seq}, or to its first unacknowledged message if {@code seq} is 0. */
     record Reset(long seq) implements ApiRequest {}
 
     record Jsz(JszOptions options, EventFilter filter) implements ApiRequest {}
 
     record Statsz(EventFilter filter) implements ApiRequest {}
 
-    /** Any other monitoring service of the system account. */
+    /** A request to any other monitoring endpoint of the system account. */
     record Monitor(MonitorOptions options, EventFilter filter) implements ApiRequest {}
 }

@@ -18,14 +18,14 @@ import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.stream.StreamState;
 
 /**
- * An answer, before it becomes JSON. {@code type} is the schema name without its prefix
+ * An API response before JSON encoding. A {@code type} component is the schema name without the prefix
  * {@code io.nats.jetstream.api.v1.}, for example {@code stream_info_response}.
  */
 public sealed interface ApiResponse {
-    /** A refusal. {@code page} is there only for calls whose answers always carry paging fields. */
+    /** An error response. {@code page} is non-null only for endpoints whose responses always carry paging fields. */
     record Failed(String type, ApiError error, @Nullable Page page) implements ApiResponse {}
 
-    /** Create, update and info answers; {@code page} only for info. */
+    /** The response to a stream create, update or info request. {@code page} is non-null only for info. */
     record Stream(String type, StreamInfo info, boolean didCreate, @Nullable Page page) implements ApiResponse {}
 
     record StreamNames(Page page, List<String> streams) implements ApiResponse {}
@@ -35,13 +35,13 @@ public sealed interface ApiResponse {
 
     record Consumer(String type, ConsumerInfo info) implements ApiResponse {}
 
-    /** A consumer rests until then, {@link wavetank.core.api.common.ApiTime#ZERO} for not at all; {@code remainingNanos}: how long that is still. */
+    /** The response to a pause request. {@code until} is the pause deadline, or {@link wavetank.core.api.common.ApiTime#ZERO} if not paused. */
     record ConsumerPause(Instant until, long remainingNanos) implements ApiResponse {}
 
-    /** A consumer is free for all clients of its group. */
+    /** The response to an unpin request. */
     record Unpinned() implements ApiResponse {}
 
-    /** A consumer begins again at {@code seq}. */
+    /** The response to a reset request. {@code seq} is the next sequence to deliver. */
     record ConsumerReset(ConsumerInfo info, long seq) implements ApiResponse {}
 
     record ConsumerNames(Page page, List<String> consumers) implements ApiResponse {}
@@ -56,10 +56,10 @@ public sealed interface ApiResponse {
     /** {@code {"type":…,"initiated":true}}. */
     record Initiated(String type) implements ApiResponse {}
 
-    /** A stream is about to be backed up. */
+    /** The response to a backup request, sent before the data. */
     record Backup(StreamConfig config, StreamState state) implements ApiResponse {}
 
-    /** A stream may come back: its backup shall be sent there. */
+    /** The response to a restore request. The client sends the backup to {@code deliverSubject}. */
     record Restore(String deliverSubject) implements ApiResponse {}
 
     record Purged(long purged) implements ApiResponse {}
@@ -73,24 +73,27 @@ public sealed interface ApiResponse {
 
     record Statsz(ServerInfo server, ServerStats stats) implements ApiResponse {}
 
-    /** What is also told unasked. */
+    /** An advisory, wrapped so that it can be sent to clients like a response. */
     record AdvisoryEvent(Advisory.Event event) implements ApiResponse {}
 
-    /** What a monitoring service answers. */
+    /** The response of a monitoring endpoint. */
     record Monitor(ServerInfo server, MonitorData data) implements ApiResponse {}
 
-    /** A system request that a server could not serve. {@code nullData}: the service was called and failed, which leaves an empty part. */
+    /**
+     * The error response to a system request. {@code nullData} is set if the handler ran and failed, in which case the
+     * response has a null data field.
+     */
     record SystemError(ServerInfo server, boolean nullData, int code, String description) implements ApiResponse {}
 
-    /** What clients hear of what they publish. */
+    /** A response to a published message. */
     sealed interface PublishResponse extends ApiResponse {}
 
     /**
      * The acknowledgment of a publish.
      *
-     * @param batch id of the atomic batch that is stored with it, or empty
-     * @param count messages of that batch
-     * @param value what a counter has come to, or empty
+     * @param batch id of the batch that this message commits, or empty
+     * @param count number of messages in that batch
+     * @param value the counter's new total, or empty if the stream is not a counter stream
      */
     record PubAck(String stream, String domain, long seq, boolean duplicate, String batch, int count, String value)
             implements PublishResponse {
@@ -99,15 +102,18 @@ public sealed interface ApiResponse {
         }
     }
 
-    /** The refusal of a publish. */
+    /** The rejection of a publish. */
     record PubFailed(String stream, ApiError error) implements PublishResponse {}
 
-    /** How far a fast batch has come: messages up to {@code seq} are stored, the next word comes after {@code messages} more. */
+    /**
+     * A flow control acknowledgment for a fast batch: messages up to {@code seq} are stored, and the next
+     * acknowledgment follows after {@code messages} more.
+     */
     record FlowAck(long seq, int messages) implements PublishResponse {}
 
-    /** Messages of a fast batch are missing: {@code expected} and those after it, until {@code seq}, which has come. */
+    /** A gap in a fast batch: message {@code seq} arrived where {@code expected} was due. */
     record FlowGap(long expected, long seq) implements PublishResponse {}
 
-    /** A message of a fast batch is refused. */
+    /** The rejection of one message of a fast batch. */
     record FlowError(long seq, ApiError error) implements PublishResponse {}
 }

@@ -4,9 +4,9 @@ import java.util.List;
 import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.common.Payload;
 
-/** A call of {@code $JS.API} as its audit tells of it: the subject, the body as it came, who asked. */
+/** A {@code $JS.API} request as recorded in the audit advisory: its subject, raw body and client. */
 public record AuditedRequest(String subject, Payload body, ClientInfo client) {
-    /** What servers do in an account of their own accord is audited, too. */
+    /** Returns the audit record for an operation that the server itself performs in an account. */
     public static AuditedRequest internal(String account) {
         return new AuditedRequest("", Payload.EMPTY, new ClientInfo(account, "", "", List.of()));
     }

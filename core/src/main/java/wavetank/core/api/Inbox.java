@@ -4,13 +4,13 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.Payload;
 
 /**
- * Where an answer goes: one request of one client.
+ * The reply address of a request.
  *
- * @param server index of the server that the client is connected to; −1 = nobody waits
- * @param client number of the client's connection; of a subject's inbox the number of its account
- * @param request number of the request on it
- * @param subject where whoever listens gets the answer; empty when it is for that client alone
- * @param audit what the audit of the answer tells of the request, or null where answers are not audited
+ * @param server index of the server that the client is connected to; −1 if no response is expected
+ * @param client client connection id or, for a subject inbox, the account's index
+ * @param request request number within the connection
+ * @param subject reply subject; empty if the response goes directly to the client
+ * @param audit the request to record in the audit advisory, or null if the response is not audited
  */
 public record Inbox(int server, long client, long request, String subject, @Nullable AuditedRequest audit) {
     public static final Inbox NONE = new Inbox(-1, 0, 0);
@@ -23,7 +23,7 @@ public record Inbox(int server, long client, long request, String subject, @Null
         this(server, client, request, subject, null);
     }
 
-    /** Whether the answer is published on a subject. */
+    /** Returns whether the response is published on a subject. */
     public boolean isSubject() {
         return !subject.isEmpty();
     }
@@ -36,7 +36,7 @@ public record Inbox(int server, long client, long request, String subject, @Null
         return new Inbox(server, client, request, subject, audited);
     }
 
-    /** The same for an answer that comes through a log: what was asked is not known there any more. */
+    /** Returns a copy whose audit record has no request body, for responses that are sent after log replication. */
     public Inbox withoutAuditBody() {
         AuditedRequest original = audit;
         return original == null

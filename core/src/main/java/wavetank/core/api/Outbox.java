@@ -4,40 +4,42 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.Delivery;
 
-/** Where a server puts what clients shall get. */
+/** The interface through which a server sends messages to clients and queries subscription interest. */
 public interface Outbox {
-    /** Sends an answer; {@link Inbox#NONE} swallows it. */
+    /** Sends a response. A response to {@link Inbox#NONE} is dropped. */
     void reply(Inbox to, ApiResponse response);
 
-    /** Sends a message of a stream to a client's inbox or subject; false when nobody listens there. */
+    /** Delivers a message to a client's inbox or subject. Returns false if there is no subscriber. */
     boolean deliver(Inbox to, Delivery delivery);
 
-    /** Whether somebody of that account listens where this would be published. */
+    /** Returns whether any subscription in the account matches the subject. */
     boolean hasInterest(String account, String subject);
 
-    /** Whether there are other clusters: who listens there is not always known at once. */
+    /** Returns whether the cluster has gateways, across which interest propagates with a delay. */
     boolean hasGateways();
 
-    /** Whether the client that waits for an answer there has its connection still, and this server one to the client's own. */
+    /** Returns whether the inbox's client is still connected and its server is reachable from this one. */
     boolean isConnected(Inbox to);
 
-    /** Tells all who listen in that account. */
+    /** Publishes an advisory to the account's subscribers. */
     void publish(String account, Advisory.Event event);
 
-    /** A message of the server's own, to all who listen in that account, its streams among them. */
+    /** Publishes a server-generated message to the account's subscribers, including its streams. */
     void publish(String account, String subject, Headers headers, Payload payload);
 
-    /** Whoever of that account listens on a subject. */
+    /** Returns an inbox that addresses the account's subscribers on the subject. */
     Inbox inbox(String account, String subject);
 
-    /** Whether somebody has subscribed to exactly that: the subject without wildcards, and the queue group if there is one. */
+    /**
+     * Returns whether a subscription exists on exactly this literal subject and, if one is given, in this queue group.
+     */
     boolean hasExactInterest(Interest interest);
 
-    /** From now on {@code listener} is run whenever somebody has begun to listen there, or has ceased to. */
+    /** Registers a listener that runs whenever a matching subscription is added or removed. */
     void addInterestListener(Interest interest, Runnable listener);
 
     void removeInterestListener(Interest interest, Runnable listener);
 
-    /** What a client subscribes to; {@code queue} empty: for itself. */
+    /** The account, subject and queue group of a subscription. {@code queue} is empty for a plain subscription. */
     record Interest(String account, String subject, String queue) {}
 }

@@ -4,13 +4,17 @@ import wavetank.core.kernel.RandomSource;
 import wavetank.core.kernel.Scheduler;
 import wavetank.core.kernel.WallClock;
 
-/** What everything on one server shares: its timers, its clock, chance, the way to its clients. {@code server}: its index. */
+/**
+ * The services shared by all components of one server: timers, wall clock, random source and outbox. {@code server} is
+ * the server's index.
+ */
 public record ServerContext(int server, Scheduler scheduler, WallClock clock, RandomSource random, Outbox outbox) {
+    /** Returns the current virtual time in µs. */
     public long now() {
         return scheduler.now();
     }
 
-    /** This server's wall time, µs since the epoch of the run. */
+    /** Returns this server's wall-clock time in µs since the start of the run. */
     public long wallMicros() {
         return now() + clock.skewMicros();
     }

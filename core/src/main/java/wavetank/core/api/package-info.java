@@ -1,10 +1,9 @@
 /**
- * What crosses a NATS subject as JSON: requests, answers, errors, as plain immutable data. The entry points are
- * {@link wavetank.core.api.ApiRequest} and {@link wavetank.core.api.ApiResponse}.
+ * Immutable models of the JetStream and system APIs. The entry points are {@link wavetank.core.api.ApiRequest} and
+ * {@link wavetank.core.api.ApiResponse}.
  *
- * <p>Go's rule for absent fields holds: an empty text, list or map, a zero number and {@code false} are what a missing
- * field means, so there is no null unless a component says so. Names here are Java's; the JSON names and their order live in
- * {@code wavetank.sim.json}, which is the only place where these become bytes.
+ * <p>As in Go, an absent field is represented by its zero value: an empty string, list or map, 0 or {@code false}. A
+ * component is null only where documented. JSON encoding lives in {@code wavetank.sim.json}.
  */
 @NullMarked
 package wavetank.core.api;

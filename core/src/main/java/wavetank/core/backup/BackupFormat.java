@@ -3,28 +3,28 @@ package wavetank.core.backup;
 import java.util.Iterator;
 import wavetank.core.kernel.WallClock;
 
-/** How a backup is written as bytes, and read again. */
+/** The binary encoding of stream backups. */
 public interface BackupFormat {
-    /** The bytes of a backup, piece by piece, each made when it is asked for. {@code now}: when it is written, virtual µs. */
+    /** Encodes a backup lazily as a sequence of byte arrays. {@code now} is the time of the backup in virtual µs. */
     Iterator<byte[]> write(StreamBackup backup, WallClock clock, long now);
 
-    /** Reads a backup that comes in pieces. {@code clock}: turns its times into those of the run. */
+    /** Creates an incremental decoder. {@code clock} converts the backup's timestamps to simulation time. */
     Reader reader(WallClock clock);
 
-    /** Takes the pieces of one backup. */
+    /** An incremental decoder for one backup. */
     interface Reader {
-        /** The next bytes. Returns why no more are taken, or empty. */
+        /** Consumes the next bytes. Returns the error text if no more input is accepted, or an empty string. */
         String accept(byte[] bytes);
 
-        /** That was all. */
+        /** Ends the input and returns the result. */
         Content finish();
     }
 
-    /** What has been read. */
+    /** The result of decoding a backup. */
     sealed interface Content {
         record Valid(StreamBackup backup) implements Content {}
 
-        /** {@code error}: what the real server says of such a backup. */
+        /** A backup that cannot be restored. {@code error} is the text that nats-server reports. */
         record Corrupt(String error) implements Content {}
     }
 }

@@ -12,11 +12,12 @@ import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.Delivery;
 
 /**
- * Sends the bytes of a backup in chunks, of which only so many may be without an acknowledgment (NATS {@code streamSnapshot}). An empty message ends it: with status 204 if any
- * chunk was to be acknowledged, 408 if nobody takes them any more.
+ * Sender that streams a backup to a client in chunks, with a bounded number unacknowledged (NATS
+ * {@code streamSnapshot}). An empty message ends the transfer. It has status 204 if any chunk required an
+ * acknowledgment, or 408 if the client unsubscribed or stopped acknowledging.
  */
 public final class BackupSender {
-    /** Bytes of a chunk, and of all that may be under way; 0: as many as the server likes. */
+    /** The chunk size and the limit on unacknowledged data, in bytes; 0 selects the server default. */
     public record Window(int chunkBytes, int windowBytes) {
         private static final int KIB = 1_024;
         private static final int MIB = 1_024 * KIB;
@@ -37,7 +38,7 @@ public final class BackupSender {
         }
     }
 
-    /** Who asks for a backup listens when the answer is there: it is given that long. */
+    /** Time that the client is given to subscribe after the response to its request. */
     private static final long INTEREST_TIMEOUT = 2 * SECOND;
 
     /** NATS {@code defaultSnapshotAckTimeout}. */
@@ -57,8 +58,11 @@ public final class BackupSender {
     private boolean finished;
 
     /**
-     * @param receiver who gets the chunks
-     * @param ackSubject where they are acknowledged; size and number of the chunk follow as two more tokens
+     * Creates a sender.
+     *
+     * @param receiver the subscription that receives the chunks
+     * @param ackSubject prefix of the acknowledgment subjects; the chunk's size and number are appended as two
+     *     tokens
      */
     public BackupSender(
             ServerContext env,
@@ -77,7 +81,7 @@ public final class BackupSender {
         this.credits = window.maxOutstandingChunks();
     }
 
-    /** Begins as soon as somebody listens. */
+    /** Starts sending once the receiver has subscribed, or after a timeout. */
     public void start() {
         env.outbox().addInterestListener(receiver, interestListener);
         if (env.outbox().hasExactInterest(receiver)) {
@@ -87,7 +91,7 @@ public final class BackupSender {
         }
     }
 
-    /** Who is told that listeners have come or gone may not cease to be told meanwhile. */
+    /** Defers the check, because an interest listener must not be removed while it is being notified. */
     private void onInterestChanged() {
         env.scheduler().schedule(0, this::checkInterest);
     }
@@ -108,7 +112,7 @@ public final class BackupSender {
         }
     }
 
-    /** The client has got a chunk. */
+    /** Handles the acknowledgment of a chunk. */
     public void onAck() {
         credits = Math.min(credits + 1, window.maxOutstandingChunks());
         if (started) {
@@ -134,7 +138,7 @@ public final class BackupSender {
         }
     }
 
-    /** Nothing could be sent since that chunk. */
+    /** Ends the transfer if nothing has been sent since the given chunk. */
     private void onAckTimeout(int chunkNumber) {
         if (chunkNumber == sent) {
             finish("408", "No Flow Response");
@@ -150,7 +154,7 @@ public final class BackupSender {
         }
     }
 
-    /** Sends nothing more. */
+    /** Stops sending. */
     public void stop() {
         finished = true;
         env.outbox().removeInterestListener(receiver, interestListener);
@@ -160,7 +164,7 @@ public final class BackupSender {
         env.outbox().deliver(inbox, new Delivery("", "", "", reply, headers, Payload.of(bytes), 0, 0, 0));
     }
 
-    /** Cuts what comes in pieces of any size into equal ones. */
+    /** Regroups byte arrays of arbitrary sizes into chunks of one size. */
     private static final class Chunker {
         private final Iterator<byte[]> pieces;
         private final int size;
@@ -172,7 +176,7 @@ public final class BackupSender {
             this.size = size;
         }
 
-        /** The last one is shorter than the others, maybe empty. */
+        /** Returns the next chunk. The last one is shorter and may be empty. */
         byte[] next() {
             byte[] chunk = new byte[size];
             int filled = 0;

@@ -8,11 +8,11 @@ import wavetank.core.consumer.ConsumerSnapshot;
 import wavetank.core.stream.store.StoredMessage;
 
 /**
- * A stream with its messages and consumers.
+ * The content of a stream backup: configuration, messages and consumers.
  *
- * @param lastSeq the last sequence that was ever given to a message, which need not be there any more
- * @param lastTimeMicros when that was stored, wall time as µs since the epoch of the run
- * @param messages in order
+ * @param lastSeq the last sequence ever assigned, whose message may have been deleted
+ * @param lastTimeMicros wall-clock time of that message, in µs since the start of the run
+ * @param messages in sequence order
  */
 public record StreamBackup(
         StreamConfig config,
@@ -21,11 +21,11 @@ public record StreamBackup(
         long lastTimeMicros,
         List<StoredMessage> messages,
         List<Consumer> consumers) {
-    /** How many sequences there are from the first message on, deleted ones included. */
+    /** Returns the number of sequences from the first message to the last sequence, including deleted ones. */
     public long span() {
         return messages.isEmpty() ? 0 : lastSeq - messages.get(0).seq() + 1;
     }
 
-    /** How a consumer is configured, and how far it is. */
+    /** The configuration and state of one consumer. */
     public record Consumer(String name, ConsumerConfig config, Instant created, ConsumerSnapshot state) {}
 }

@@ -1,6 +1,7 @@
 /**
- * Backups of streams: what is in one ({@link wavetank.core.backup.StreamBackup}), and how its bytes get to a client, as fast as that takes them ({@link
- * wavetank.core.backup.BackupSender}). What the bytes are is the business of whoever implements {@link wavetank.core.backup.BackupFormat}.
+ * Stream backups: their content ({@link wavetank.core.backup.StreamBackup}) and their flow-controlled transfer to a
+ * client ({@link wavetank.core.backup.BackupSender}). The encoding is supplied through
+ * {@link wavetank.core.backup.BackupFormat}.
  */
 @NullMarked
 package wavetank.core.backup;

@@ -5,13 +5,15 @@ import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.Outbox;
 
-/** Takes what clients say about the messages that they got, and confirms it to those who want to know (NATS {@code processAck}). */
+/**
+ * Handler for client acknowledgments, which also confirms those that have a reply subject (NATS {@code processAck}).
+ */
 final class AckHandler {
     private final ConsumerNode node;
     private final PendingMessages pending;
     private final Outbox outbox;
 
-    /** Who wants to know that an acknowledgment counts, by stream sequence; looked up only. */
+    /** Reply subjects to confirm once the acknowledgment commits, by stream sequence; never iterated. */
     private final Long2ObjectOpenHashMap<Inbox> awaitingCommit = new Long2ObjectOpenHashMap<>(1);
 
     AckHandler(ConsumerNode node, PendingMessages pending, Outbox outbox) {
@@ -20,7 +22,10 @@ final class AckHandler {
         this.outbox = outbox;
     }
 
-    /** {@code reply}: who wants to know that it counts. Returns whether messages may come now that could not before. */
+    /**
+     * Handles an acknowledgment and confirms it to {@code reply}. Returns whether more messages may have become
+     * deliverable.
+     */
     boolean handle(Acknowledgment ack, Inbox reply, long now) {
         boolean wasFull = pending.isFull();
         switch (ack.kind()) {
@@ -69,7 +74,7 @@ final class AckHandler {
         outbox.reply(reply, new ApiResponse.Success(""));
     }
 
-    /** A quorum knows of an acknowledgment. */
+    /** Confirms an acknowledgment that has been committed. */
     void onCommitted(long streamSeq) {
         Inbox reply = awaitingCommit.remove(streamSeq);
         if (reply != null) {

@@ -1,16 +1,16 @@
 package wavetank.core.consumer;
 
-/** What a client says about a delivered message. */
+/** The type of an acknowledgment that a client sends for a delivered message. */
 public enum AckKind {
     ACK,
-    /** It is done, and the client asks for more. */
+    /** Acknowledges the message and pulls more ({@code +NXT}). */
     NEXT,
-    /** Deliver it again. */
+    /** Requests redelivery ({@code -NAK}). */
     NAK,
-    /** It takes longer. */
+    /** Restarts the ack wait timer ({@code +WPI}). */
     PROGRESS,
-    /** Never deliver it again. */
+    /** Stops redelivery ({@code +TERM}). */
     TERM,
-    /** Nothing that means anything; who wants to know is told that it has arrived. */
+    /** An unrecognized body. It has no effect, but receipt is confirmed if the client set a reply subject. */
     UNKNOWN
 }

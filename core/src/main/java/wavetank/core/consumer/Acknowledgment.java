@@ -3,11 +3,11 @@ package wavetank.core.consumer;
 import wavetank.core.api.ApiRequest;
 
 /**
- * What a client says about a message that it got. Sequences and deliveries are those that the message came with.
+ * A client's acknowledgment of a message. The sequences and delivery count are those of the delivery.
  *
- * @param delayMicros for {@link AckKind#NAK}: how long to wait before it is delivered again
- * @param reason for {@link AckKind#TERM}: why, or empty
- * @param next for {@link AckKind#NEXT}: what the client asks for
+ * @param delayMicros for {@link AckKind#NAK}, the delay before redelivery
+ * @param reason for {@link AckKind#TERM}, the reason or an empty string
+ * @param next for {@link AckKind#NEXT}, the pull request
  */
 public record Acknowledgment(
         AckKind kind,

@@ -23,17 +23,18 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * What a consumer's leader does as long as it leads: gives messages out to those who ask or listen, and takes what they say (NATS {@code
- * loopAndGatherMsgs}). What the group must know it submits to its node.
+ * The delivery loop of a consumer leader (NATS {@code loopAndGatherMsgs}). It delivers messages to pull requests or to
+ * the push subject, handles acknowledgments, and submits state changes to its {@link ConsumerNode}. An instance lives
+ * for one term of leadership.
  */
 final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.ActivitySource {
-    /** NATS {@code MAX_PAYLOAD_SIZE}: the largest message of a stream that says nothing else. */
+    /** Maximum message size of a stream that sets none (NATS {@code MAX_PAYLOAD_SIZE}). */
     private static final int DEFAULT_MAX_MESSAGE_BYTES = 1 << 20;
 
     private static final long JITTER_MIN = 100 * MILLISECOND;
     private static final long JITTER = 900 * MILLISECOND;
 
-    /** A message that has found its client; {@code request}: null for who just listens. */
+    /** A message matched with its recipient. {@code request} is null for a push consumer. */
     private record PreparedDelivery(
             PendingMessages.NextMessage next, Delivery buildDelivery, @Nullable PullRequest request) {}
 
@@ -52,7 +53,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
     private @Nullable DeliveryRateLimiter rateLimiter;
     private @Nullable ReplayPacer replay;
 
-    /** What a rate limit or a replay keeps back, and until when. */
+    /** The delivery delayed by the rate limit or the replay policy, if any. */
     private @Nullable PreparedDelivery delayed;
 
     private long delayedUntil;
@@ -73,9 +74,9 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         this.acks = new AckHandler(node, pending, env.outbox());
     }
 
-    // ---- its time
+    // ---- lifecycle
 
-    /** Goes on where the group is, or begins where {@code start} says. */
+    /** Resumes from the replicated state, or starts at the given start sequence if it is non-null. */
     void start(ConsumerState state, @Nullable StartSequence start) {
         pending.restore(state, env.now());
         if (start != null) {
@@ -90,7 +91,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         inactivity.start(inactiveThreshold(), env.now());
     }
 
-    /** Another leads, or nobody does. */
+    /** Stops delivering after leadership is lost. */
     void stop() {
         stopped = true;
         PushTarget target = push;
@@ -99,7 +100,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         }
     }
 
-    /** Takes a changed configuration (NATS {@code updateConfig}). */
+    /** Applies a configuration update (NATS {@code updateConfig}). */
     void update(ConsumerConfig newConfig, List<String> newFilters) {
         ConsumerConfig old = config;
         config = newConfig;
@@ -141,7 +142,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         push = config.isPull() ? null : new PushTarget(env, node, config, statusMessages, this::onInterestChanged);
     }
 
-    /** Virtual µs; 0 when it does not pause. */
+    /** Returns the pause deadline in virtual µs, or 0 if there is none. */
     private long pauseEnd(ConsumerConfig consumerConfig) {
         return consumerConfig.pauseEnd().equals(ApiTime.ZERO)
                 ? 0
@@ -152,9 +153,9 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         return pausedUntil > env.now();
     }
 
-    // ---- giving out
+    // ---- delivery
 
-    /** Gives out all that somebody wants and may have now. */
+    /** Delivers messages until none is available or no recipient can accept one. */
     void deliverAvailable() {
         if (running) {
             return;
@@ -172,7 +173,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         return !isPaused() && (target == null ? !pulls.isEmpty() : target.canAcceptMore());
     }
 
-    /** Nothing more can be given out now: those who do not want to wait are told. */
+    /** Ends no-wait pull requests and re-arms the timer once nothing more can be delivered. */
     private void onIdle() {
         ReplayPacer pacer = replay;
         if (pacer != null) {
@@ -268,18 +269,21 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         }
     }
 
-    /** Whether answers to flow control acknowledge messages. */
+    /** Returns whether flow control responses act as acknowledgments. */
     private boolean usesFlowControlAcks() {
         return config.ackPolicy() == AckPolicy.FLOW_CONTROL;
     }
 
-    /** Otherwise another leader might not know of the message, and would not wait for its acknowledgment. */
+    /**
+     * Returns whether a delivery must commit before it is sent. Without that, a new leader might not know to expect its
+     * acknowledgment.
+     */
     private boolean requiresQuorum() {
         return node.isReplicated() && config.ackPolicy() != AckPolicy.NONE && !config.flowControl();
     }
 
     private void send(UncommittedDeliveries.Message message) {
-        // What may go to another cluster is sent there, and counts as delivered.
+        // A pull delivery that might be routed over a gateway counts as delivered.
         boolean isDelivered = env.outbox().deliver(message.to(), message.delivery())
                 || config.isPull() && env.outbox().hasGateways();
         if (!isDelivered) {
@@ -294,7 +298,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         }
     }
 
-    /** A quorum knows that the message is given out. */
+    /** Sends a message whose delivery has been committed. */
     void onDeliveryCommitted(long streamSeq) {
         UncommittedDeliveries.Message message = uncommitted.release(streamSeq);
         if (message != null) {
@@ -306,14 +310,14 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         }
     }
 
-    /** A quorum knows of an acknowledgment. */
+    /** Confirms an acknowledgment that has been committed. */
     void onAckCommitted(long streamSeq) {
         acks.onCommitted(streamSeq);
     }
 
-    // ---- what clients say
+    // ---- client requests
 
-    /** A client asks for messages. What is refused does not keep the consumer alive. */
+    /** Handles a pull request. An invalid request does not count as activity. */
     void onNext(ApiRequest.Next request, Inbox reply) {
         if (pulls.rejectIfInvalid(request, reply)) {
             return;
@@ -324,12 +328,12 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         inactivity.recordActivity(env.now());
     }
 
-    /** Those who wait for messages. */
+    /** Returns the handler of the waiting pull requests. */
     PullRequestHandler pulls() {
         return pulls;
     }
 
-    /** A client says something about a message that it got; {@code reply}: it wants to know that it counts. */
+    /** Handles an acknowledgment and confirms it to {@code reply}, if set. */
     void onAck(Acknowledgment ackSubject, Inbox reply) {
         inactivity.recordActivity(env.now());
         boolean mayUnblock = acks.handle(ackSubject, reply, env.now());
@@ -342,7 +346,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         }
     }
 
-    /** A client has answered a flow-control request. */
+    /** Handles a response to a flow control request. */
     void onFlowControl(String subject, Headers headers) {
         PushTarget target = push;
         FlowControl flow = target == null ? null : target.flow();
@@ -357,13 +361,13 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         }
     }
 
-    /** Gives the consumer free for others than the client of that group that has it for itself. */
+    /** Unpins the pinned client of the priority group and resumes delivery. */
     void unpin(String group) {
         pulls.unpin(group);
         deliverAvailable();
     }
 
-    /** Somebody may have begun to listen, or ceased to. */
+    /** Schedules a check of the interest in the deliver subject. */
     private void onInterestChanged() {
         env.scheduler().schedule(0, () -> {
             PushTarget target = push;
@@ -374,7 +378,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         });
     }
 
-    // ---- what happens to the stream
+    // ---- stream events
 
     void onStored(StoredMessage message) {
         pending.onStored(message.seq());
@@ -387,7 +391,10 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         pending.onRemoved(message);
     }
 
-    /** {@code isNotified}: of the only message that has gone, the consumer hears as of one that goes by itself. */
+    /**
+     * Handles a purge. {@code isNotified} is set if the purge removed a single message that the consumer treats as an
+     * individual delete.
+     */
     void onPurged(String filter, PurgeResult purged, boolean isNotified, ConsumerState state) {
         StoredMessage single = isNotified ? purged.singleMessage() : null;
         if (purged.singleMessage() == null && purged.count() > 0) {
@@ -404,9 +411,9 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         }
     }
 
-    // ---- time
+    // ---- timers
 
-    /** When there is something to do, or never. */
+    /** Returns the earliest deadline in virtual µs, or {@code NEVER}. */
     private long nextDeadline() {
         PushTarget target = push;
         long due = Math.min(pending.deadline(), Math.min(pulls.deadline(), inactivity.deadline()));
@@ -431,7 +438,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         wakeAt = NEVER;
         long now = env.now();
         if (pausedUntil == 0 && nextDeadline() > now) {
-            // Something has come meanwhile, and what there was to do is later.
+            // The deadline moved after the timer was armed.
             arm();
             return;
         }
@@ -459,7 +466,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         deliverAvailable();
     }
 
-    /** Pull consumers get a little more. */
+    /** Returns the inactive threshold in µs. Pull consumers get 100 ms to 1 s of jitter added. */
     private long inactiveThreshold() {
         long configured = config.inactiveThresholdNanos() / NANOS_PER_MICRO;
         if (configured == 0 || !config.isPull()) {
@@ -491,13 +498,13 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         return config.isPull() ? pending.busyUntil() : 0;
     }
 
-    // ---- what there is to see
+    // ---- accessors
 
     PendingMessages pendingMessages() {
         return pending;
     }
 
-    /** Where it is, as long as the group does not know that it has begun. */
+    /** Returns the leader's position, which is reported until the start sequence has been committed. */
     SequenceInfo position() {
         return new SequenceInfo(lastConsumerSeq(), lastStreamSeq(), ApiTime.ZERO);
     }
@@ -517,7 +524,7 @@ final class ConsumerLeader implements StatusMessages.Position, InactivityTimer.A
         return pending.lastStreamSeq();
     }
 
-    /** The consumer begins again where the group now is; {@link #deliverAvailable} gives out from there. */
+    /** Reloads the replicated state after a reset. The next call to {@link #deliverAvailable} delivers from there. */
     void onResetCommitted(ConsumerState state) {
         pending.restore(state, env.now());
     }

@@ -2,41 +2,41 @@ package wavetank.core.consumer;
 
 import java.time.Instant;
 
-/** Who is told what happens in a consumer's replica. */
+/** Callbacks from a consumer replica to the server that hosts it. */
 public interface ConsumerListener {
-    /** This replica leads its consumer from now on, or does not (any more). */
+    /** Called when the replica gains or loses leadership, or observes a leader change as a follower. */
     void onLeaderChanged(ConsumerNode consumer, boolean leader);
 
-    /** A message needs no more from this consumer. */
+    /** Called when this consumer no longer needs a message. */
     void onAcknowledged(ConsumerNode consumer, long streamSeq);
 
-    /** Nobody has used the consumer for as long as it may be left alone. */
+    /** Called when the consumer has been idle for its inactive threshold. */
     void onInactive(ConsumerNode consumer);
 
-    /** A message has been given out as often as it may be, {@code deliveries} times, and is given up. */
+    /** Called when a message has reached the delivery limit after {@code deliveries} attempts. */
     void onMaxDeliveriesExceeded(ConsumerNode consumer, long streamSeq, int deliveries);
 
-    /** A client refuses a message for now. */
+    /** Called when a client negatively acknowledges a message. */
     void onNak(ConsumerNode consumer, Acknowledgment ack);
 
-    /** A message will not be given out again: a client does not want it, or it is gone; its reason may be empty. */
+    /** Called when a client terminates a message or a pending message is deleted. The reason may be empty. */
     void onTerminated(ConsumerNode consumer, Acknowledgment ack);
 
-    /** A client has acknowledged a message, {@code micros} after it got it; told of the share of messages that the consumer wants sampled. */
+    /** Called for each sampled acknowledgment. {@code micros} is the time from delivery to acknowledgment. */
     void onAckSampled(ConsumerNode consumer, Acknowledgment ack, long micros);
 
-    /** The consumer pauses from now on, or goes on; {@code until}: when the pause ends or ended. */
+    /** Called when the consumer is paused or resumed. {@code until} is the pause deadline. */
     void onPauseChanged(ConsumerNode consumer, boolean isPaused, Instant until);
 
-    /** One client of that group has the consumer for itself. */
+    /** Called when a client of the priority group is pinned. */
     void onPinned(ConsumerNode consumer, String group, String client);
 
-    /** It has it no more; {@code reason}: {@code admin} or {@code timeout}. */
+    /** Called when the pin is removed. {@code reason} is {@code admin} or {@code timeout}. */
     void onUnpinned(ConsumerNode consumer, String group, String reason);
 
-    /** The consumer begins again as a client has asked. */
+    /** Called on the leader when a reset has been applied. */
     void onReset(ConsumerNode consumer, ConsumerOp.Reset reset);
 
-    /** The RAFT node has closed itself for good. */
+    /** Called when the Raft node has shut down permanently. */
     void onClosed(ConsumerNode consumer);
 }

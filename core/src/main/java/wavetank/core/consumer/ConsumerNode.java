@@ -28,14 +28,14 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * One replica of a consumer (NATS {@code consumer}, {@code monitorConsumer}). It applies what its group has committed to its {@link ConsumerState}; as long as it leads,
- * {@link ConsumerLeader} gives messages out.
+ * One replica of a consumer (NATS {@code consumer}, {@code monitorConsumer}). It applies committed operations to its
+ * {@link ConsumerState}. While it is the leader, a {@link ConsumerLeader} delivers messages.
  */
 public final class ConsumerNode implements StateMachine, PendingMessages.ChangeListener, PinnedClient.Listener {
-    /** The term of who leads alone; that of a group's first leader is the next. */
+    /** The term of an unreplicated consumer. The first leader of a Raft group has the next term. */
     private static final long UNREPLICATED_TERM = 0;
 
-    /** What the advisory says of an open message that has left its stream. */
+    /** The advisory reason for a pending message that was deleted from the stream. */
     private static final String DELETED_REASON = "Unacknowledged message was deleted";
 
     private static final int PERCENT = 100;
@@ -55,22 +55,24 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
     private @Nullable RaftMember member;
     private long term;
 
-    /** What the group is to take as soon as it has made leader who has led alone. */
+    /** Operations to propose once this replica is elected, after an unreplicated consumer is scaled up. */
     private final List<ConsumerOp> deferredOps = new ArrayList<>();
 
-    /** There while it leads. */
+    /** Non-null while this replica is the leader. */
     private @Nullable ConsumerLeader leaderState;
 
-    /** How it was when this replica began to lead. */
+    /** The consumer info at the time this replica became the leader. */
     private @Nullable ConsumerInfo initialInfo;
 
-    /** Whether it is known where the consumer begins. */
+    /** Whether the start sequence has been selected. */
     private boolean started;
 
-    /** Whether it begins with the first message, whatever it is to do. */
+    /** Whether to start at sequence 1 regardless of the deliver policy. */
     private boolean startsAtFirstSeq;
 
-    /** Clients of another leader: they hear of it should this one take over, not alone. */
+    /**
+     * Pull requests waiting on the current leader. They are notified if this replica becomes the leader of the group.
+     */
     private final ReplicatedPullRequests replicatedPulls = new ReplicatedPullRequests();
 
     public ConsumerNode(
@@ -97,9 +99,12 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         this.started = state.hasStarted();
     }
 
-    // ---- life
+    // ---- lifecycle
 
-    /** Gives it a RAFT node. Who has led alone goes on, and expects to be made leader. */
+    /**
+     * Attaches a Raft node. The leader of an unreplicated consumer keeps delivering and expects to win the first
+     * election.
+     */
     public void attach(RaftMember newMember) {
         if (isReplicated()) {
             stopLeading();
@@ -108,7 +113,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         snapshots.start(newMember);
     }
 
-    /** It is alone: leads without asking anybody, or goes on to lead (NATS {@code setLeader}, {@code skipTeardown}). */
+    /** Detaches any Raft node and becomes or remains the leader (NATS {@code setLeader}, {@code skipTeardown}). */
     public void leadUnreplicated() {
         member = null;
         snapshots.stop();
@@ -118,12 +123,16 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** Where it begins is written down by nobody: it is to have replicas, and has none (NATS {@code selectStartingSeqNo}, {@code readStoredState}) [measured]. */
+    /**
+     * Makes the consumer start at sequence 1. nats-server persists no start sequence for a consumer that is configured
+     * with replicas but runs without them (NATS {@code selectStartingSeqNo}, {@code readStoredState}; observed on a
+     * real server).
+     */
     public void forceStartAtFirstSeq() {
         startsAtFirstSeq = true;
     }
 
-    /** Takes a changed configuration; whether it wants other subjects now. */
+    /** Applies a configuration update. Returns whether the filter subjects changed. */
     public boolean update(ConsumerConfig newConfig) {
         List<String> old = filters;
         config = newConfig;
@@ -136,14 +145,17 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         return filtersChanged;
     }
 
-    /** Ends this replica's work. {@code status}: what waiting clients are told, or empty. */
+    /** Stops the replica. Waiting pull requests receive {@code status} unless it is empty. */
     public void stop(String status) {
         terminatePullRequests(status, false);
         snapshots.stop();
         stopLeading();
     }
 
-    /** Clients that wait for messages are told why they do in vain; {@code includePending}: and how much they still wanted. */
+    /**
+     * Ends all waiting pull requests with a 409 status. If {@code includePending} is set, the status includes their unfilled
+     * message and byte counts.
+     */
     public void terminatePullRequests(String reason, boolean includePending) {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
@@ -151,7 +163,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    // ---- what there is to see
+    // ---- accessors
 
     public String account() {
         return account;
@@ -177,7 +189,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         return leaderState != null;
     }
 
-    /** Its RAFT node, or null when it is alone. */
+    /** Returns the Raft node, or null if the consumer is unreplicated. */
     public @Nullable RaftMember memberOrNull() {
         return member;
     }
@@ -186,7 +198,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         return member != null;
     }
 
-    /** Everything that {@code CONSUMER.INFO} tells. */
+    /** Returns the state reported by {@code CONSUMER.INFO}. */
     public ConsumerInfo info(@Nullable ClusterInfo cluster, ConsumerConfig reportedConfig) {
         ConsumerLeader leader = leaderState;
         Instant now = env.clock().at(env.now());
@@ -213,24 +225,30 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
                 now);
     }
 
-    /** The same as it was when this replica began to lead, before anything was given out; told once (NATS {@code initialInfo}). */
+    /**
+     * Returns the info captured when this replica became the leader, before any delivery. Later calls return the
+     * current info (NATS {@code initialInfo}).
+     */
     public ConsumerInfo initialInfo(@Nullable ClusterInfo cluster, ConsumerConfig reportedConfig) {
         ConsumerInfo first = initialInfo;
         initialInfo = null;
         return first == null ? info(cluster, reportedConfig) : first.with(cluster, reportedConfig);
     }
 
-    /** Nobody asked for it. */
+    /** Discards the initial info when no create request is waiting for it. */
     public void clearInitialInfo() {
         initialInfo = null;
     }
 
-    /** Whether messages of that subject are for this consumer. */
+    /** Returns whether the subject matches this consumer's filters. */
     public boolean matchesFilter(String subject) {
         return Subjects.matchesAny(filters, subject);
     }
 
-    /** Whether a message that is for this consumer is open, still to come, or to be kept. */
+    /**
+     * Returns whether the stream must retain a matching message for this consumer, because it is undelivered or
+     * unacknowledged.
+     */
     public boolean needsAck(long streamSeq) {
         ConsumerLeader leader = leaderState;
         return leader == null
@@ -238,7 +256,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
                 : leader.pendingMessages().needsAck(streamSeq);
     }
 
-    /** Messages still to come for this consumer. */
+    /** Returns the number of matching messages not yet delivered. */
     public long numPending() {
         ConsumerLeader leader = leaderState;
         return leader == null
@@ -246,14 +264,14 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
                 : leader.pendingMessages().checkedNumPending();
     }
 
-    /** Whether it listens to what clients say about messages. */
+    /** Returns whether this replica processes acknowledgments. */
     public boolean acceptsAcks() {
         return isLeader() && config.ackPolicy() != AckPolicy.NONE;
     }
 
-    // ---- requests of clients; only the leader hears them
+    // ---- client requests, handled by the leader only
 
-    /** A pull request. */
+    /** Handles a pull request. */
     public void onNext(ApiRequest.Next request, Inbox reply) {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
@@ -261,7 +279,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** Who asks how the consumer is has it find out which of those who wait for messages are still there. */
+    /** Removes pull requests that have expired or lost their subscriber, as a consumer info request does in NATS. */
     public void sweepPulls() {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
@@ -269,7 +287,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** Tells a client that its request for messages cannot be. */
+    /** Rejects a pull request with the given status. */
     public void rejectPull(Inbox reply, int code, String text) {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
@@ -277,7 +295,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** What a client says about a message. {@code reply}: it wants to know that it counts. */
+    /** Handles an acknowledgment and confirms it to {@code reply}, if set. */
     public void onAck(Acknowledgment ack, Inbox reply) {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
@@ -285,7 +303,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** A client has answered a flow-control request that told it to answer there. */
+    /** Handles a client's response to the flow control request that had the given reply subject. */
     public void onFlowControl(String subject, Headers headers) {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
@@ -293,7 +311,10 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** Begins again at {@code seq}, or with the first message that is not acknowledged (0); why it may not, or empty. */
+    /**
+     * Resets the consumer to {@code seq}, or to its first unacknowledged message if {@code seq} is 0. Returns the error
+     * text, or an empty string on success.
+     */
     public String reset(long seq, Inbox reply) {
         String error = StartSequence.validateReset(config, store, env.clock(), seq);
         ConsumerLeader leader = leaderState;
@@ -304,7 +325,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         return error;
     }
 
-    /** Whoever of that group has the consumer for itself has it no more. */
+    /** Unpins the pinned client of the priority group. */
     public void unpin(String group) {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
@@ -312,7 +333,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** The stream has a new message. */
+    /** Notifies the consumer of a new message in the stream. */
     public void onStored(StoredMessage message) {
         ConsumerLeader leader = leaderState;
         if (leader != null && isNotifiedOf(message)) {
@@ -324,7 +345,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         return Subjects.matchesAny(filters, message.subject());
     }
 
-    /** A message has left the stream. */
+    /** Notifies the consumer that a message was removed from the stream. */
     public void onRemoved(StoredMessage message) {
         ConsumerLeader leader = leaderState;
         if (leader != null && isNotifiedOf(message)) {
@@ -332,7 +353,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** The stream has been purged; {@code filter}: of which subjects, empty = all. */
+    /** Notifies the consumer of a purge. An empty {@code filter} means all subjects. */
     public void onPurged(String filter, PurgeResult purged) {
         ConsumerLeader leader = leaderState;
         if (leader != null) {
@@ -341,9 +362,9 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    // ---- what the leader wants
+    // ---- callbacks from the leader state
 
-    /** Has the group take an operation; alone, it counts at once. */
+    /** Proposes an operation, or applies it immediately if the consumer is unreplicated. */
     void submit(ConsumerOp op) {
         RaftMember raft = member;
         if (raft == null) {
@@ -391,7 +412,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         listener.onNak(this, ack);
     }
 
-    /** A client has acknowledged a message so long after it got it; some of these are told (NATS {@code sampleAck}). */
+    /** Reports the acknowledgment latency for the configured percentage of acknowledgments (NATS {@code sampleAck}). */
     void sampleAck(Acknowledgment ack, long micros) {
         int percent = config.samplePercent();
         boolean isSampled = percent >= PERCENT
@@ -411,7 +432,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         listener.onPauseChanged(this, isPaused(), config.pauseEnd());
     }
 
-    /** Who hears that it was created hears next that it is paused, if it is. */
+    /** Sends the pause advisory that follows the creation of a paused consumer. */
     public void notifyIfPaused() {
         if (isPaused()) {
             onPauseChanged();
@@ -481,7 +502,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** An interest stream lets go of what lies before its new beginning, unless others want it. */
+    /** Applies a reset. On an interest stream, the consumer releases all messages before its new start. */
     private void applyReset(ConsumerOp.Reset reset, @Nullable ConsumerLeader leader) {
         state.resetTo(reset.nextSeq());
         if (leader != null) {
@@ -512,7 +533,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** Sends the state to new members: the group has just grown. */
+    /** Sends a snapshot to the new members after the consumer is scaled up. */
     public void sendSnapshot() {
         RaftMember raft = member;
         if (raft != null) {
@@ -543,7 +564,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         }
     }
 
-    /** It has led alone, and now leads a group: clients notice nothing. */
+    /** Continues as the leader after a scale-up from one replica, without interrupting clients. */
     private void continueAsGroupLeader(long newTerm) {
         term = newTerm;
         listener.onLeaderChanged(this, true);
@@ -567,7 +588,7 @@ public final class ConsumerNode implements StateMachine, PendingMessages.ChangeL
         leader.deliverAvailable();
     }
 
-    /** A new consumer's first leader finds out where it starts and tells the others; null when that is known. */
+    /** Selects and replicates the start sequence of a new consumer. Returns null if it was already selected. */
     private @Nullable StartSequence selectStartSequence() {
         if (started || state.hasStarted()) {
             return null;

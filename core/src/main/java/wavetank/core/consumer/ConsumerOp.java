@@ -3,13 +3,13 @@ package wavetank.core.consumer;
 import wavetank.core.api.Inbox;
 import wavetank.core.raft.log.Operation;
 
-/** An operation of a consumer group's log; sizes as the real server encodes them (section 16.5 of the spec). */
+/** An operation in a consumer's Raft log. Sizes are the byte counts of the nats-server encoding. */
 public sealed interface ConsumerOp extends Operation {
     /**
-     * A message has been given out, for the {@code count}-th time. One more than the consumer allows: it is given up.
+     * The {@code count}-th delivery of a message. A count above the consumer's maximum stops redelivery.
      *
-     * @param timeMicros from when on its acknowledgment is waited for, should another replica lead: when the message was stored, until a client has asked
-     *     for more time
+     * @param timeMicros the start of the ack wait for a future leader: the time at which the message was stored,
+     *     unless the client has since extended the wait
      */
     record Delivered(long consumerSeq, long streamSeq, int count, long timeMicros) implements ConsumerOp {
         private static final int TIMESTAMP_BYTES = 9;
@@ -20,7 +20,7 @@ public sealed interface ConsumerOp extends Operation {
         }
     }
 
-    /** A message has been acknowledged. */
+    /** The acknowledgment of a message. */
     record Ack(long consumerSeq, long streamSeq) implements ConsumerOp {
         @Override
         public int size() {
@@ -28,7 +28,7 @@ public sealed interface ConsumerOp extends Operation {
         }
     }
 
-    /** The next message to be looked at is {@code nextSeq}. */
+    /** An advance of the next stream sequence to {@code nextSeq}. */
     record Skip(long nextSeq) implements ConsumerOp {
         @Override
         public int size() {
@@ -36,7 +36,7 @@ public sealed interface ConsumerOp extends Operation {
         }
     }
 
-    /** The consumer begins again at {@code nextSeq}; {@code reply}: who asked for it. */
+    /** A reset of the consumer to {@code nextSeq}. {@code reply} receives the response. */
     record Reset(long nextSeq, Inbox reply) implements ConsumerOp {
         @Override
         public int size() {
@@ -44,7 +44,7 @@ public sealed interface ConsumerOp extends Operation {
         }
     }
 
-    /** A client waits for messages, or does not any more: it hears of it if another replica leads. */
+    /** The addition or removal of a waiting pull request, replicated so that a new leader can notify the client. */
     record PullRequestChange(Inbox reply, boolean added) implements ConsumerOp {
         @Override
         public int size() {

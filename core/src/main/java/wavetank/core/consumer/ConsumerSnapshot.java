@@ -3,7 +3,7 @@ package wavetank.core.consumer;
 import java.util.SortedMap;
 import wavetank.core.raft.log.StateSnapshot;
 
-/** A consumer's state as a snapshot of its group holds it. */
+/** An immutable copy of a {@link ConsumerState}, used as the Raft snapshot of a consumer. */
 public record ConsumerSnapshot(
         long deliveredConsumer,
         long deliveredStream,

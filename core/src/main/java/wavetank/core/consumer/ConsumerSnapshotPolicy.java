@@ -8,20 +8,23 @@ import wavetank.core.api.ServerContext;
 import wavetank.core.kernel.RandomStream;
 import wavetank.core.raft.RaftMember;
 
-/** When a replica gives its group a snapshot: now and then, when the log is large, and when it has none (NATS {@code monitorConsumer}). */
+/**
+ * The policy that decides when a consumer replica takes a Raft snapshot: periodically, when the log is large, and when
+ * Raft needs one (NATS {@code monitorConsumer}).
+ */
 final class ConsumerSnapshotPolicy {
     private static final long PERIOD = 2 * MINUTE;
     private static final long JITTER = MINUTE;
     private static final long MAX_ENTRIES = 1_024;
     private static final long MAX_LOG_BYTES = 64 << 10;
 
-    /** Between two that are taken because the log is large. */
+    /** Minimum time after a snapshot before log size triggers another. */
     private static final long MIN_INTERVAL = 10 * SECOND;
 
     private final ServerContext env;
     private final ConsumerState state;
 
-    /** The group that it is done for; null = for none. */
+    /** The Raft node, or null if the consumer is unreplicated or stopped. */
     private @Nullable RaftMember group;
 
     private long takenAt;
@@ -31,7 +34,7 @@ final class ConsumerSnapshotPolicy {
         this.state = state;
     }
 
-    /** The consumer has become part of that group. */
+    /** Starts the periodic timer when the replica joins a Raft group. */
     void start(RaftMember raft) {
         group = raft;
         long phase = env.random()
@@ -39,7 +42,7 @@ final class ConsumerSnapshotPolicy {
         arm(raft, PERIOD + phase);
     }
 
-    /** It is part of no group any more. */
+    /** Stops taking snapshots. */
     void stop() {
         group = null;
     }

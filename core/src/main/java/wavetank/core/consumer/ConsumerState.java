@@ -14,11 +14,11 @@ import wavetank.core.api.consumer.SequenceInfo;
 import wavetank.core.kernel.WallClock;
 
 /**
- * How far a consumer is, as all its replicas know it: what has been given out, what has been acknowledged, what is open between (NATS {@code
- * consumerFileStore}, {@code consumerMemStore}).
+ * The replicated state of a consumer: delivered sequences, ack floors and pending messages (NATS
+ * {@code consumerFileStore}, {@code consumerMemStore}).
  */
 public final class ConsumerState {
-    /** A message that waits for its acknowledgment since {@code timeMicros}. */
+    /** A delivered message that has been awaiting acknowledgment since {@code timeMicros}. */
     public record Pending(long consumerSeq, long timeMicros) {}
 
     private long deliveredConsumer;
@@ -29,12 +29,15 @@ public final class ConsumerState {
     private long ackedAt = -1;
     private final NavigableMap<Long, Pending> pending = new TreeMap<>();
 
-    /** How often messages have been given out again. Those that will not be any more stay here until they leave the stream. */
+    /**
+     * Redelivery counts by stream sequence. Messages that reached the delivery limit remain here until they are deleted
+     * from the stream.
+     */
     private final SortedMap<Long, Integer> redelivered = new TreeMap<>();
 
     private final ConsumerStateFlusher flusher = new ConsumerStateFlusher();
 
-    /** As far as that. */
+    /** Creates a state from a snapshot. */
     static ConsumerState of(ConsumerSnapshot snapshot) {
         ConsumerState state = new ConsumerState();
         state.load(snapshot);
@@ -57,25 +60,28 @@ public final class ConsumerState {
         return floorStream;
     }
 
-    /** Something counts as acknowledged now, virtual µs. */
+    /** Sets the time of the last acknowledgment, in virtual µs. */
     void setLastAckTime(long now) {
         ackedAt = now;
     }
 
-    /** It is no longer known when something was last given out or acknowledged. */
+    /** Clears the times of the last delivery and the last acknowledgment, which are not persisted. */
     public void clearActivityTimes() {
         deliveredAt = -1;
         ackedAt = -1;
     }
 
-    /** Does something to the state of a consumer without replicas, whose file follows. {@code now}: virtual µs. */
+    /**
+     * Mutates the state of an unreplicated consumer and schedules a write of its state file. {@code now} is in virtual
+     * µs.
+     */
     void mutate(long now, Runnable mutation) {
         flusher.beforeChange(this, now);
         mutation.run();
         flusher.afterChange(this, now);
     }
 
-    /** The process is killed: the state of a consumer without replicas goes back to what is in its file. Returns whether anything is lost. */
+    /** Reverts an unreplicated consumer to its state file after a process kill. Returns whether any change was lost. */
     public boolean onProcessKilled(long now) {
         ConsumerSnapshot persisted = flusher.stateAfterKill(now);
         if (persisted != null) {
@@ -84,24 +90,24 @@ public final class ConsumerState {
         return persisted != null;
     }
 
-    /** Messages that wait for their acknowledgment, by stream sequence. */
+    /** Returns the messages awaiting acknowledgment, by stream sequence. */
     public SortedMap<Long, Pending> pending() {
         return Collections.unmodifiableSortedMap(pending);
     }
 
-    /** How often messages have been given out again, by stream sequence. */
+    /** Returns the redelivery counts, by stream sequence. */
     public SortedMap<Long, Integer> redelivered() {
         return Collections.unmodifiableSortedMap(redelivered);
     }
 
-    /** Whether anything has happened yet. */
+    /** Returns whether the consumer has delivered or skipped any message. */
     boolean hasStarted() {
         return deliveredConsumer != 0 || deliveredStream != 0;
     }
 
     /**
-     * Whether that message waits for its acknowledgment here, or may have to be given out yet, or was given up and must stay (NATS {@code
-     * needAck}).
+     * Returns whether the message is undelivered, pending, or past its delivery limit without an acknowledgment (NATS
+     * {@code needAck}).
      */
     public boolean needsAck(long streamSeq, AckPolicy policy) {
         boolean isUnacked = streamSeq > floorStream
@@ -109,7 +115,7 @@ public final class ConsumerState {
         return isUnacked || redelivered.containsKey(streamSeq);
     }
 
-    /** Takes a delivery (NATS {@code UpdateDelivered}). {@code now}: virtual µs. */
+    /** Applies a delivery (NATS {@code UpdateDelivered}). {@code now} is in virtual µs. */
     void applyDelivered(ConsumerOp.Delivered op, ConsumerConfig config, long now) {
         deliveredAt = now;
         if (op.consumerSeq() <= floorConsumer) {
@@ -133,7 +139,7 @@ public final class ConsumerState {
         }
     }
 
-    /** Takes an acknowledgment (NATS {@code UpdateAcks}). */
+    /** Applies an acknowledgment (NATS {@code UpdateAcks}). */
     void applyAck(ConsumerOp.Ack op, AckPolicy policy, long now) {
         ackedAt = now;
         redelivered.remove(op.streamSeq());
@@ -164,7 +170,7 @@ public final class ConsumerState {
         }
     }
 
-    /** What lies below {@code nextSeq} is not for this consumer (NATS {@code UpdateStarting}). */
+    /** Skips all messages below {@code nextSeq} (NATS {@code UpdateStarting}). */
     void skipTo(long nextSeq, AckPolicy policy) {
         if (nextSeq - 1 > deliveredStream) {
             deliveredStream = nextSeq - 1;
@@ -174,7 +180,7 @@ public final class ConsumerState {
         }
     }
 
-    /** Begins at {@code nextSeq}, and forgets what was (NATS {@code Reset}, {@code SetStarting}). */
+    /** Discards the state and starts at {@code nextSeq} (NATS {@code Reset}, {@code SetStarting}). */
     void resetTo(long nextSeq) {
         load(new ConsumerSnapshot(
                 0, nextSeq - 1, 0, nextSeq - 1, Collections.emptySortedMap(), Collections.emptySortedMap()));
@@ -182,7 +188,10 @@ public final class ConsumerState {
         ackedAt = -1;
     }
 
-    /** The stream ends there now, before what has been given out. Sequences of deliveries go on from the highest that is still known. */
+    /**
+     * Rolls the state back after the stream has lost its messages above {@code lastSeq}. Consumer sequences continue
+     * from the highest one that remains.
+     */
     public void truncateTo(long lastSeq) {
         if (floorStream > lastSeq) {
             floorStream = lastSeq;
@@ -209,7 +218,7 @@ public final class ConsumerState {
                 Collections.unmodifiableSortedMap(new TreeMap<>(redelivered)));
     }
 
-    /** Takes over a snapshot unless it is older than what is here. */
+    /** Loads a snapshot unless it is older than the current state. */
     public void restore(ConsumerSnapshot snapshot) {
         if (snapshot.deliveredConsumer() >= deliveredConsumer && snapshot.floorStream() >= floorStream) {
             load(snapshot);

@@ -11,8 +11,10 @@ import wavetank.core.kernel.Micros;
 import wavetank.core.raft.storage.FileCorruption;
 
 /**
- * A damaged file with a consumer's state (NATS {@code o.dat}): 2 bytes that say what it is, then floors, deliveries and what is open as numbers of
- * varying length, relative to the floors, and no checksum. So most damage is believed.
+ * A corrupted consumer state file (NATS {@code o.dat}), and the codec for that format.
+ *
+ * <p>The file has a two-byte header followed by varints: the ack floors, the delivered sequences, and the pending and
+ * redelivered messages relative to the floors. It has no checksum, so most corruption goes undetected.
  */
 public final class ConsumerStateFile {
     private static final byte MAGIC = 22;
@@ -28,13 +30,16 @@ public final class ConsumerStateFile {
         this.corrupted = corrupted;
     }
 
-    /** The file of a consumer that is so far, after that. */
+    /** Encodes the state and corrupts the resulting file. {@code random} supplies values in [0, 1). */
     public static ConsumerStateFile corrupt(ConsumerState state, FileCorruption corruption, DoubleSupplier random) {
         byte[] file = encode(state.snapshot());
         return new ConsumerStateFile(file, corruption.apply(file, random));
     }
 
-    /** How far the consumer is for a server that reads the file now; null: it cannot be read. Nothing is damaged if {@code state} has been written since. */
+    /**
+     * Returns the state that a server recovers from the file, or null if the file is unreadable. If {@code state} has
+     * changed since the corruption, the file has been overwritten and {@code state} is returned.
+     */
     public @Nullable ConsumerState read(ConsumerState state) {
         if (!Arrays.equals(encode(state.snapshot()), original)) {
             return state;
@@ -47,7 +52,7 @@ public final class ConsumerStateFile {
         return encode(state, 0);
     }
 
-    /** The file of a consumer that is so far. {@code epoch}: when its times begin, seconds since 1970. */
+    /** Encodes a consumer state. {@code epoch} is the Unix time in seconds from which the state's timestamps count. */
     public static byte[] encode(ConsumerSnapshot state, long epoch) {
         Writer file = new Writer();
         file.bytes.add(MAGIC);
@@ -73,12 +78,15 @@ public final class ConsumerStateFile {
         return file.bytes.toByteArray();
     }
 
-    /** Null: it cannot be read. */
+    /** Decodes a file, or returns null if it is unreadable. */
     static @Nullable ConsumerSnapshot decode(byte[] file) {
         return decode(file, 0);
     }
 
-    /** How far the consumer of that file is; null: it cannot be read. {@code epoch}: when its times are to begin, seconds since 1970. */
+    /**
+     * Decodes a file, or returns null if it is unreadable. The resulting timestamps count from {@code epoch}, a Unix
+     * time in seconds.
+     */
     public static @Nullable ConsumerSnapshot decode(byte[] file, long epoch) {
         return new Reader(file, epoch).read();
     }
@@ -95,7 +103,7 @@ public final class ConsumerStateFile {
             bytes.add((byte) remaining);
         }
 
-        /** Seconds, signed: the sign is the lowest bit. */
+        /** Writes a zigzag-encoded number of seconds. */
         void writeSignedVarint(long seconds) {
             writeVarint(seconds << 1 ^ seconds >> Long.SIZE - 1);
         }
@@ -107,7 +115,7 @@ public final class ConsumerStateFile {
         private final long epoch;
         private int position = 2;
 
-        /** Whether a number was not there, or had no end. */
+        /** Whether a varint was missing or unterminated. */
         private boolean isTruncated;
 
         Reader(byte[] bytes, long epoch) {

@@ -6,8 +6,8 @@ import static wavetank.core.kernel.Micros.NEVER;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the file of a consumer without replicas says of its state: it is written ten times a second at most, so that a process that is killed leaves an
- * older one behind (NATS {@code consumerFileStore flushLoop}). Times are virtual µs.
+ * A model of the state file of an unreplicated consumer. The file is written at most ten times per second, so a killed
+ * process can leave an older state behind (NATS {@code consumerFileStore flushLoop}). Times are in virtual µs.
  */
 final class ConsumerStateFlusher {
     private static final long FLUSH_INTERVAL = 100 * MILLISECOND;
@@ -15,10 +15,10 @@ final class ConsumerStateFlusher {
     private @Nullable ConsumerSnapshot written;
     private long lastFlushAt = -FLUSH_INTERVAL;
 
-    /** When changes will be written that are not yet, or never. */
+    /** Time of the next flush, or {@code NEVER} if there are no unflushed changes. */
     private long dueAt = NEVER;
 
-    /** The state is about to change: until now the file may have caught up with it. */
+    /** Performs a flush that became due before the upcoming change. */
     void beforeChange(ConsumerState state, long now) {
         if (dueAt <= now) {
             write(state, dueAt);
@@ -39,7 +39,7 @@ final class ConsumerStateFlusher {
         dueAt = NEVER;
     }
 
-    /** The process is killed: what a new one will find, or null if that is all. */
+    /** Returns the state that a restarted process reads after a kill at {@code now}, or null if nothing is lost. */
     @Nullable
     ConsumerSnapshot stateAfterKill(long now) {
         boolean hasUnflushedChanges = dueAt > now && dueAt != NEVER;

@@ -2,14 +2,17 @@ package wavetank.core.consumer;
 
 import static wavetank.core.kernel.Micros.SECOND;
 
-/** Lets so many bits a second pass, and one message of the largest size at once (NATS {@code setRateLimit}; a token bucket, kept as the time when it is full). */
+/**
+ * A token bucket that limits delivery to a bit rate, with a burst of one maximum-size message (NATS
+ * {@code setRateLimit}).
+ */
 final class DeliveryRateLimiter {
     private static final int BITS_PER_BYTE = 8;
 
     private final long bytesPerSecond;
     private final long burstMicros;
 
-    /** When all that has been sent is paid for, virtual µs. */
+    /** Virtual time (µs) at which the bucket is full again. */
     private long bucketFullAt;
 
     DeliveryRateLimiter(long bitsPerSecond, long burstBytes) {
@@ -21,7 +24,7 @@ final class DeliveryRateLimiter {
         return bytes * SECOND / bytesPerSecond;
     }
 
-    /** Takes account of a message; how long it has to wait, µs. */
+    /** Reserves capacity for a message and returns the delay in µs before it may be sent. */
     long reserve(long now, int bytes) {
         bucketFullAt = Math.max(bucketFullAt, now) + transferMicros(bytes);
         return Math.max(0, bucketFullAt - burstMicros - now);

@@ -1,8 +1,8 @@
 package wavetank.core.consumer;
 
 /**
- * How much a push consumer sends ahead of its client's answers: the window grows with each answer (NATS {@code needFlowControl}, {@code
- * processFlowControl}).
+ * The flow control window of a push consumer, which limits the bytes sent ahead of the client's responses and doubles
+ * with each response (NATS {@code needFlowControl}, {@code processFlowControl}).
  */
 final class FlowControl {
     /** NATS {@code JsFlowControlMaxPending}. */
@@ -13,22 +13,25 @@ final class FlowControl {
     private int window = MAX_WINDOW / INITIAL_WINDOW_DIVISOR;
     private int outstandingBytes;
 
-    /** Bytes that the answer to the open request stands for. */
+    /** Bytes that a response to the outstanding request acknowledges. */
     private int requestedBytes;
 
     private String pendingReply = "";
 
-    /** Whether nothing may be sent until the client has answered. */
+    /** Returns whether delivery must wait for the client's response. */
     boolean isStalled() {
         return outstandingBytes > window;
     }
 
-    /** The subject at which the client has been asked to answer, or empty. */
+    /** Returns the reply subject of the outstanding request, or an empty string. */
     String pendingReply() {
         return pendingReply;
     }
 
-    /** Something has been sent; whether the client must be asked now. {@code isFull}: nothing more may be sent before it has acknowledged something by its answer. */
+    /**
+     * Accounts for a sent message and returns whether a flow control request is due. {@code isFull} is set if delivery
+     * is blocked until a response acknowledges messages.
+     */
     boolean onSent(int size, boolean isFull) {
         outstandingBytes += size;
         if (pendingReply.isEmpty()) {
@@ -40,13 +43,13 @@ final class FlowControl {
         return false;
     }
 
-    /** The client has been asked to answer there. */
+    /** Records a request with the given reply subject. */
     void onRequestSent(String reply) {
         pendingReply = reply;
         requestedBytes = outstandingBytes;
     }
 
-    /** The client has answered; false if that was not the last request. */
+    /** Handles a response. Returns false if it does not match the outstanding request. */
     boolean onResponse(String reply) {
         if (!reply.equals(pendingReply) || reply.isEmpty()) {
             return false;

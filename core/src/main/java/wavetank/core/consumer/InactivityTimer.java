@@ -2,41 +2,44 @@ package wavetank.core.consumer;
 
 import static wavetank.core.kernel.Micros.NEVER;
 
-/** Whether a consumer has been left alone for as long as it may be (NATS {@code deleteNotActive}, {@code suppressDeletion}). Times are virtual µs. */
+/**
+ * The timer for a consumer's inactive threshold (NATS {@code deleteNotActive}, {@code suppressDeletion}). Times are in
+ * virtual µs.
+ */
 final class InactivityTimer {
-    /** What counts as use when the time has come. */
+    /** The consumer activity that is queried when the deadline is reached. */
     interface ActivitySource {
-        /** Whether somebody listens or waits. */
+        /** Returns whether the consumer has a subscriber or a waiting pull request. */
         boolean isActive();
 
-        /** Until when a message that is open may be worked at, or 0. */
+        /** Returns the latest ack deadline of any pending message, or 0. */
         long busyUntil();
     }
 
-    /** 0 = for ever. */
+    /** The inactive threshold; 0 disables the timer. */
     private long threshold;
 
     private long lastActivityAt;
     private long dueAt = NEVER;
 
-    /** It may be left alone for that long from now on. */
+    /** Restarts the timer with a new threshold. */
     void start(long newThreshold, long now) {
         threshold = newThreshold;
         lastActivityAt = now;
         dueAt = threshold > 0 ? now + threshold : NEVER;
     }
 
-    /** A client has asked for something, or has said something. */
+    /** Records a pull request, delivery or acknowledgment. */
     void recordActivity(long now) {
         lastActivityAt = now;
     }
 
-    /** When to call {@link #checkExpired}, or never. */
+    /** Returns the time at which to call {@link #checkExpired}, or {@code NEVER}. */
     long deadline() {
         return dueAt;
     }
 
-    /** Whether it is to go; if not, there is another deadline. */
+    /** Returns whether the consumer has expired. If it has not, sets the next deadline. */
     boolean checkExpired(long now, ActivitySource source) {
         if (now < dueAt) {
             return false;

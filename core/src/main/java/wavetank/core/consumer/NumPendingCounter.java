@@ -7,23 +7,24 @@ import wavetank.core.stream.store.MessageSearch;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * How many messages of its stream a consumer has not given out yet, as the real server keeps count: of what it hears, not of what there is (NATS {@code npc}). {@code next}: the
- * sequence from which on it has given out none.
+ * The count of messages that a consumer has not yet delivered (NATS {@code npc}). As in nats-server, it is updated from
+ * notifications and can therefore drift from the store. Each {@code next} parameter is the first undelivered stream
+ * sequence.
  */
 final class NumPendingCounter {
-    /** Of {@link #count}: to be counted. */
+    /** Value of {@link #count} that triggers a recount on the next read. */
     private static final long UNCOUNTED = Long.MIN_VALUE;
 
     private final StreamStore store;
     private List<String> filters;
 
-    /** Whether it counts only the last message of each subject, always (NATS {@code calculateNumPending}). */
+    /** Whether recounts include only the last message of each subject (NATS {@code calculateNumPending}). */
     private boolean countsLastPerSubject;
 
-    /** Below 0 when more messages have left the stream than it has heard of. */
+    /** Can be negative if the consumer was notified of more removals than stores. */
     private long count = UNCOUNTED;
 
-    /** The stream's last sequence when they were counted (NATS {@code npf}). */
+    /** The stream's last sequence at the last recount (NATS {@code npf}). */
     private long countedTo;
 
     NumPendingCounter(StreamStore store, ConsumerConfig config, List<String> filters) {
@@ -45,7 +46,10 @@ final class NumPendingCounter {
         }
     }
 
-    /** Counts anew. Mostly, this is as good when somebody asks; not where a message that comes until then would take the place of one that counts now. */
+    /**
+     * Invalidates the count. The recount is deferred to the next read, except with the last-per-subject policy, where a
+     * later message would displace one that counts now.
+     */
     void recount(long nextSeq) {
         count = UNCOUNTED;
         if (countsLastPerSubject) {
@@ -69,7 +73,10 @@ final class NumPendingCounter {
         return Math.max(0, count);
     }
 
-    /** The same, put right: new messages that the consumer has not come to yet may count twice (NATS {@code checkNumPending}). */
+    /**
+     * Returns the count capped at what the store can still hold, because new messages may have been counted twice (NATS
+     * {@code checkNumPending}).
+     */
     long getChecked(long nextSeq) {
         long last = store.lastSeq();
         if (nextSeq > last) {
@@ -80,22 +87,22 @@ final class NumPendingCounter {
         return get(nextSeq);
     }
 
-    /** The stream has a new message for the consumer. */
+    /** Counts a new matching message. */
     void onStored(long seq) {
         count += count == UNCOUNTED || seq <= countedTo ? 0 : 1;
     }
 
-    /** One of them has been given out, or has left the stream. */
+    /** Subtracts a message that was delivered or removed. */
     void decrement() {
         count -= count == UNCOUNTED ? 0 : 1;
     }
 
-    /** One that was given out has been put back. */
+    /** Adds back a message that was requeued. */
     void increment() {
         count += count == UNCOUNTED ? 0 : 1;
     }
 
-    /** The consumer has found that there are none. */
+    /** Sets the count to zero after the consumer has reached the end of the stream. */
     void setZero() {
         count = 0;
     }

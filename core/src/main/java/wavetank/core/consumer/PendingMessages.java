@@ -21,16 +21,17 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * What a consumer's leader has given out and what comes next: ahead of the replicated state by all that is not committed yet (NATS {@code getNextMsg},
- * {@code processAckMsg}, {@code processNak}, {@code checkPending}). Times are virtual µs.
+ * The consumer leader's view of pending messages and of the next message to deliver (NATS {@code getNextMsg},
+ * {@code processAckMsg}, {@code processNak}, {@code checkPending}). It is ahead of the replicated state by the
+ * uncommitted operations. Times are in virtual µs.
  */
 final class PendingMessages {
-    /** NATS {@code ackWaitDelay}: lets several run out together. */
+    /** Slack added to ack deadlines so that nearby ones expire together (NATS {@code ackWaitDelay}). */
     private static final long ACK_WAIT_SLACK = MILLISECOND;
 
     private static final long NAK_CHECK_DELAY = 10 * MILLISECOND;
 
-    /** What follows for the group and for those who listen. */
+    /** Listener for the state changes to replicate and the events to report. */
     interface ChangeListener {
         void onDelivered(long consumerSeq, long streamSeq, int count, long timeMicros);
 
@@ -38,17 +39,17 @@ final class PendingMessages {
 
         void onSkipped(long nextSeq);
 
-        /** A message has been given out {@code deliveries} times, which is all it may be. */
+        /** Called when a message has reached the delivery limit after {@code deliveries} attempts. */
         void onMaxDeliveriesExceeded(long streamSeq, int deliveries);
 
-        /** An open message has left the stream. */
+        /** Called when a pending message has been deleted from the stream. */
         void onPendingDeleted(PendingMessage message);
     }
 
-    /** A message that is to be given out for the {@code count}-th time. */
+    /** A message that is due for its {@code count}-th delivery. */
     record NextMessage(StoredMessage message, int count) {}
 
-    /** A message that waits for its acknowledgment. */
+    /** A delivered message that is awaiting acknowledgment. */
     record PendingMessage(long streamSeq, long consumerSeq, int deliveries, long since) {}
 
     private static final class PendingEntry {
@@ -61,13 +62,13 @@ final class PendingMessages {
         }
     }
 
-    /** What becomes of an acknowledgment. */
+    /** The result of processing an acknowledgment. */
     enum AckOutcome {
-        /** It means nothing here. */
+        /** The acknowledgment does not apply to this consumer's state. */
         IGNORED,
-        /** It says what is known already. */
+        /** The message was already acknowledged. */
         DUPLICATE,
-        /** The group is told. */
+        /** The acknowledgment was submitted for replication. */
         SUBMITTED
     }
 
@@ -82,20 +83,23 @@ final class PendingMessages {
     private long floorStream;
     private final NavigableMap<Long, PendingEntry> pending = new TreeMap<>();
 
-    /** How often messages have been given out again. */
+    /** Redelivery counts by stream sequence. */
     private final SortedMap<Long, Integer> redelivered = new TreeMap<>();
 
-    /** To be given out again, in that order. */
+    /** Sequences to redeliver, in order. */
     private final LongLinkedOpenHashSet redeliveryQueue = new LongLinkedOpenHashSet(1);
 
-    /** What is left of a start with the last message of each subject; behind it all messages from {@link #resumeAt} on. */
+    /**
+     * The remaining initial sequences of the last-per-subject policy. Normal delivery then continues at
+     * {@link #resumeAt}.
+     */
     private final List<Long> lastPerSubject = new ArrayList<>();
 
     private long resumeAt;
 
     private final NumPendingCounter numPending;
 
-    /** When some acknowledgment may be overdue, or never. */
+    /** Time of the next check for overdue acknowledgments, or {@code NEVER}. */
     private long checkAt = NEVER;
 
     PendingMessages(StreamStore store, ConsumerConfig config, List<String> filters, ChangeListener listener) {
@@ -106,9 +110,9 @@ final class PendingMessages {
         this.numPending = new NumPendingCounter(store, config, filters);
     }
 
-    // ---- where it begins
+    // ---- initialization
 
-    /** Goes on where the group is. What is open is looked at now: the time that it has been open counts. */
+    /** Loads the replicated state. Pending messages keep their timestamps and are checked for expiry immediately. */
     void restore(ConsumerState state, long now) {
         nextStreamSeq = state.deliveredStream() + 1;
         nextConsumerSeq = state.deliveredConsumer() + 1;
@@ -124,12 +128,12 @@ final class PendingMessages {
         recount();
     }
 
-    /** All up to there is acknowledged, or lies before where the consumer has begun. */
+    /** Returns the ack floor: every stream sequence up to it is acknowledged or precedes the consumer's start. */
     long floorStream() {
         return floorStream;
     }
 
-    /** It has not begun yet, and does so there. */
+    /** Positions a new consumer at its start sequence. */
     void startAt(StartSequence start) {
         nextStreamSeq = start.nextSeq();
         floorStream = nextStreamSeq - 1;
@@ -147,13 +151,13 @@ final class PendingMessages {
         numPending.update(newConfig, newFilters, nextStreamSeq);
     }
 
-    // ---- what there is to see
+    // ---- accessors
 
     int size() {
         return pending.size();
     }
 
-    /** How many have been given out more than once; none where that is not allowed. */
+    /** Returns the number of redelivered messages, which is 0 if the consumer allows only one delivery. */
     int redeliveredCount() {
         return config.maxDeliver() == 1 ? 0 : redelivered.size();
     }
@@ -166,22 +170,22 @@ final class PendingMessages {
         return nextConsumerSeq - 1;
     }
 
-    /** Messages that are still to come for the first time. */
+    /** Returns the number of messages not yet delivered for the first time. */
     long numPending() {
         return numPending.get(nextStreamSeq);
     }
 
-    /** The same, put right; see {@link NumPendingCounter#getChecked}. */
+    /** Returns the number of undelivered messages, capped as described in {@link NumPendingCounter#getChecked}. */
     long checkedNumPending() {
         return numPending.getChecked(nextStreamSeq);
     }
 
-    /** They are counted anew. */
+    /** Recounts the undelivered messages. */
     void recount() {
         numPending.recount(nextStreamSeq);
     }
 
-    /** Messages that wait to be given out again. */
+    /** Returns the number of messages queued for redelivery. */
     int redeliveryQueueSize() {
         return redeliveryQueue.size();
     }
@@ -200,9 +204,9 @@ final class PendingMessages {
         return isUnacked || redelivered.containsKey(streamSeq);
     }
 
-    // ---- what comes next
+    // ---- next message
 
-    /** The message that is to be given out now, or null: there is none, or too many are open. */
+    /** Returns the next message to deliver, or null if there is none or the max ack pending limit is reached. */
     @Nullable
     NextMessage next() {
         NextMessage redelivery = nextRedelivery();
@@ -265,13 +269,13 @@ final class PendingMessages {
             listener.onSkipped(resumeAt - 1);
         }
         if (message == null) {
-            return null; // whoever asks next gets the next one
+            return null; // the next call continues with the following sequence
         }
         numPending.decrement();
         return new NextMessage(message, 1);
     }
 
-    /** Nobody wanted it: it comes next again. */
+    /** Puts back a message for which there was no recipient. */
     void requeue(NextMessage next) {
         long seq = next.message().seq();
         if (next.count() == 1 && seq == nextStreamSeq - 1) {
@@ -283,12 +287,13 @@ final class PendingMessages {
         }
     }
 
-    /** A message goes out; returns its sequence in the consumer. */
+    /** Records a delivery and returns its consumer sequence. */
     long markDelivered(NextMessage next, long now) {
         long seq = next.message().seq();
         long consumerSeq = nextConsumerSeq++;
         boolean needsNoAck = config.ackPolicy() == AckPolicy.NONE;
-        if (needsNoAck) { // before anybody hears of it: whose stream keeps what is wanted asks at once
+        // Move the floor before notifying the listener, because an interest stream queries it synchronously.
+        if (needsNoAck) {
             floorConsumer = consumerSeq;
             floorStream = seq;
         }
@@ -308,7 +313,10 @@ final class PendingMessages {
         return consumerSeq;
     }
 
-    /** It did not reach anybody, and the try does not count: at once again for who asks, for who listens when its acknowledgment is overdue (NATS {@code didNotDeliver}). */
+    /**
+     * Records that a delivery reached no subscriber, so that the attempt does not count. A pull consumer retries
+     * immediately and a push consumer after the ack wait (NATS {@code didNotDeliver}).
+     */
     void markUndelivered(long streamSeq) {
         if (pending.containsKey(streamSeq)) {
             redelivered.merge(streamSeq, -1, Integer::sum);
@@ -318,7 +326,7 @@ final class PendingMessages {
         }
     }
 
-    /** How long an acknowledgment may take: the longer, the more often the message has been given out, where a back-off says so. */
+    /** Returns the message's ack wait in µs, which depends on its redelivery count if a backoff is configured. */
     private long ackWait(long streamSeq) {
         return ackWaitAfter(config.backoffNanos().isEmpty() ? 0 : redeliveryCount(streamSeq));
     }
@@ -329,12 +337,11 @@ final class PendingMessages {
                 / NANOS_PER_MICRO;
     }
 
-    /** How often it has been given out again. */
     private int redeliveryCount(long streamSeq) {
         return Math.max(0, redelivered.getOrDefault(streamSeq, 0));
     }
 
-    /** Until when somebody may be at work at one of them, or 0. */
+    /** Returns the latest ack deadline of any pending message, or 0. */
     long busyUntil() {
         long until = 0;
         for (Map.Entry<Long, PendingEntry> entry : pending.entrySet()) {
@@ -343,9 +350,9 @@ final class PendingMessages {
         return until;
     }
 
-    // ---- what clients say
+    // ---- acknowledgments
 
-    /** What is known of an open message, or null. */
+    /** Returns the pending message with the given stream sequence, or null. */
     @Nullable
     PendingMessage find(long streamSeq) {
         PendingEntry entryState = pending.get(streamSeq);
@@ -355,7 +362,7 @@ final class PendingMessages {
                         streamSeq, entryState.consumerSeq, Math.max(1, redeliveryCount(streamSeq)), entryState.since);
     }
 
-    /** A client is done with a message; {@code consumerSeq} as it was given out with. */
+    /** Acknowledges a message. {@code consumerSeq} is the sequence of its delivery. */
     AckOutcome acknowledge(long streamSeq, long consumerSeq) {
         if (config.ackPolicy() == AckPolicy.NONE || streamSeq >= nextStreamSeq && !config.flowControl()) {
             return AckOutcome.IGNORED;
@@ -399,7 +406,7 @@ final class PendingMessages {
         }
     }
 
-    /** A client wants an open message again: at once, or later. False if it is not open. */
+    /** Schedules a pending message for immediate or delayed redelivery. Returns false if it is not pending. */
     boolean nak(Acknowledgment ack, long now) {
         long seq = ack.streamSeq();
         PendingEntry entryState = pending.get(seq);
@@ -417,7 +424,7 @@ final class PendingMessages {
         return true;
     }
 
-    /** A client needs more time. */
+    /** Restarts the ack wait of a pending message. */
     void markInProgress(long streamSeq, long now) {
         PendingEntry entryState = pending.get(streamSeq);
         if (entryState != null) {
@@ -426,14 +433,17 @@ final class PendingMessages {
         }
     }
 
-    // ---- time
+    // ---- timers
 
-    /** When {@link #checkPending} must be called, or never. */
+    /** Returns the time at which to call {@link #checkPending}, or {@code NEVER}. */
     long deadline() {
         return checkAt;
     }
 
-    /** Finds open messages whose acknowledgments do not come, and has them given out again, or gives them up. None is overdue where flow control acknowledges, or a copy that asks anew for what it misses. */
+    /**
+     * Queues overdue messages for redelivery and drops those at the delivery limit. Nothing is ever overdue without an
+     * ack wait, as with flow control acknowledgments or a mirror that requests missed messages itself.
+     */
     void checkPending(long now) {
         if (config.ackWaitNanos() == 0) {
             checkAt = NEVER;
@@ -464,7 +474,10 @@ final class PendingMessages {
         checkAt = pending.isEmpty() ? NEVER : next;
     }
 
-    /** All that is open is given out again: somebody else listens now (NATS {@code forceExpirePending}). */
+    /**
+     * Queues all pending messages for redelivery after the deliver subject has changed (NATS
+     * {@code forceExpirePending}).
+     */
     void expireAll(long now) {
         List<Long> expired = new ArrayList<>();
         for (long seq : List.copyOf(pending.keySet())) {
@@ -476,7 +489,10 @@ final class PendingMessages {
         shiftTimestamps(expired, now);
     }
 
-    /** NATS {@code hasMaxDeliveries}, which knows of those that are given out once only; the others are found out when their turn comes. */
+    /**
+     * Stops redelivery and returns true if the message has reached the delivery limit (NATS {@code hasMaxDeliveries}).
+     * As in NATS, this catches only a limit of one delivery; higher limits are enforced at the next redelivery.
+     */
     private boolean dropIfMaxDeliveries(long seq) {
         int count = Math.max(1, redeliveryCount(seq));
         if (config.maxDeliver() <= 0 || count < config.maxDeliver()) {
@@ -489,7 +505,7 @@ final class PendingMessages {
         return true;
     }
 
-    /** They keep their distances: whatever is not given out again by then is overdue in the same order. */
+    /** Shifts the timestamps of overdue messages by a common offset, so that they expire again in the same order. */
     private void shiftTimestamps(List<Long> overdue, long now) {
         long shift = 0;
         for (long seq : overdue) {
@@ -501,7 +517,7 @@ final class PendingMessages {
         }
     }
 
-    /** It is not given out again; {@code count}: one more than it was. */
+    /** Removes a message from the pending set permanently. {@code count} is its number of deliveries plus one. */
     private void stopRedelivery(long seq, int count) {
         PendingEntry entryState = pending.remove(seq);
         if (entryState != null) {
@@ -511,27 +527,27 @@ final class PendingMessages {
         redelivered.put(seq, count - 1);
     }
 
-    // ---- what happens to the stream
+    // ---- stream events
 
-    /** It has a new message that is for this consumer. */
+    /** Counts a new message that matches the filters. */
     void onStored(long seq) {
         numPending.onStored(seq);
     }
 
-    /** One of its messages is gone. */
+    /** Handles the removal of a matching message from the stream. */
     void onRemoved(StoredMessage message) {
         discountRemoved(message.seq());
         releaseRemoved(message.seq());
     }
 
-    /** The message need not be waited for. */
+    /** Subtracts a removed message from the undelivered count if it had not been delivered. */
     void discountRemoved(long seq) {
         if (seq >= nextStreamSeq) {
             numPending.decrement();
         }
     }
 
-    /** Nor need it be acknowledged. */
+    /** Releases the pending or redelivery state of a removed message. */
     void releaseRemoved(long seq) {
         if (pending.containsKey(seq)) {
             terminateDeleted(seq);
@@ -540,7 +556,7 @@ final class PendingMessages {
         }
     }
 
-    /** An open message is no more, which is as good as an acknowledgment. */
+    /** Treats a deleted pending message as acknowledged and reports it. */
     private void terminateDeleted(long seq) {
         PendingMessage deleted = find(seq);
         if (deleted != null) {
@@ -550,8 +566,8 @@ final class PendingMessages {
     }
 
     /**
-     * Many messages of these subjects may be gone, empty = of all. Returns whether that changes anything. What is open above the floor stays open when the consumer reads other
-     * subjects, too, until it is to be given out again.
+     * Handles a purge of the given subjects (empty for all) and returns whether it affects this consumer. If the
+     * consumer also reads other subjects, pending messages above the floor stay pending until their redelivery.
      */
     boolean onPurged(String subjects) {
         boolean coversFilter =
@@ -567,7 +583,7 @@ final class PendingMessages {
         return true;
     }
 
-    /** NATS {@code purge}: nothing is left for this consumer before {@code first}. */
+    /** Drops all state below sequence {@code first} (NATS {@code purge}). */
     private void purgeBelow(long first, boolean includeInteriorDeletes) {
         nextStreamSeq = Math.max(nextStreamSeq, first);
         if (floorStream < first) {
@@ -590,7 +606,7 @@ final class PendingMessages {
         redeliveryQueue.clear();
     }
 
-    /** As the leader sees it. */
+    /** Returns the leader's state, including uncommitted changes. */
     ConsumerSnapshot snapshot() {
         SortedMap<Long, ConsumerState.Pending> copy = new TreeMap<>();
         pending.forEach((seq, entryState) ->

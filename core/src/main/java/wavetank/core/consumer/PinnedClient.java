@@ -7,16 +7,19 @@ import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.kernel.NameHash;
 import wavetank.core.kernel.RandomStream;
 
-/** The one client that has a consumer for itself as long as it asks for messages (NATS {@code assignNewPinId}, {@code setPinnedTimer}). */
+/**
+ * The pinned client of a priority group, which receives all messages for as long as it keeps pulling (NATS
+ * {@code assignNewPinId}, {@code setPinnedTimer}).
+ */
 final class PinnedClient {
     private static final int ID_LENGTH = 22;
     private static final int CHARS_PER_DRAW = 10;
 
-    /** Who is told of it. */
+    /** Listener for pin changes. */
     interface Listener {
         void onPinned(String group, String id);
 
-        /** {@code reason}: {@code admin} or {@code timeout}. */
+        /** Called when the pin is removed. {@code reason} is {@code admin} or {@code timeout}. */
         void onUnpinned(String group, String reason);
     }
 
@@ -32,17 +35,17 @@ final class PinnedClient {
         this.listener = listener;
     }
 
-    /** What its client has to say to get messages, or empty. */
+    /** Returns the pin id that pull requests must carry, or an empty string if no client is pinned. */
     String id() {
         return id;
     }
 
-    /** When the client has asked for nothing for too long, or never. */
+    /** Returns the virtual time (µs) at which the pin expires, or {@code NEVER}. */
     long deadline() {
         return expiresAt;
     }
 
-    /** The group's client is the one that asks now; it may be silent for so many µs. Returns its id, empty if it did not say of which group it is. */
+    /** Pins the requesting client and returns its new pin id. Returns an empty string if the request names no group. */
     String assign(String newGroup, long timeoutMicros) {
         if (newGroup.isEmpty()) {
             return "";
@@ -60,14 +63,14 @@ final class PinnedClient {
         return id;
     }
 
-    /** A client with that id has asked; it may be silent for so many µs from now on. */
+    /** Extends the pin if the given id is the current pin id. */
     void refresh(String clientId, long timeoutMicros) {
         if (!id.isEmpty() && clientId.equals(id)) {
             expiresAt = env.now() + timeoutMicros;
         }
     }
 
-    /** Its client may have been silent for too long. */
+    /** Removes the pin if it has expired. */
     void checkTimeout() {
         if (expiresAt <= env.now()) {
             clear();
@@ -75,13 +78,13 @@ final class PinnedClient {
         }
     }
 
-    /** An administrator wants it to be free; that is told even if it was. */
+    /** Removes the pin at an administrator's request. The listener is notified even if no client was pinned. */
     void release(String groupName) {
         clear();
         listener.onUnpinned(groupName, "admin");
     }
 
-    /** Nobody has the consumer for itself, and nobody is told. */
+    /** Removes the pin without notifying the listener. */
     void clear() {
         id = "";
         expiresAt = NEVER;

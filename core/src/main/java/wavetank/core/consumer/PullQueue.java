@@ -11,17 +11,17 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.Delivery;
 
 /**
- * The pull requests that wait for messages: who gets the next one, and what those are told that get none (NATS {@code waitQueue}, {@code nextWaiting},
- * {@code processWaiting}).
+ * The queue of waiting pull requests. It selects the recipient of each message and sends status messages to requests
+ * that end unfilled (NATS {@code waitQueue}, {@code nextWaiting}, {@code processWaiting}).
  */
 final class PullQueue {
-    /** Policy of a consumer whose requests may set a threshold from which on they help. */
+    /** Priority policy under which a request is served only above its pending threshold. */
     static final String OVERFLOW = "overflow";
 
-    /** Policy of a consumer that one client has for itself as long as it asks. */
+    /** Priority policy under which one client receives all messages for as long as it keeps pulling. */
     static final String PINNED = "pinned_client";
 
-    /** Policy of a consumer whose more important requests are served first. */
+    /** Priority policy under which requests are served in priority order. */
     static final String PRIORITIZED = "prioritized";
 
     static final int CONFLICT = 409;
@@ -29,29 +29,30 @@ final class PullQueue {
     static final int REQUEST_TIMEOUT = 408;
     private static final int WRONG_PIN = 423;
 
-    /** What the queue needs to know, and whom it tells. */
+    /** The queue's access to the consumer and its clients. */
     interface Callbacks {
-        /** Whether the client still listens. */
+        /** Returns whether the request's reply subject still has a subscriber. */
         boolean hasInterest(PullRequest request);
 
         void send(Inbox to, Delivery status);
 
         /**
-         * Whether messages for a request are still on their way to a quorum. If so, the request's end is told behind the last of them, as a time-out.
+         * Returns whether the request has uncommitted deliveries. If so, its timeout status is sent after the last of
+         * them.
          */
         boolean deferCompletion(PullRequest request);
 
-        /** It waits no more. */
+        /** Called when a request leaves the queue. */
         void onRemoved(PullRequest request);
 
-        /** The consumer is given to the client that asks, for itself: the id that it has it with, or empty if that cannot be. */
+        /** Pins the request's client and returns the pin id, or an empty string if it cannot be pinned. */
         String assignPin(PullRequest request);
 
-        /** The client that has just got the consumer cannot take the message: nobody has it. */
+        /** Removes a pin that was just assigned, because its client cannot accept the message. */
         void clearPin();
     }
 
-    /** What is true when a message looks for somebody who wants it. {@code pin}: the id of the only client that may have it, or empty. */
+    /** The consumer state against which requests are matched. {@code pin} is the current pin id, or empty. */
     record DeliveryContext(long now, long pending, int ackPending, String pin) {}
 
     private enum Eligibility {
@@ -66,7 +67,7 @@ final class PullQueue {
     private String policy = "";
     private int limit;
 
-    /** When all that wait were last looked through. */
+    /** Virtual time (µs) of the last sweep. */
     private long sweptAt = -SECOND;
 
     PullQueue(StatusMessages statusMessages, Callbacks callbacks) {
@@ -74,7 +75,7 @@ final class PullQueue {
         this.callbacks = callbacks;
     }
 
-    /** Whether its requests belong to priority groups. */
+    /** Returns whether the consumer uses priority groups. */
     static boolean hasGroups(ConsumerConfig config) {
         return !config.priorityPolicy().isEmpty() && !config.priorityPolicy().equals("none");
     }
@@ -84,7 +85,10 @@ final class PullQueue {
         limit = config.maxWaiting();
     }
 
-    /** How many wait whose clients are still there: the others have no place in what is told, though nothing has removed them yet. */
+    /**
+     * Returns the number of waiting requests that still have a subscriber. The others are not reported, even before
+     * they are removed.
+     */
     int numWaiting() {
         int count = 0;
         for (PullRequest request : waiting) {
@@ -101,12 +105,12 @@ final class PullQueue {
         return waiting.size() == limit;
     }
 
-    /** Whether it is time to find out if some of them are over or have gone: once a second is enough (NATS {@code lwqic}). */
+    /** Returns whether a second has passed since the last sweep (NATS {@code lwqic}). */
     boolean isSweepDue(long now) {
         return now - sweptAt >= SECOND;
     }
 
-    /** Messages that are wanted. */
+    /** Returns the total number of messages that the waiting requests still need. */
     long requestedMessages() {
         long sum = 0;
         for (PullRequest request : waiting) {
@@ -133,7 +137,10 @@ final class PullQueue {
                 : Integer.MAX_VALUE;
     }
 
-    /** The request that gets a message of so many bytes, taken account of; null when nobody wants it now. */
+    /**
+     * Selects the request that receives a message of the given size and charges the message to it. Returns null if no
+     * request is eligible.
+     */
     @Nullable
     PullRequest next(int bytes, DeliveryContext context) {
         boolean isUnpinned = policy.equals(PINNED) && context.pin().isEmpty();
@@ -163,7 +170,10 @@ final class PullQueue {
         return null;
     }
 
-    /** Whether the message can go there; if not, the request is over. A consumer that {@code isUnpinned} belongs to who asks, even if nobody listens there any more. */
+    /**
+     * Returns whether the request can receive the message, and removes the request if not. If {@code isUnpinned} is set,
+     * the client is pinned first, even if it has unsubscribed.
+     */
     private boolean tryAccept(PullRequest request, int bytes, boolean isUnpinned) {
         if (isUnpinned) {
             request.pin = callbacks.assignPin(request);
@@ -197,7 +207,7 @@ final class PullQueue {
                 : Eligibility.ELIGIBLE;
     }
 
-    /** One threshold that is reached is enough. */
+    /** Returns whether the request sets no threshold or at least one of its thresholds is reached. */
     private static boolean meetsOverflowThreshold(PullRequest request, DeliveryContext context) {
         long minPending = request.options.priority().minPending();
         long minAckPending = request.options.priority().minAckPending();
@@ -206,7 +216,7 @@ final class PullQueue {
                 || minAckPending > 0 && context.ackPending() >= minAckPending;
     }
 
-    /** Who has got a message and wants more stands behind the others of its priority. */
+    /** Charges a message to the first request. If it needs more, it moves behind the other requests of its priority. */
     private PullRequest assign(PullRequest first, int bytes) {
         if (first.remainingBytes > 0) {
             first.remainingBytes -= bytes;
@@ -227,9 +237,9 @@ final class PullQueue {
     }
 
     /**
-     * Looks through all that wait: some are over, some have no listener any more, some are told that nothing has come.
+     * Removes requests that have expired or lost their subscriber, and sends due heartbeats.
      *
-     * @param isAtEndOfStream whether there is nothing to be had now: requests that do not want to wait are over
+     * @param isAtEndOfStream whether no message is available, which ends no-wait requests
      */
     void sweep(long now, boolean isAtEndOfStream) {
         sweptAt = waiting.isEmpty() ? sweptAt : now;
@@ -250,7 +260,10 @@ final class PullQueue {
         }
     }
 
-    /** A request that does not want to wait, but may, and has got nothing waits on. */
+    /**
+     * Ends an expired or no-wait request. A no-wait request with an expiry stays queued until it has received a
+     * message.
+     */
     private void completeOrExpire(PullRequest request, boolean isExpired) {
         if (callbacks.deferCompletion(request)) {
             remove(request);
@@ -275,7 +288,7 @@ final class PullQueue {
         callbacks.onRemoved(request);
     }
 
-    /** Tells all why they wait in vain; a {@code text} that is empty tells them nothing. */
+    /** Ends all requests with a 409 status, or silently if {@code text} is empty. */
     void terminateAll(String text, boolean includePending) {
         for (PullRequest request : List.copyOf(waiting)) {
             if (!text.isEmpty()) {
@@ -291,7 +304,7 @@ final class PullQueue {
         waiting.clear();
     }
 
-    /** When there is something to tell one of them, or never. */
+    /** Returns the earliest expiry or heartbeat time in virtual µs, or {@code NEVER}. */
     long deadline() {
         long next = NEVER;
         for (PullRequest request : waiting) {

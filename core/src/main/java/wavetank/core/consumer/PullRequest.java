@@ -6,32 +6,32 @@ import static wavetank.core.kernel.Micros.NEVER;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.Inbox;
 
-/** A client's request for messages while it waits (NATS {@code waitingRequest}). Times are virtual µs. */
+/** A waiting pull request (NATS {@code waitingRequest}). Times are in virtual µs. */
 final class PullRequest {
     final Inbox reply;
     final ApiRequest.Next options;
 
     final long receivedAt;
 
-    /** The id that its client has the consumer for itself with, or empty: said by the client, or given to this request. */
+    /** The pin id that the client sent or that was assigned to this request, or empty. */
     String pin;
 
-    /** When it is over, or never. */
+    /** Expiry time, or {@code NEVER}. */
     final long expiresAt;
 
-    /** Whether it is in the queue. */
+    /** Whether the request is in the queue. */
     boolean isQueued;
 
-    /** Messages that it still wants. */
+    /** Number of messages still requested. */
     int remaining;
 
-    /** Bytes that it still takes; 0 = any number. */
+    /** Number of bytes still allowed; 0 means unlimited. */
     int remainingBytes;
 
-    /** Messages that it has got. */
+    /** Number of messages delivered so far. */
     int delivered;
 
-    /** When it is told that nothing has come, or never. */
+    /** Time of the next idle heartbeat, or {@code NEVER}. */
     long heartbeatAt;
 
     PullRequest(Inbox reply, ApiRequest.Next options, long now) {
@@ -45,7 +45,7 @@ final class PullRequest {
         resetHeartbeat(now);
     }
 
-    /** Something has been sent to it: the next heartbeat is so much later. */
+    /** Restarts the heartbeat interval after something was sent to the client. */
     void resetHeartbeat(long now) {
         heartbeatAt = options.idleHeartbeatNanos() > 0 ? now + options.idleHeartbeatNanos() / NANOS_PER_MICRO : NEVER;
     }

@@ -11,9 +11,15 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.api.consumer.Delivery;
 
-/** Takes the requests of a pull consumer's clients, and finds the one that gets the next message (NATS {@code processNextMsgRequest}). */
+/**
+ * Handler that validates and queues pull requests and selects the one that receives the next message (NATS
+ * {@code processNextMsgRequest}).
+ */
 final class PullRequestHandler implements PullQueue.Callbacks {
-    /** So long a request counts as one that somebody waits for, where other clusters might not have said so yet (NATS {@code defaultGatewayRecentSubExpiration}). */
+    /**
+     * Time during which a new request is assumed to have a subscriber, because interest may not have crossed a gateway
+     * yet (NATS {@code defaultGatewayRecentSubExpiration}).
+     */
     private static final long GATEWAY_INTEREST_GRACE = 2 * SECOND;
 
     private final ConsumerNode node;
@@ -47,7 +53,7 @@ final class PullRequestHandler implements PullQueue.Callbacks {
         queue.update(newConfig);
     }
 
-    /** Whether a client asks for what it cannot have, and is told so. */
+    /** Rejects an invalid request with a status. Returns whether it was rejected. */
     boolean rejectIfInvalid(ApiRequest.Next request, Inbox reply) {
         PullRequestValidator.Rejection rejection = PullRequestValidator.validate(config, request, pin.id());
         if (rejection != null) {
@@ -56,7 +62,7 @@ final class PullRequestHandler implements PullQueue.Callbacks {
         return rejection != null;
     }
 
-    /** A client asks for messages; whether it waits for them now. */
+    /** Queues a pull request. Returns false if it was rejected instead. */
     boolean enqueue(ApiRequest.Next request, Inbox reply) {
         pin.refresh(request.priority().id(), pinTimeout());
         if (queue.isFull() && queue.isSweepDue(env.now())) {
@@ -82,7 +88,7 @@ final class PullRequestHandler implements PullQueue.Callbacks {
         send(reply, statusMessages.status(code, text));
     }
 
-    /** Whether a request that does not want to wait would have to. */
+    /** Rejects a no-wait request that cannot be served immediately. Returns whether it was rejected. */
     private boolean rejectIfWouldWait(ApiRequest.Next request, Inbox reply) {
         long available = pending.numPending() + pending.redeliveryQueueSize();
         if (available == 0 && request.expiresNanos() == 0) {
@@ -99,14 +105,14 @@ final class PullRequestHandler implements PullQueue.Callbacks {
         return false;
     }
 
-    /** The request that gets a message of so many bytes, or null. */
+    /** Returns the request that receives a message of the given size, or null. */
     @Nullable
     PullRequest next(int bytes) {
         return queue.next(
                 bytes, new PullQueue.DeliveryContext(env.now(), pending.numPending() + 1, pending.size(), pin.id()));
     }
 
-    /** A request has got a message. */
+    /** Updates a request after it has received a message. */
     void onServed(PullRequest request) {
         request.resetHeartbeat(env.now());
         if (request.remaining <= 0 && request.remainingBytes > 0) {
@@ -117,12 +123,15 @@ final class PullRequestHandler implements PullQueue.Callbacks {
         }
     }
 
-    /** Looks through all that wait; {@code isAtEndOfStream}: there is nothing to be had now. */
+    /** Expires requests and sends due heartbeats. {@code isAtEndOfStream} is set if no message is available. */
     void sweep(boolean isAtEndOfStream) {
         queue.sweep(env.now(), isAtEndOfStream);
     }
 
-    /** Those for whom it is time are told that nothing has come, or that it is over, before the consumer looks on: their heartbeat says how far it was. */
+    /**
+     * Sends due heartbeats and timeouts. This runs before the consumer advances, so that heartbeats report its earlier
+     * position.
+     */
     void checkDeadlines() {
         if (queue.deadline() <= env.now()) {
             queue.sweep(env.now(), true);
@@ -133,12 +142,12 @@ final class PullRequestHandler implements PullQueue.Callbacks {
         return queue.isEmpty();
     }
 
-    /** How many wait whose clients are still there. */
+    /** Returns the number of waiting requests that still have a subscriber. */
     int numWaiting() {
         return queue.numWaiting();
     }
 
-    /** The only client that gets messages, by its id, or empty. */
+    /** Returns the current pin id, or an empty string. */
     String pinId() {
         return pin.id();
     }
@@ -147,27 +156,27 @@ final class PullRequestHandler implements PullQueue.Callbacks {
         return pin.info();
     }
 
-    /** The consumer is free for others than the client of that group that has it for itself. */
+    /** Unpins the pinned client of the priority group. */
     void unpin(String group) {
         pin.release(group);
     }
 
-    /** When there is something to do for those who wait, or never. */
+    /** Returns the earliest request, heartbeat or pin deadline in virtual µs, or {@code NEVER}. */
     long deadline() {
         return Math.min(queue.deadline(), pin.deadline());
     }
 
-    /** The client that has the consumer for itself may have been silent for too long. */
+    /** Removes the pin if it has expired. */
     void checkPin() {
         pin.checkTimeout();
     }
 
-    /** Those who wait are told why they do in vain. */
+    /** Ends all waiting requests with a 409 status. */
     void terminateAll(String text, boolean includePending) {
         queue.terminateAll(text, includePending);
     }
 
-    // ---- what the queue asks
+    // ---- queue callbacks
 
     @Override
     public boolean hasInterest(PullRequest request) {
@@ -207,7 +216,7 @@ final class PullRequestHandler implements PullQueue.Callbacks {
         pin.clear();
     }
 
-    /** For how many µs the client that has the consumer for itself may be silent. */
+    /** Returns the idle time after which a pin expires, in µs. */
     private long pinTimeout() {
         return config.priorityTimeoutNanos() / NANOS_PER_MICRO;
     }

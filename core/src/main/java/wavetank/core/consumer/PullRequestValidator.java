@@ -5,19 +5,19 @@ import wavetank.core.api.ApiRequest;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.kernel.DurationStrings;
 
-/** Why a request for messages is refused before it waits (NATS {@code processNextMsgRequest}). */
+/** The checks that a pull request must pass before it is queued (NATS {@code processNextMsgRequest}). */
 final class PullRequestValidator {
     private static final int BAD_REQUEST = 400;
     private static final int CONFLICT = 409;
     private static final int WRONG_PIN = 423;
     private static final int LOWEST_PRIORITY = 9;
 
-    /** What the client is told: {@code 409 Exceeded MaxRequestBatch of 10}. */
+    /** The status sent to the client, such as {@code 409 Exceeded MaxRequestBatch of 10}. */
     record Rejection(int code, String text) {}
 
     private PullRequestValidator() {}
 
-    /** {@code pin}: the id of the client that has the consumer for itself, or empty. */
+    /** Returns the rejection, or null if the request is valid. {@code pin} is the current pin id, or empty. */
     static @Nullable Rejection validate(ConsumerConfig config, ApiRequest.Next request, String pin) {
         if (!config.isPull()) {
             return new Rejection(CONFLICT, "Consumer is push based");

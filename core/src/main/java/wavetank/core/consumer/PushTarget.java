@@ -12,8 +12,8 @@ import wavetank.core.kernel.NameHash;
 import wavetank.core.kernel.RandomStream;
 
 /**
- * Where a push consumer's messages go while somebody listens there: on exactly that subject, in its queue group if it has one (NATS {@code
- * updateDeliveryInterest}).
+ * The deliver subject of a push consumer, with its interest, heartbeat and flow control state. Interest requires a
+ * subscription on exactly that subject, in the deliver group if one is set (NATS {@code updateDeliveryInterest}).
  */
 final class PushTarget {
     private static final int FLOW_ID_LENGTH = 4;
@@ -29,7 +29,7 @@ final class PushTarget {
     private boolean hasInterest;
     private long heartbeatAt;
 
-    /** {@code interestListener}: what to do when somebody begins to listen or ceases to. */
+    /** Creates the target. {@code interestListener} runs whenever a matching subscription is added or removed. */
     PushTarget(
             ServerContext env,
             ConsumerNode node,
@@ -58,7 +58,7 @@ final class PushTarget {
         return outbox.inbox(interest.account(), interest.subject());
     }
 
-    /** Finds out whether somebody listens; returns whether that is new. */
+    /** Queries the current interest and returns whether it changed. */
     boolean refreshInterest() {
         boolean hadInterest = hasInterest;
         hasInterest = outbox.hasExactInterest(interest);
@@ -78,12 +78,15 @@ final class PushTarget {
         return hasInterest && (flow == null || !flow.isStalled());
     }
 
-    /** A message did not reach anybody. */
+    /** Clears the interest after a delivery reached no subscriber. */
     void onDeliveryFailed() {
         hasInterest = false;
     }
 
-    /** A message of that size has been sent; the client is asked now and then whether it keeps up, and at once when {@code isFull}: no other may follow before its answer. */
+    /**
+     * Accounts for a sent message and sends a flow control request if one is due. {@code isFull} forces a request,
+     * because delivery is blocked until the client responds.
+     */
     void onSent(int size, boolean isFull, long now) {
         resetHeartbeat(now);
         if (flow != null && flow.onSent(size, isFull)) {
@@ -98,7 +101,10 @@ final class PushTarget {
         outbox.deliver(inbox(), statusMessages.flowControl(reply));
     }
 
-    /** Tells the client that there is nothing to tell, when it is time to. {@code needsResponse}: its next answer acknowledges something. */
+    /**
+     * Sends an idle heartbeat if one is due. If {@code needsResponse} is set, also sends a flow control request, whose
+     * response acknowledges messages.
+     */
     void sendHeartbeatIfDue(long now, boolean needsResponse) {
         if (heartbeatAt <= now) {
             if (hasInterest) {
@@ -111,12 +117,11 @@ final class PushTarget {
         }
     }
 
-    /** The next heartbeat is so much later. */
     private void resetHeartbeat(long now) {
         heartbeatAt = heartbeatInterval > 0 ? now + heartbeatInterval : NEVER;
     }
 
-    /** When a heartbeat is due, or never. */
+    /** Returns the virtual time (µs) of the next heartbeat, or {@code NEVER}. */
     long heartbeatAt() {
         return heartbeatAt;
     }

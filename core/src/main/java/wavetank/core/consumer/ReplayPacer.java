@@ -2,28 +2,31 @@ package wavetank.core.consumer;
 
 import wavetank.core.kernel.Micros;
 
-/** Gives out what was there at the beginning as slowly as it came in (NATS {@code ReplayOriginal}). Times are virtual µs. */
+/**
+ * Pacer that delivers the messages that existed at the start at their original intervals (NATS {@code ReplayOriginal}).
+ * Times are in virtual µs.
+ */
 final class ReplayPacer {
-    /** Messages from backups may be older than the run. */
+    /** Marks an unset time. Negative times are valid, because restored messages can predate the run. */
     private static final long NONE = Long.MIN_VALUE;
 
     private final long lastSeq;
     private long lastTime = NONE;
     private boolean isFinished;
 
-    /** {@code lastSeq}: of the stream when the consumer begins. */
+    /** Creates a pacer for the messages up to {@code lastSeq}. */
     ReplayPacer(long lastSeq) {
         this.lastSeq = lastSeq;
     }
 
-    /** How long a message has to wait that was stored at {@code storedAt}. */
+    /** Returns the delay before delivering a message that was stored at {@code storedAt}. */
     long delay(long storedAt) {
         long delay = lastTime == NONE || isFinished ? 0 : storedAt - lastTime;
         lastTime = storedAt;
         return delay > Micros.MILLISECOND ? delay : 0;
     }
 
-    /** Nothing is to be had; {@code nextSeq}: what would come next. */
+    /** Ends pacing if the consumer has become idle past the last of the original messages. */
     void onIdle(long nextSeq) {
         isFinished |= nextSeq > lastSeq;
     }

@@ -4,11 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import wavetank.core.api.Inbox;
 
-/** Clients that wait for messages of the leader, as its followers know them: they are told should one of these take over. */
+/**
+ * A follower's record of the pull requests waiting on the leader. Their clients are notified if this follower becomes
+ * the leader.
+ */
 final class ReplicatedPullRequests {
     private final Map<Inbox, Inbox> clients = new LinkedHashMap<>();
 
-    /** One begins to wait, or does so no longer. */
+    /** Adds or removes a request. */
     void apply(ConsumerOp.PullRequestChange request) {
         if (request.added()) {
             clients.put(key(request.reply()), request.reply());
@@ -17,12 +20,12 @@ final class ReplicatedPullRequests {
         }
     }
 
-    /** Several requests of a client may want their answers at one subject: then it is told once. */
+    /** Returns the map key. Requests that share a reply subject share a key, so their client is notified once. */
     private static Inbox key(Inbox reply) {
         return reply.isSubject() ? new Inbox(0, reply.client(), 0, reply.subject()) : reply;
     }
 
-    /** Another leads now, whom they have not asked. */
+    /** Sends {@code 409 Leadership Change} to every recorded client. */
     void notifyLeadershipChange(PullRequestHandler pulls) {
         clients.values().forEach(reply -> pulls.reject(reply, PullQueue.CONFLICT, "Leadership Change"));
     }

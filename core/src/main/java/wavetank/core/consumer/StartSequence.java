@@ -11,13 +11,14 @@ import wavetank.core.stream.store.MessageSearch;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * Where a new consumer begins, by its deliver policy (NATS {@code selectStartingSeqNo}).
+ * The start position of a new consumer, derived from its deliver policy (NATS {@code selectStartingSeqNo}).
  *
- * @param nextSeq the first sequence that it looks at
- * @param lastPerSubject the last message of each subject, where it begins with them; from {@code resumeAt} on it goes on as others do
+ * @param nextSeq the first stream sequence to consider
+ * @param lastPerSubject for the last-per-subject policy, the sequences to deliver first; normal delivery then
+ *     continues at {@code resumeAt}
  */
 record StartSequence(long nextSeq, List<Long> lastPerSubject, long resumeAt) {
-    /** {@code filters}: subjects that are for it, empty = all. */
+    /** Selects the start position. An empty filter list matches all subjects. */
     static StartSequence select(ConsumerConfig config, StreamStore store, List<String> filters, WallClock clock) {
         MessageSearch search = new MessageSearch(store, clock);
         long first = Math.max(1, store.firstSeq());
@@ -39,12 +40,15 @@ record StartSequence(long nextSeq, List<Long> lastPerSubject, long resumeAt) {
         return new StartSequence(isPastEnd ? store.lastSeq() + 1 : Math.max(first, next), new ArrayList<>(), 0);
     }
 
-    /** The same, but that it looks at all messages. */
+    /** Returns a copy that starts at sequence 1. */
     StartSequence withFirstSeq() {
         return new StartSequence(1, lastPerSubject, resumeAt);
     }
 
-    /** Why a consumer may not begin again at {@code seq}, or empty (NATS {@code resetStartingSeqLocked}). */
+    /**
+     * Returns the error text if the consumer may not be reset to {@code seq}, or an empty string (NATS
+     * {@code resetStartingSeqLocked}).
+     */
     static String validateReset(ConsumerConfig config, StreamStore store, WallClock clock, long seq) {
         if (seq == 0) {
             return "";

@@ -2,9 +2,12 @@ package wavetank.core.consumer;
 
 import wavetank.core.api.consumer.Delivery;
 
-/** What a consumer tells its clients instead of messages: empty ones with a status (section 4.8 of the wire spec). */
+/**
+ * Factory for the status messages that a consumer sends to clients: heartbeats, flow control requests and pull request
+ * errors.
+ */
 final class StatusMessages {
-    /** Where a consumer stands, for heartbeats. */
+    /** The consumer's delivered sequences, which heartbeats report. */
     interface Position {
         long lastConsumerSeq();
 
@@ -27,7 +30,7 @@ final class StatusMessages {
         return Delivery.status(stream, consumer, code, text);
     }
 
-    /** The end of a request that still wanted so much. */
+    /** Creates the final status of a pull request, with its unfilled message and byte counts. */
     Delivery statusWithPending(int code, String text, int messages, int bytes) {
         return status(code, text)
                 .withHeader("Nats-Pending-Messages", Integer.toString(messages))
@@ -40,12 +43,15 @@ final class StatusMessages {
                 .withHeader("Nats-Last-Stream", Long.toString(position.lastStreamSeq()));
     }
 
-    /** A heartbeat that repeats a flow-control request, as long as that has not been answered; {@code stalledReply}: where, or empty. */
+    /**
+     * Creates a heartbeat that repeats the reply subject of an outstanding flow control request, unless that subject is
+     * empty.
+     */
     Delivery heartbeat(String stalledReply) {
         return stalledReply.isEmpty() ? heartbeat() : heartbeat().withHeader("Nats-Consumer-Stalled", stalledReply);
     }
 
-    /** Asks the client to say, at {@code reply}, that it has got everything up to here. */
+    /** Creates a flow control request to which the client responds on {@code reply}. */
     Delivery flowControl(String reply) {
         return status(CONTROL_STATUS, "FlowControl Request").withReply(reply);
     }

@@ -8,11 +8,11 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.consumer.Delivery;
 
 /**
- * Messages that clients get as soon as a quorum knows of it, and what clients are told behind their last one (NATS {@code pendingDeliveries}, {@code
- * waitingDeliveries}).
+ * Deliveries that are held until they commit, and the final status of pull requests that ended in the meantime (NATS
+ * {@code pendingDeliveries}, {@code waitingDeliveries}).
  */
 final class UncommittedDeliveries {
-    /** On its way to a client. */
+    /** A delivery and its recipient. */
     record Message(Inbox to, Delivery delivery) {}
 
     private static final class Request {
@@ -23,7 +23,7 @@ final class UncommittedDeliveries {
 
     private final Map<Long, Message> messages = new TreeMap<>();
 
-    /** By where the client listens; looked up only. */
+    /** Requests with held deliveries, by reply inbox; never iterated. */
     private final Object2ObjectOpenHashMap<Inbox, Request> requests = new Object2ObjectOpenHashMap<>(1);
 
     void add(Message message) {
@@ -32,7 +32,10 @@ final class UncommittedDeliveries {
         requests.computeIfAbsent(message.to(), to -> new Request()).lastSeq = seq;
     }
 
-    /** Whether messages for that request are held back; then its client is told behind the last one that it was over. */
+    /**
+     * Defers the request's final status until its last held delivery is sent. Returns false if it has no held
+     * deliveries.
+     */
     boolean deferCompletion(PullRequest request) {
         Request tracked = requests.get(request.reply);
         if (tracked == null) {
@@ -43,13 +46,13 @@ final class UncommittedDeliveries {
         return true;
     }
 
-    /** A quorum knows of the delivery: the message may go, or null if none was held back. */
+    /** Removes and returns the held message for a committed delivery, or returns null if there is none. */
     @Nullable
     Message release(long streamSeq) {
         return messages.remove(streamSeq);
     }
 
-    /** What to say behind a message that has been released, or null. */
+    /** Returns the deferred status to send after a released message, or null. */
     @Nullable
     Delivery finalStatus(Message released, StatusMessages statusMessages) {
         Request request = requests.get(released.to());

@@ -1,8 +1,9 @@
 /**
- * One replica of a consumer. {@link wavetank.core.consumer.ConsumerNode} drives its RAFT node and applies what is committed to its {@link
- * wavetank.core.consumer.ConsumerState}. While it leads, {@link wavetank.core.consumer.ConsumerLeader} brings together which message is next ({@link
- * wavetank.core.consumer.PendingMessages}), who gets it ({@link wavetank.core.consumer.PullQueue}, {@link wavetank.core.consumer.PushTarget}) and what clients say
- * about it ({@link wavetank.core.consumer.AckHandler}). Where it begins says {@link wavetank.core.consumer.StartSequence}.
+ * Consumer replicas. {@link wavetank.core.consumer.ConsumerNode} is the state machine of a consumer's Raft group and
+ * applies committed operations to a {@link wavetank.core.consumer.ConsumerState}. On the leader,
+ * {@link wavetank.core.consumer.ConsumerLeader} takes the next message from {@link wavetank.core.consumer.PendingMessages},
+ * finds its recipient through {@link wavetank.core.consumer.PullQueue} or {@link wavetank.core.consumer.PushTarget},
+ * and passes acknowledgments to {@link wavetank.core.consumer.AckHandler}.
  */
 @NullMarked
 package wavetank.core.consumer;

@@ -4,14 +4,14 @@ import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as the real servers write them into texts, and read them there. */
+/** Formats and parses durations in Go's syntax, as nats-server does. */
 public final class DurationStrings {
     private static final long MICROSECOND = 1_000;
     private static final long MILLISECOND = 1_000_000;
     private static final long SECOND = 1_000_000_000;
     private static final long MINUTE = 60;
 
-    /** What {@link #parse} gives for a text that is no duration. */
+    /** The result of {@link #parse} for an invalid string. */
     public static final long INVALID = -1;
 
     private static final BigDecimal MAX_NANOS = BigDecimal.valueOf(Long.MAX_VALUE);
@@ -19,7 +19,9 @@ public final class DurationStrings {
 
     private DurationStrings() {}
 
-    /** Nanoseconds as Go's own {@code Duration.String} writes them: {@code 1.5s}, {@code 2m0s}, {@code 152.3ms}, {@code 0s}. */
+    /**
+     * Formats nanoseconds like Go's {@code Duration.String}: {@code 1.5s}, {@code 2m0s}, {@code 152.3ms}, {@code 0s}.
+     */
     public static String format(long nanos) {
         if (nanos == 0) {
             return "0s";
@@ -47,7 +49,11 @@ public final class DurationStrings {
         return minutes < 60 ? minutes + "m" + seconds : minutes / 60 + "h" + minutes % 60 + "m" + seconds;
     }
 
-    /** Nanoseconds of what Go's {@code time.ParseDuration} takes, without a sign: {@code 1h30m}, {@code 1.5s}; or {@link #INVALID}. */
+    /**
+     * Parses an unsigned duration such as {@code 1h30m} or {@code 1.5s}, like Go's {@code time.ParseDuration}.
+     *
+     * @return the duration in nanoseconds, capped at {@link Long#MAX_VALUE}, or {@link #INVALID}
+     */
     public static long parse(String text) {
         Matcher part = PART.matcher(text);
         BigDecimal nanos = BigDecimal.ZERO;

@@ -3,30 +3,37 @@ package wavetank.core.kernel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that will happen: a cell of the simulator's queue, linked into it by its own {@link #next}. Events run in the order of
- * ({@link #time}, {@link #schedulingOrder}, {@link #group}, order of scheduling). So the place of an event among those of other groups follows from what
- * it is, and one that is put in late gets the place that it would have had.
+ * An element of the simulator's event queue, linked intrusively through {@link #next}.
+ *
+ * <p>Events run in order of {@link #time}, {@link #schedulingOrder}, {@link #group} and insertion. The order between groups
+ * therefore depends only on the events' fields, and an event that is inserted late still gets its original position.
  */
 public abstract class Event {
-    /** Group number of what belongs to none: last among what was scheduled at one time for one time. */
+    /** The group number of events that belong to no group. They run last among otherwise equal events. */
     public static final int NO_GROUP = Integer.MAX_VALUE;
 
-    /** More microseconds than any run lasts. */
+    /**
+     * An offset in µs that exceeds the length of any run. Subtracting it from {@link #schedulingOrder} moves an event ahead of
+     * others that are due at the same time.
+     */
     public static final long PRIORITY_BOOST = 1L << 61;
 
-    /** When it happens, virtual microseconds. */
+    /** The virtual time (µs) at which the event runs. */
     public long time;
 
-    /** When it was scheduled, virtual microseconds, less some {@link #PRIORITY_BOOST}s if it has had to wait; the queue's business. */
+    /**
+     * The virtual time (µs) at which the event was scheduled, minus a multiple of {@link #PRIORITY_BOOST} if it was
+     * deferred. Maintained by the event loop.
+     */
     public long schedulingOrder;
 
-    /** The group that it belongs to; {@link #NO_GROUP} = none. */
+    /** The Raft group that the event belongs to, or {@link #NO_GROUP}. */
     public int group;
 
-    /** The next event of the same slot of the queue, or of the pool; the owner's business alone. */
+    /** The next event in the same queue slot or pool. Only the current owner may use it. */
     public @Nullable Event next;
 
-    /** When it was last scheduled, virtual microseconds. */
+    /** Returns the virtual time (µs) at which the event was last scheduled. */
     public final long scheduledAt() {
         return Math.floorMod(schedulingOrder, PRIORITY_BOOST);
     }

@@ -1,16 +1,16 @@
 package wavetank.core.kernel;
 
-/** Virtual time: microseconds since the start of the run. */
+/** Constants for virtual time, which is measured in microseconds since the start of the run. */
 public final class Micros {
     public static final long MILLISECOND = 1_000;
     public static final long SECOND = 1_000_000;
     public static final long MINUTE = 60 * SECOND;
     public static final long HOUR = 60 * MINUTE;
 
-    /** Later than anything that happens. */
+    /** A time later than every event. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** What the API calls a nanosecond count. */
+    /** Nanoseconds per microsecond. The JetStream API expresses durations in nanoseconds. */
     public static final long NANOS_PER_MICRO = 1_000;
 
     private Micros() {}

@@ -4,17 +4,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The short ids that NATS makes from names ({@code events.go getHashSize}). */
+/** Derives short ids from names as NATS does ({@code getHashSize} in {@code events.go}). */
 public final class NameHash {
     private static final String ALPHABET = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
     private static final int LENGTH = 8;
 
-    /** Only copied, never fed: to find an algorithm takes longer than to use it on a name. */
+    /** Prototype that is cloned for each use, which is faster than looking up the algorithm. */
     private static final MessageDigest SHA_256 = loadSha256();
 
     private NameHash() {}
 
-    /** The peer id of a server of that name, 8 characters; {@code n1-c1} gives {@code oP5LzZ64}. */
+    /** Returns the 8-character peer id of a server name. For example, {@code n1-c1} yields {@code oP5LzZ64}. */
     public static String of(String name) {
         byte[] digest = sha256().digest(name.getBytes(StandardCharsets.UTF_8));
         StringBuilder id = new StringBuilder(LENGTH);
@@ -24,7 +24,7 @@ public final class NameHash {
         return id.toString();
     }
 
-    /** SHA-256 of a text, 64 hexadecimal digits. */
+    /** Returns the SHA-256 hash of a string as 64 hexadecimal digits. */
     public static String digest(String text) {
         StringBuilder hex = new StringBuilder(64);
         for (byte b : sha256().digest(text.getBytes(StandardCharsets.UTF_8))) {
@@ -33,7 +33,7 @@ public final class NameHash {
         return hex.toString();
     }
 
-    /** {@code length} characters of the same alphabet, from random bits, for ids that NATS draws. At most 10 characters. */
+    /** Returns a base-62 id of {@code length} characters, at most 10, derived from random bits. */
     public static String random(long bits, int length) {
         assert length <= 10 : length;
         StringBuilder id = new StringBuilder(length);

@@ -1,44 +1,45 @@
 package wavetank.core.kernel;
 
 /**
- * What a draw is for. Each purpose is a stream of chance of its own, so that a new draw in one place moves nothing elsewhere. The
- * coordinates that go with it are part of what makes a run reproducible; change neither lightly.
+ * Identifies an independent stream of random numbers, so that adding a draw in one stream does not affect the others.
+ *
+ * <p>Each constant documents the keys of its draws. Changing an id or a key changes the outcome of existing seeds.
  */
 public enum RandomStream {
-    /** (group, link, departure time). */
+    /** Message latency. Keys: group, link, departure time. */
     LATENCY(1),
-    /** (group, peer, time of arming). */
+    /** Timer delay. Keys: group, peer, time at which the timer was set. */
     ELECTION_TIMEOUT(2),
-    /** (group, peer, time of arming). */
+    /** Timer delay. Keys: group, peer, time at which the timer was set. */
     CAMPAIGN(3),
-    /** (group, peer, time): which healthy peer a leader hands over to. */
+    /** The target of a leadership transfer. Keys: group, peer, time. */
     STEP_DOWN_TARGET(4),
-    /** (server or group member, time): how long a write or sync takes. */
+    /** The duration of a write or sync. Keys: server or group member, time. */
     DISK(5),
-    /** (request counter of the placing server, step of the shuffle). */
+    /** Replica placement. Keys: request counter of the placing server, shuffle step. */
     PLACEMENT(6),
-    /** (request counter): which member of a new group is preferred. */
+    /** The preferred leader of a new group. Key: request counter. */
     PREFERRED_LEADER(7),
-    /** (kind, counter): ids the real server makes at random. */
+    /** Ids that nats-server generates randomly. Keys: kind, counter. */
     IDS(8),
-    /** (server, counter): phases and jitters of periodic work. */
+    /** Phase and jitter of periodic tasks. Keys: server, counter. */
     TICKER(9),
-    /** (client, counter). */
+    /** Client behavior. Keys: client, counter. */
     CLIENT(10),
-    /** (counter): choices of selectors and of the nemesis. */
+    /** Choices of selectors and of the nemesis. Key: counter. */
     NEMESIS(11),
-    /** (server, counter): which member of a queue group gets a message. */
+    /** The queue group member that receives a message. Keys: server, counter. */
     QUEUE(12),
-    /** (server, group, time): which of two things comes first that the real server does at once. */
+    /** The order of two actions that nats-server runs concurrently. Keys: server, group, time. */
     RACE(13),
-    /** (link, number of the message, attempt): what a link with a fault in it does to a message. */
+    /** The effect of an impaired link on a message. Keys: link, message number, attempt. */
     LOSS(14),
-    /** (store and server, number of the draw, time): where files are damaged. */
+    /** The position of file corruption. Keys: store and server, draw number, time. */
     DAMAGE(15),
-    /** (server, server of another cluster): which one the first dials. */
+    /** The remote server that a gateway connects to. Keys: local server, remote server. */
     GATEWAY(16);
 
-    /** Enters into each draw; never re-used, never changed. */
+    /** Mixed into every draw. Must never be changed or reused. */
     final long id;
 
     RandomStream(long id) {

@@ -1,10 +1,13 @@
 package wavetank.core.kernel;
 
-/** Rare timers of the layers above RAFT; a server's alarms die with it. */
+/**
+ * Schedules one-shot tasks in virtual time for the layers that use Raft. Pending tasks are cancelled when their server
+ * stops.
+ */
 public interface Scheduler {
-    /** The present time, virtual µs. */
+    /** Returns the current virtual time in µs. */
     long now();
 
-    /** Runs {@code task} in {@code delayMicros} from now, unless the server stops before. */
+    /** Runs {@code task} after the given delay in µs, unless the server stops first. */
     void schedule(long delayMicros, Runnable task);
 }

@@ -3,9 +3,9 @@ package wavetank.core.kernel;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** The wall clock of one server: the run's epoch, virtual time and the server's skew. */
+/** The simulated wall clock of one server: the run's epoch plus virtual time plus the server's skew. */
 public final class WallClock {
-    /** A century, s. */
+    /** One century in seconds. */
     private static final long MAX_SECONDS = 100L * 365 * 24 * 3_600;
 
     private final Instant epoch;
@@ -15,27 +15,27 @@ public final class WallClock {
         this.epoch = epoch;
     }
 
-    /** Puts the clock wrong by so many µs. */
+    /** Sets the clock's offset from true time, in µs. */
     public void setSkew(long micros) {
         skewMicros = micros;
     }
 
-    /** How wrong this clock is, µs. */
+    /** Returns the clock's offset from true time, in µs. */
     public long skewMicros() {
         return skewMicros;
     }
 
-    /** What an unskewed clock shows at {@code micros} since the epoch. */
+    /** Returns the instant that is {@code micros} after the epoch, ignoring skew. */
     public Instant instant(long micros) {
         return epoch.plus(micros, ChronoUnit.MICROS);
     }
 
-    /** What this clock shows at virtual time {@code micros}. */
+    /** Returns this clock's reading at virtual time {@code micros}, including skew. */
     public Instant at(long micros) {
         return epoch.plus(micros + skewMicros, ChronoUnit.MICROS);
     }
 
-    /** The inverse of {@link #instant}; far off when that is beyond all runs. */
+    /** Returns the µs since the epoch, ignoring skew. Saturates to ±{@link Micros#NEVER} beyond a century. */
     public long micros(Instant instant) {
         long seconds = instant.getEpochSecond() - epoch.getEpochSecond();
         if (Math.abs(seconds) > MAX_SECONDS) {
@@ -44,7 +44,7 @@ public final class WallClock {
         return ChronoUnit.MICROS.between(epoch, instant);
     }
 
-    /** The virtual time at which this clock shows {@code instant}, µs; far off when that is beyond all runs. */
+    /** Returns the virtual time (µs) at which this clock reads {@code instant}. Saturates like {@link #micros}. */
     public long virtualTimeOf(Instant instant) {
         long micros = micros(instant);
         return Math.abs(micros) == Micros.NEVER ? micros : micros - skewMicros;

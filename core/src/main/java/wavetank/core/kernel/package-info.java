@@ -1,7 +1,7 @@
 /**
- * The seams through which time, chance and names reach the protocol. Time is an argument, a {@code long} of virtual microseconds;
- * chance is {@link wavetank.core.kernel.RandomSource}, which has no state; what waits to happen is an
- * {@link wavetank.core.kernel.Event} in the simulator's queue. This package knows nothing of ours.
+ * Deterministic primitives for time, randomness and ids. Time is passed as a {@code long} of virtual microseconds,
+ * random numbers come from the stateless {@link wavetank.core.kernel.RandomSource}, and scheduled work is an
+ * {@link wavetank.core.kernel.Event}. This package depends on no other wavetank package.
  */
 @NullMarked
 package wavetank.core.kernel;

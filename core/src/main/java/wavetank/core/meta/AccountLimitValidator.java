@@ -9,11 +9,14 @@ import wavetank.core.api.common.ApiError;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
 
-/** What an account may have of streams, and reserve for them (NATS {@code checkAccountLimits}; section 19 of the spec). No tiers. */
+/**
+ * Checks a stream against its account's stream count and storage limits (NATS {@code checkAccountLimits}). Tiered
+ * limits are not simulated.
+ */
 final class AccountLimitValidator {
     private AccountLimitValidator() {}
 
-    /** Why no stream of the account may be of that size, or null. */
+    /** Returns an error if the stream's {@code max_bytes} is missing but required, or too large; otherwise null. */
     static @Nullable ApiError sizeError(StreamConfig config, AccountLimits limits) {
         if (limits.maxBytesRequired() && config.maxBytes() <= 0) {
             return ApiErrors.STREAM_MAX_BYTES_REQUIRED;
@@ -25,7 +28,12 @@ final class AccountLimitValidator {
                 : null;
     }
 
-    /** Why the account has no room for a stream beside {@code streams} others, of which one may be its present form; or null. Without limits nobody looks. */
+    /**
+     * Returns an error if the stream does not fit the account's limits, otherwise null.
+     *
+     * @param streams the account's streams, which may include this stream's current version; evaluated only if there
+     *     are limits
+     */
     static @Nullable ApiError capacityError(
             StreamConfig config, AccountLimits limits, Supplier<Collection<StreamAssignment>> streams) {
         long limit = limits.max(config.storage());
@@ -49,7 +57,10 @@ final class AccountLimitValidator {
         return limit >= 0 && reserved + required > limit ? exceeded(config.storage()) : null;
     }
 
-    /** Why a stream may not grow, or null: whoever decides has no room for what it is to have more, whether it holds the stream or not. */
+    /**
+     * Returns an error if {@code max_bytes} grows by more than {@code available} bytes, otherwise null. NATS checks the meta
+     * leader's free space, even if that server has no replica of the stream.
+     */
     static @Nullable ApiError growthError(StreamConfig old, StreamConfig config, long available) {
         long growth = Math.max(0, config.maxBytes()) - Math.max(0, old.maxBytes());
         return growth > 0 && growth > available ? exceeded(config.storage()) : null;

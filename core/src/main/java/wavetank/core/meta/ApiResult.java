@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.ApiError;
 
-/** A value that has been checked and completed, or why it is refused. */
+/** The result of validating or planning a request: a value, or an API error. */
 public sealed interface ApiResult<T> {
     record Ok<T>(T value) implements ApiResult<T> {}
 
@@ -14,7 +14,7 @@ public sealed interface ApiResult<T> {
         return new Failed<>(error);
     }
 
-    /** What the first of these finds that finds something; null: none does. */
+    /** Runs the checks in order and returns the first error, or null if all pass. */
     @SafeVarargs
     static @Nullable ApiError firstError(Supplier<@Nullable ApiError>... checks) {
         for (Supplier<@Nullable ApiError> check : checks) {

@@ -2,9 +2,15 @@ package wavetank.core.meta;
 
 import java.time.Instant;
 
-/** What tells a stream or consumer from others that had, or will have, its name: when it was created, and the name of its group. */
+/**
+ * The creation time and group name of a stream or consumer, which distinguish it from earlier and later assets of the
+ * same name.
+ */
 public record AssetIdentity(Instant created, String group) {
-    /** Whether what was there has been deleted and made again: a scale-up alone renames the group, too. */
+    /**
+     * Returns whether the asset was deleted and created again. Both fields must differ, because a scale-up also renames
+     * the group.
+     */
     public boolean isDifferentAsset(AssetIdentity other) {
         return !created.equals(other.created) && !group.equals(other.group);
     }

@@ -6,51 +6,55 @@ import wavetank.core.api.stream.Storage;
 import wavetank.core.placement.ServerView;
 import wavetank.core.raft.RaftView;
 
-/** What the meta leader knows of its cluster when it decides. */
+/** The meta leader's view of the cluster, which is the input to its placement and assignment decisions. */
 public interface ClusterView {
     MetaState applied();
 
     InflightTracker inflight();
 
-    /** The members of the meta group, in random order. {@code storage}: whose room is told. */
+    /**
+     * Returns the members of the meta group in random order.
+     *
+     * @param storage the storage type whose free space is reported
+     */
     List<ServerView> servers(Storage storage);
 
-    /** Bytes that the leader's own server may still reserve for streams. */
+    /** Returns the bytes that the leader's own server can still reserve for streams. */
     long reservableBytes(Storage storage);
 
-    /** Whether the node table does not call that server offline. */
+    /** Returns whether a server is known and not marked offline. */
     boolean isOnline(int peer);
 
-    /** Cluster of that server, empty when unknown. */
+    /** Returns a server's cluster, or an empty string if the server is unknown. */
     String clusterOf(int peer);
 
-    /** Whether groups change by their own logs alone, so that nothing is given up before others have it ({@link ReplicaHandoff}). */
+    /** Returns whether groups change their membership only through their own logs (see {@link ReplicaHandoff}). */
     boolean usesLogReconfiguration();
 
-    /** Whether there is no cluster: every group has one member, whatever is asked for. */
+    /** Returns whether the server is standalone, in which case every group has one member. */
     boolean isStandalone();
 
-    /** Whether the meta leader itself runs a node of that stream's group. */
+    /** Returns whether the meta leader itself runs a Raft node of the stream. */
     boolean hostsRaftNode(String account, String stream);
 
-    /** Who shall lead new groups first, if somebody has said so; else {@link RaftView#NO_PEER}. */
+    /** Returns the server that should lead new groups, or {@link RaftView#NO_PEER} for a random choice. */
     int preferredLeader();
 
-    /** Whether somebody of that account listens on a subject. */
+    /** Returns whether the subject has a subscriber in the account. */
     boolean hasInterest(String account, String subject);
 
-    /** Uniform in [0, bound). */
+    /** Returns a uniform random number in [0, bound). */
     int random(int bound);
 
-    /** A fresh random id of 8 characters. */
+    /** Returns a new random id of 8 characters. */
     String randomId();
 
-    /** The leader's wall time. */
+    /** Returns the time on the leader's wall clock. */
     Instant wallTime();
 
-    /** The leader's option {@code unique_tag}, or empty. */
+    /** Returns the leader's {@code unique_tag} option, or an empty string. */
     String uniqueTag();
 
-    /** The leader's option {@code max_ha_assets}; 0 = no limit. */
+    /** Returns the leader's {@code max_ha_assets} option, or 0 for no limit. */
     int maxHaAssets();
 }

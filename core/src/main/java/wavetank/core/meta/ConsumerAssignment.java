@@ -11,12 +11,13 @@ import wavetank.core.api.stream.Storage;
 import wavetank.core.raft.log.StateSnapshot;
 
 /**
- * A consumer as the meta group knows it.
+ * The meta group's record of a consumer.
  *
- * @param name the durable's or one made up for an ephemeral
- * @param hasFilterOverlap another consumer of its work queue wants some of the same messages, which the meta leader does not look at as closely as its
- *     servers
- * @param state how far it is already, if it comes from a backup; else null, as in any later assignment
+ * @param name the configured name, or a generated one for an unnamed ephemeral consumer
+ * @param hasFilterOverlap whether its filter overlaps that of another consumer of the same work queue; the assigned
+ *     servers check this more strictly than the meta leader
+ * @param state the initial state if the consumer is restored from a backup; null otherwise and in all later
+ *     assignments
  */
 public record ConsumerAssignment(
         ClientInfo client,
@@ -40,7 +41,7 @@ public record ConsumerAssignment(
         this(client, created, name, stream, config, group, reply, hasFilterOverlap, null);
     }
 
-    /** The disk has no room for such a name. */
+    /** Error for a name that is too long to be a directory name. */
     public static final ApiError STORE_CREATION_FAILED = ApiErrors.consumerCreate("error creating store for consumer");
 
     public String account() {
@@ -52,8 +53,8 @@ public record ConsumerAssignment(
     }
 
     /**
-     * Why no server can make it, or null. Its servers find that out themselves, which in a cluster is after the meta group has put it on its list (NATS
-     * {@code addConsumerWithAssignment}).
+     * Returns the error with which the assigned servers fail to create the consumer, or null. In a cluster they find it
+     * only after the assignment has committed (NATS {@code addConsumerWithAssignment}).
      */
     public @Nullable ApiError creationError() {
         if (config.durableName().length() > StreamConfigValidator.MAX_NAME) {

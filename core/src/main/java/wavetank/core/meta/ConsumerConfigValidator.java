@@ -16,7 +16,7 @@ import wavetank.core.api.subject.Subjects;
 import wavetank.core.kernel.DurationStrings;
 import wavetank.core.kernel.Micros;
 
-/** Whether a consumer's configuration can be, and what of it may change (NATS {@code checkConsumerCfg}, {@code checkNewConsumerConfig}). */
+/** Validates consumer configurations and updates (NATS {@code checkConsumerCfg}, {@code checkNewConsumerConfig}). */
 final class ConsumerConfigValidator {
     private static final long MILLISECOND = Micros.MILLISECOND * Micros.NANOS_PER_MICRO;
     private static final int MAX_DESCRIPTION = 4_096;
@@ -26,7 +26,10 @@ final class ConsumerConfigValidator {
 
     private ConsumerConfigValidator() {}
 
-    /** The first thing that is wrong with a complete configuration, in the real server's order; null when all is fine. */
+    /**
+     * Returns the first error in a configuration with defaults applied, checking in the same order as nats-server, or
+     * null if it is valid.
+     */
     static @Nullable ApiError validate(ConsumerConfig config, StreamConfig stream, AccountLimits limits) {
         return ApiResult.firstError(
                 () -> nameError(config),
@@ -265,7 +268,10 @@ final class ConsumerConfigValidator {
         return null;
     }
 
-    /** What a new consumer of a work queue may not be beside the others of its stream (NATS {@code jsClusteredConsumerRequest}). */
+    /**
+     * Returns an error if a new work-queue consumer is invalid or conflicts with the stream's other consumers,
+     * otherwise null (NATS {@code jsClusteredConsumerRequest}).
+     */
     static @Nullable ApiError workQueueError(ConsumerConfig config, Iterable<ConsumerAssignment> others) {
         if (config.ackPolicy() != AckPolicy.EXPLICIT && config.ackPolicy() != AckPolicy.FLOW_CONTROL) {
             return ApiErrors.CONSUMER_WQ_REQUIRES_EXPLICIT_ACK;
@@ -289,8 +295,9 @@ final class ConsumerConfigValidator {
     }
 
     /**
-     * Whether a consumer of a work queue wants some of what another has, as their servers see it: one without filters has all, but may come to that beside
-     * others (NATS {@code partitionUnique}).
+     * Returns whether the assigned servers would find that a work-queue consumer overlaps another. An existing consumer
+     * without filters overlaps everything, but an update that removes all filters passes (NATS
+     * {@code partitionUnique}).
      */
     static boolean overlapsSibling(ConsumerConfig config, String name, Iterable<ConsumerAssignment> others) {
         List<String> filters = config.filters();
@@ -304,9 +311,13 @@ final class ConsumerConfigValidator {
         return false;
     }
 
-    // ---- what may not change
+    // ---- updates
 
-    /** Why a consumer may not become what is asked, or null. {@code isBound}: somebody listens where it delivers to. */
+    /**
+     * Returns an error if the update changes an immutable setting, otherwise null.
+     *
+     * @param isBound whether the current deliver subject has a subscriber
+     */
     static @Nullable ApiError updateError(ConsumerConfig old, ConsumerConfig next, boolean isBound) {
         String message = "";
         if (old.deliverPolicy() != next.deliverPolicy()) {

@@ -9,7 +9,7 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.kernel.Micros;
 
-/** Fills in what a consumer's configuration leaves open (NATS {@code setConsumerConfigDefaults}). */
+/** Applies defaults to a consumer configuration (NATS {@code setConsumerConfigDefaults}). */
 final class ConsumerDefaults {
     private static final long SECOND = Micros.SECOND * Micros.NANOS_PER_MICRO;
     private static final long ACK_WAIT = 30 * SECOND;
@@ -21,8 +21,11 @@ final class ConsumerDefaults {
     private ConsumerDefaults() {}
 
     /**
-     * {@code isDurable}: whether it stays without clients, as it is before the change that is asked for. {@code pedantic}: what flow control needs is not added; see {@link
-     * PedanticValidator}.
+     * Returns the configuration with defaults applied.
+     *
+     * @param isDurable whether the consumer is durable; for an update, whether it was durable before
+     * @param pedantic if true, the settings that the flow-control ack policy implies are not added; see
+     *     {@link PedanticValidator}
      */
     static ConsumerConfig apply(
             ConsumerConfig config, boolean isDurable, boolean pedantic, StreamConfig stream, AccountLimits limits) {
@@ -60,7 +63,7 @@ final class ConsumerDefaults {
         return withRequiredLevel(builder.build());
     }
 
-    /** With the version of the API that it needs, in its metadata (NATS {@code setStaticConsumerMetadata}). */
+    /** Records the required API level in the metadata (NATS {@code setStaticConsumerMetadata}). */
     static ConsumerConfig withRequiredLevel(ConsumerConfig config) {
         SortedMap<String, String> metadata = new TreeMap<>(config.metadata());
         metadata.remove("_nats.ver");
@@ -89,7 +92,7 @@ final class ConsumerDefaults {
         }
     }
 
-    /** The version of the API that can do it. */
+    /** Returns the lowest API level that supports the configuration. */
     private static int requiredLevel(ConsumerConfig config) {
         if (config.ackPolicy() == AckPolicy.FLOW_CONTROL) {
             return 4;

@@ -21,7 +21,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.StateSnapshot;
 
-/** What the meta leader proposes when a consumer is asked for, changed or deleted (NATS {@code jsClusteredConsumerRequest} …). */
+/** Computes the meta entries that create, update or delete a consumer (NATS {@code jsClusteredConsumerRequest}). */
 public final class ConsumerPlanner {
     private final ClusterView clusterView;
     private final GroupFactory groups;
@@ -31,7 +31,10 @@ public final class ConsumerPlanner {
         this.groups = new GroupFactory(clusterView);
     }
 
-    /** NATS {@code replicas}: an ephemeral of a limits stream has one, else the stream's number unless it says its own. */
+    /**
+     * Returns a consumer's replica count (NATS {@code replicas}). By default it is 1 for an ephemeral consumer of a
+     * limits stream, and otherwise the stream's count.
+     */
     public static int replicas(ConsumerConfig consumer, StreamConfig stream) {
         int configured = consumer.numReplicas();
         if (configured != 0 && configured <= stream.numReplicas()) {
@@ -41,7 +44,7 @@ public final class ConsumerPlanner {
         return single ? 1 : stream.numReplicas();
     }
 
-    /** Whether a request must know the consumer's leader before it is decided: it changes the number of replicas. */
+    /** Returns whether the request changes the replica count, so that planning needs to know the consumer's leader. */
     public boolean needsLeader(String account, ApiRequest.ConsumerCreate request) {
         StreamAssignment stream = clusterView.inflight().stream(account, request.stream());
         String name = request.config().effectiveName();
@@ -51,7 +54,11 @@ public final class ConsumerPlanner {
                 && replicas(existing.config(), stream.config()) != replicas(request.config(), stream.config());
     }
 
-    /** A consumer is asked for or changed. {@code leader}: who leads it, {@link RaftView#NO_PEER} if that is unknown or there is none yet. */
+    /**
+     * Plans the creation or update of a consumer.
+     *
+     * @param leader the consumer's current leader, or {@link RaftView#NO_PEER} if there is none or it is unknown
+     */
     public ApiResult<List<MetaEntry>> create(
             ClientInfo client, ApiRequest.ConsumerCreate request, AccountLimits limits, int leader, Inbox reply) {
         if (clusterView.isStandalone() && request.config().numReplicas() > 1) {
@@ -126,7 +133,10 @@ public final class ConsumerPlanner {
                 : ApiResult.failed(creationError);
     }
 
-    /** Why an existing consumer may not become that, or null. In a cluster, it may come to want the same as another of its work queue. */
+    /**
+     * Returns an error if the update is not allowed, otherwise null. Only a standalone server rejects a work-queue
+     * filter overlap at this point.
+     */
     private @Nullable ApiError updateError(
             ConsumerAssignment existing, ConsumerConfig next, String action, boolean hasFilterOverlap) {
         ConsumerConfig old = existing.config();
@@ -141,14 +151,17 @@ public final class ConsumerPlanner {
         return ConsumerConfigValidator.updateError(old, next, isBound);
     }
 
-    /** Only a request of its own changes a pause. The level of the API that it needs is forgotten, but not where there is no cluster [measured]. */
+    /**
+     * Keeps the existing pause, which only a pause request changes. Clustered servers lose the API level that the pause
+     * requires; standalone servers keep it.
+     */
     private ConsumerConfig keepingPause(ConsumerConfig old, ConsumerConfig next) {
         ConsumerConfig.Builder builder = next.toBuilder();
         builder.pauseUntil = old.pauseUntil();
         return clusterView.isStandalone() ? ConsumerDefaults.withRequiredLevel(builder.build()) : builder.build();
     }
 
-    /** The stream's limit, lowered by the account's; 0 or less = none. */
+    /** Returns the lower of the stream's and the account's consumer limits; 0 or less means no limit. */
     private static int maxConsumers(StreamConfig stream, AccountLimits limits) {
         int configured = stream.maxConsumers();
         boolean lowered = limits.maxConsumers() > 0 && limits.maxConsumers() < configured;
@@ -171,7 +184,7 @@ public final class ConsumerPlanner {
         return singleEntry(new MetaEntry.AssignConsumer(next.withGroup(group)));
     }
 
-    /** More peers, of those of the stream; the present ones stay first (section 8.3 of the spec). */
+    /** Adds random peers of the stream after the current peers. */
     private GroupAssignment scaledUp(GroupAssignment group, List<Integer> streamPeers, int replicas, int leader) {
         List<Integer> candidates = new ArrayList<>(streamPeers);
         groups.shuffle(candidates.subList(0, replicas));
@@ -194,7 +207,10 @@ public final class ConsumerPlanner {
         return scaled.isReplicated() ? scaled : scaled.withName(groups.newName("C", 1, group.storage()));
     }
 
-    /** A consumer has come back from a backup of its stream, so far as {@code state} says (NATS {@code createGroupForConsumer}). */
+    /**
+     * Plans the assignment of a consumer restored from a backup with the given state (NATS
+     * {@code createGroupForConsumer}).
+     */
     public ApiResult<List<MetaEntry>> restore(
             StreamAssignment stream, String name, ConsumerConfig config, Instant created, StateSnapshot state) {
         Storage storage = config.memStorage() ? Storage.MEMORY : stream.config().storage();
@@ -206,7 +222,7 @@ public final class ConsumerPlanner {
                 : ApiResult.failed(((ApiResult.Failed<GroupAssignment>) group).error());
     }
 
-    /** A consumer is deleted. */
+    /** Plans the deletion of a consumer. */
     public ApiResult<List<MetaEntry>> delete(ClientInfo client, String stream, String consumer, Inbox reply) {
         if (clusterView.applied().stream(client.account(), stream) == null) {
             return ApiResult.failed(ApiErrors.STREAM_NOT_FOUND);
@@ -223,7 +239,7 @@ public final class ConsumerPlanner {
         return new ApiResult.Ok<>(List.of(entry));
     }
 
-    /** That configuration, paused until then; the zero time ends a pause. */
+    /** Returns the configuration paused until the given time. The zero time resumes the consumer. */
     public static ConsumerConfig withPauseUntil(ConsumerConfig config, Instant until) {
         ConsumerConfig.Builder builder = config.toBuilder();
         builder.pauseUntil = ApiTime.isZero(until) ? null : until;

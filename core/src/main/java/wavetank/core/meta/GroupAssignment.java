@@ -5,15 +5,17 @@ import wavetank.core.api.stream.Storage;
 import wavetank.core.raft.RaftView;
 
 /**
- * Who holds an asset (NATS {@code raftGroup}).
+ * The servers assigned to a stream or consumer (NATS {@code raftGroup}).
  *
- * @param name for example {@code S-R3F-Mk2NmMLw}; R is that of creation
- * @param peers in order; while a stream moves, the last R are where it goes
- * @param cluster where it was placed
- * @param preferred who shall lead first, or {@link RaftView#NO_PEER}
- * @param scaleUp whether new peers wait for state before they may campaign
- * @param leaving who holds a replica until the group's log has let it go; nobody unless a profile is careful about that ({@link ReplicaHandoff})
- * @param bootstrapPeer in such a profile, who was alone with the asset before and begins the group alone; {@link RaftView#NO_PEER} if all begin together
+ * @param name group name such as {@code S-R3F-Mk2NmMLw}, which contains the replica count at creation
+ * @param peers ordered peer list; during a move, the last peers are the target
+ * @param cluster the cluster in which the group was placed
+ * @param preferred the preferred first leader, or {@link RaftView#NO_PEER}
+ * @param scaleUp whether new peers must receive state before they may campaign
+ * @param leaving former peers that keep their replica until the group's log has removed them; used only by
+ *     {@link ReplicaHandoff}
+ * @param bootstrapPeer the former sole replica, which bootstraps the group on its own, or {@link RaftView#NO_PEER} if all
+ *     peers bootstrap together; used only by {@link ReplicaHandoff}
  */
 public record GroupAssignment(
         String name,
@@ -33,12 +35,12 @@ public record GroupAssignment(
         this(name, peers, storage, cluster, RaftView.NO_PEER, false, List.of(), RaftView.NO_PEER);
     }
 
-    /** The peers as a set of bits. */
+    /** Returns the peers as a bit set. */
     public long peerSet() {
         return toBitSet(peers);
     }
 
-    /** Servers as a set of bits. */
+    /** Converts a list of server indexes to a bit set. */
     public static long toBitSet(List<Integer> servers) {
         long set = 0;
         for (int server : servers) {
@@ -47,7 +49,10 @@ public record GroupAssignment(
         return set;
     }
 
-    /** Who belongs to the group as far as one knows who has nothing of it yet, as a set of bits: an only peer would else begin without those who leave. */
+    /**
+     * Returns the initial membership, as a bit set, of a node without stored state. It includes the leaving peers, so
+     * that a single new peer cannot elect itself without them.
+     */
     public long bootstrapPeers() {
         return bootstrapPeer == RaftView.NO_PEER ? peerSet() | toBitSet(leaving) : 1L << bootstrapPeer;
     }
@@ -56,17 +61,17 @@ public record GroupAssignment(
         return peers.contains(peer);
     }
 
-    /** Whether that server has a replica: as a peer, or as one that leaves. */
+    /** Returns whether a server has a replica, as a current or a leaving peer. */
     public boolean hasReplicaOn(int server) {
         return peers.contains(server) || leaving.contains(server);
     }
 
-    /** Whether there is a RAFT group at all. */
+    /** Returns whether the asset has more than one replica, and therefore a Raft group. */
     public boolean isReplicated() {
         return peers.size() + leaving.size() > 1;
     }
 
-    /** Whether that server is all there is of the group. */
+    /** Returns whether a server has the only replica. */
     public boolean isSoleMember(int server) {
         return !isReplicated() && isMember(server);
     }
@@ -91,7 +96,7 @@ public record GroupAssignment(
         return new GroupAssignment(name, peers, storage, newCluster, preferred, scaleUp, leaving, bootstrapPeer);
     }
 
-    /** Whether its log has still to bring about what is assigned ({@link ReplicaHandoff}). */
+    /** Returns whether the group's log has yet to complete a membership change (see {@link ReplicaHandoff}). */
     public boolean isInHandoff() {
         return !leaving.isEmpty() || bootstrapPeer != RaftView.NO_PEER;
     }

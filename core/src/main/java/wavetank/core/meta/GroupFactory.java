@@ -17,7 +17,7 @@ import wavetank.core.placement.PlacementResult;
 import wavetank.core.placement.ServerView;
 import wavetank.core.raft.RaftView;
 
-/** Makes the groups of streams and consumers: peers, name, who shall lead first. */
+/** Creates the groups of streams and consumers, choosing their peers, name and preferred leader. */
 public final class GroupFactory {
     private final ClusterView clusterView;
 
@@ -25,12 +25,15 @@ public final class GroupFactory {
         this.clusterView = clusterView;
     }
 
-    /** The name of a new group, for example {@code S-R3F-Mk2NmMLw} (NATS {@code groupName}). */
+    /** Returns a new group name such as {@code S-R3F-Mk2NmMLw} (NATS {@code groupName}). */
     public String newName(String prefix, int peers, Storage storage) {
         return prefix + "-R" + peers + StreamConfigValidator.storageLetter(storage) + "-" + clusterView.randomId();
     }
 
-    /** A group for a new stream: in the cluster asked for, or the first of the client's that has room (NATS {@code createGroupForStream}). */
+    /**
+     * Creates the group of a new stream in the requested cluster, or else in the first of the client's clusters that
+     * can hold it (NATS {@code createGroupForStream}).
+     */
     public ApiResult<GroupAssignment> forStream(StreamConfig config, ClientInfo client) {
         PlacementError error = new PlacementError();
         for (String cluster : clusters(config, client)) {
@@ -46,7 +49,7 @@ public final class GroupFactory {
         return ApiResult.failed(ApiErrors.noPeers(error.description()));
     }
 
-    /** Who is to lead gets a replica, if it may have one. */
+    /** Selects the peers again to include the preferred leader, if that server is eligible. */
     private List<Integer> includePreferredLeader(StreamConfig config, String cluster, List<Integer> peers) {
         int preferred = clusterView.preferredLeader();
         if (preferred == RaftView.NO_PEER || peers.contains(preferred)) {
@@ -74,7 +77,7 @@ public final class GroupFactory {
         return clusters;
     }
 
-    /** Peers for a stream, the existing ones first (NATS {@code selectPeerGroup}). */
+    /** Selects peers for a stream, keeping the existing ones first (NATS {@code selectPeerGroup}). */
     PlacementResult select(
             StreamConfig config,
             String cluster,
@@ -108,7 +111,7 @@ public final class GroupFactory {
                 clusterView.maxHaAssets());
     }
 
-    /** NATS {@code setPreferred}: the only peer, else a random one that is online, else a random one. */
+    /** Sets the preferred leader: a random online peer, or any peer if none is online (NATS {@code setPreferred}). */
     GroupAssignment withPreferred(GroupAssignment group) {
         if (group.peers().size() == 1) {
             return group.withPreferred(group.peers().get(0));
@@ -123,8 +126,8 @@ public final class GroupFactory {
     }
 
     /**
-     * A group for a consumer: always peers of its stream (NATS {@code createGroupForConsumer}). Refused when too few of them are
-     * online.
+     * Creates a consumer's group from its stream's peers. Fails if too few of them are online (NATS
+     * {@code createGroupForConsumer}).
      */
     ApiResult<GroupAssignment> forConsumer(GroupAssignment stream, int replicas, Storage storage) {
         List<Integer> peers = stream.peers();
@@ -150,7 +153,7 @@ public final class GroupFactory {
         return new ApiResult.Ok<>(withPreferred(group));
     }
 
-    /** Whether one of these servers has said that it runs more nodes than the leader's option allows. */
+    /** Returns whether any of the peers has reported more Raft nodes than the leader's {@code max_ha_assets} allows. */
     private boolean anyExceedsHaLimit(List<Integer> peers, Storage storage) {
         int limit = clusterView.maxHaAssets();
         if (limit <= 0) {
@@ -164,14 +167,14 @@ public final class GroupFactory {
         return false;
     }
 
-    /** A group with fewer peers: those of {@link #peersToKeep}, led as before. */
+    /** Returns the group reduced to {@code replicas} peers, with its current leader as the preferred one. */
     GroupAssignment shrink(GroupAssignment group, int leader, int replicas) {
         return group.withPeers(peersToKeep(group, leader, replicas))
                 .withScaleUp(false)
                 .withPreferred(group.isMember(leader) ? leader : RaftView.NO_PEER);
     }
 
-    /** The peers that stay when a group shrinks: its leader, then those online, then others, in their order (section 9.2 of the spec). */
+    /** Returns the peers that remain after a scale-down: the leader, then online peers, then the others. */
     private List<Integer> peersToKeep(GroupAssignment group, int leader, int replicas) {
         Set<Integer> kept = new LinkedHashSet<>();
         if (group.isMember(leader)) {

@@ -10,11 +10,11 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.subject.Subjects;
 
 /**
- * What the meta leader has proposed and not yet applied (NATS {@code inflightStreams}, {@code inflightConsumers}): look-ups of request
- * handlers see the newest of it before the applied state.
+ * Tracks the entries that the meta leader has proposed but not yet applied (NATS {@code inflightStreams},
+ * {@code inflightConsumers}). Lookups return the newest in-flight assignment, or else the applied one.
  */
 public final class InflightTracker {
-    /** Proposals for one asset: how many, and what the newest one makes of it; null = it is deleted. */
+    /** The number of in-flight proposals for one asset, and the newest assignment, which is null for a deletion. */
     private static final class PendingOps<A> {
         int ops;
 
@@ -54,7 +54,7 @@ public final class InflightTracker {
         }
     }
 
-    /** Leadership has changed: whatever was under way is no longer ours to know. */
+    /** Forgets all in-flight proposals after a leader change. */
     public void clear() {
         streams.clear();
         consumers.clear();
@@ -70,7 +70,7 @@ public final class InflightTracker {
         return inflight == null ? applied.consumer(account, stream, consumer) : inflight.newest;
     }
 
-    /** Streams of an account, applied or under way, by name. */
+    /** Returns an account's applied and in-flight streams, by name. */
     public SortedMap<String, StreamAssignment> streams(String account) {
         SortedMap<String, StreamAssignment> all = new TreeMap<>();
         for (StreamAssignment stream : applied.streams(account)) {
@@ -80,7 +80,7 @@ public final class InflightTracker {
         return all;
     }
 
-    /** Streams of all accounts that have a replica on that peer, by account and name. */
+    /** Returns the streams of all accounts that are assigned to a peer, sorted by account and name. */
     public List<StreamAssignment> streamsOn(int peer) {
         List<StreamAssignment> found = new ArrayList<>();
         for (String account : applied.accounts()) {
@@ -93,7 +93,7 @@ public final class InflightTracker {
         return found;
     }
 
-    /** Whether another stream of the account, applied or under way, captures a subject that this one captures, too. */
+    /** Returns whether the subjects overlap those of another applied or in-flight stream of the account. */
     boolean overlaps(String account, StreamConfig config) {
         String prefix = account + "\n";
         for (Map.Entry<String, PendingOps<StreamAssignment>> entry :
@@ -114,7 +114,7 @@ public final class InflightTracker {
                 other -> !other.name().equals(config.name()) && !streams.containsKey(prefix + other.name()));
     }
 
-    /** Consumers of a stream, applied or under way, by name. */
+    /** Returns a stream's applied and in-flight consumers, by name. */
     public SortedMap<String, ConsumerAssignment> consumers(String account, String stream) {
         SortedMap<String, ConsumerAssignment> all = new TreeMap<>();
         for (ConsumerAssignment consumer : applied.consumers(account, stream)) {

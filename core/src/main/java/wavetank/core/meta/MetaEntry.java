@@ -5,12 +5,12 @@ import wavetank.core.api.common.ClientInfo;
 import wavetank.core.raft.log.Operation;
 import wavetank.core.raft.log.StateSnapshot;
 
-/** An operation of the meta log. Sizes stand for the JSON that the real server writes, estimated from the names in it. */
+/** An operation in the meta log. Its size estimates the JSON encoding that nats-server writes, in bytes. */
 public sealed interface MetaEntry extends Operation {
-    /** JSON of a stream assignment without its names; measured at about this on small configurations. */
+    /** Approximate JSON size of a small stream assignment, excluding names and subjects. */
     int STREAM_BYTES = 640;
 
-    /** The same of a consumer assignment. */
+    /** Approximate JSON size of a small consumer assignment, excluding names. */
     int CONSUMER_BYTES = 480;
 
     String account();
@@ -85,7 +85,7 @@ public sealed interface MetaEntry extends Operation {
         }
     }
 
-    /** {@code group}: name of the group that is meant; another one's consumer of that name stays. */
+    /** Deletion of a consumer. It is ignored if the consumer's group is no longer {@code group}. */
     record RemoveConsumer(ClientInfo client, String stream, String consumer, String group, Inbox reply)
             implements MetaEntry {
         @Override
@@ -100,8 +100,12 @@ public sealed interface MetaEntry extends Operation {
     }
 
     /**
-     * The leader of a group wants it to be {@code next}: the same, when its log has let those go who leave it; or only where it moves, when it has arrived there.
-     * {@code consumer}: empty for the stream's own group; {@code group}: what its leader was told of it. See {@link ReplicaHandoff}.
+     * A group leader's request to advance a {@link ReplicaHandoff}.
+     *
+     * @param consumer consumer name, or empty for the stream's own group
+     * @param group the assignment that the leader acted on; the entry is ignored if it is outdated
+     * @param next equal to {@code group} if the group's log has removed the leaving peers, or the target peers if a
+     *     move has caught up
      */
     record CompleteHandoff(String account, String stream, String consumer, GroupAssignment group, GroupAssignment next)
             implements MetaEntry {

@@ -12,17 +12,20 @@ import wavetank.core.api.common.NameIndex;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTree;
 
-/** Account → stream → assignment, with the stream's consumers: what one server has applied of the meta log. */
+/** The stream and consumer assignments that one server has applied from the meta log, by account and name. */
 public final class MetaState {
-    /** A stream and its consumers by name. */
+    /** A stream's assignment and those of its consumers. */
     private static final class StreamEntry implements NameIndex.Item {
         private final String name;
         StreamAssignment assignment;
 
-        /** By name; made when the first one comes. */
+        /** Consumers by name. The map is allocated with the first consumer. */
         SortedMap<String, ConsumerAssignment> consumers = Collections.emptySortedMap();
 
-        /** Its peers as a set of bits, as counted; kept here so that replacing an assignment need not look into the old one. */
+        /**
+         * Bit set of the peers that are included in the per-peer counts, cached so that an update need not read the old
+         * assignment.
+         */
         long peers;
 
         boolean replicated;
@@ -38,15 +41,15 @@ public final class MetaState {
         }
     }
 
-    /** The streams of an account. */
+    /** The streams of one account. */
     private static final class AccountStreams {
         final NameIndex<StreamEntry> byName = new NameIndex<>();
 
-        /** By the subjects that they capture; made when first asked for: only a leader asks. */
+        /** Index by subject. It is built on first use, because only the leader needs it. */
         @Nullable
         SubjectTree<StreamEntry> bySubject;
 
-        /** Mirrors by the name of their origin. */
+        /** Mirrors by the name of their upstream stream. */
         final SortedMap<String, NameIndex<StreamEntry>> mirrors = new TreeMap<>();
 
         SubjectTree<StreamEntry> bySubject() {
@@ -89,7 +92,7 @@ public final class MetaState {
             }
         }
 
-        /** Gives a stream another assignment. */
+        /** Replaces a stream's assignment and updates the indexes. */
         void reassign(StreamEntry entry, StreamAssignment next) {
             if (next.config().hasSameSubjectsAndMirror(entry.assignment.config())) {
                 entry.assignment = next;
@@ -111,10 +114,10 @@ public final class MetaState {
     private int streamCount;
     private int consumerCount;
 
-    /** Of a snapshot: kept up to date, so that taking one need not look into every assignment. */
+    /** Encoded snapshot size, maintained incrementally. */
     private int snapshotBytes;
 
-    /** Adds or replaces a stream; its consumers stay. */
+    /** Adds or replaces a stream, keeping its consumers. */
     public void put(StreamAssignment assignment) {
         AccountStreams streams = accounts.computeIfAbsent(assignment.account(), a -> new AccountStreams());
         StreamEntry entry = streams.byName.get(assignment.name());
@@ -130,12 +133,12 @@ public final class MetaState {
         count(entry, assignment.group().peerSet(), assignment.group().isReplicated());
     }
 
-    /** Streams assigned to that peer, of all accounts. */
+    /** Returns the number of streams assigned to a peer, over all accounts. */
     public int streamsOn(int peer) {
         return streamsOn[peer];
     }
 
-    /** Those of them that have more than one peer. */
+    /** Returns the number of replicated streams assigned to a peer. */
     public int replicatedStreamsOn(int peer) {
         return replicatedOn[peer];
     }
@@ -157,7 +160,7 @@ public final class MetaState {
         }
     }
 
-    /** Removes a stream and its consumers; returns what it was, or null. */
+    /** Removes a stream and its consumers. Returns the removed assignment, or null. */
     public @Nullable StreamAssignment removeStream(String account, String stream) {
         AccountStreams streams = accounts.get(account);
         StreamEntry entry = streams == null ? null : streams.byName.remove(stream);
@@ -172,7 +175,7 @@ public final class MetaState {
         return entry.assignment;
     }
 
-    /** Adds or replaces a consumer; false if there is no such stream. */
+    /** Adds or replaces a consumer. Returns false if its stream does not exist. */
     public boolean put(ConsumerAssignment assignment) {
         StreamEntry entry = entry(assignment.account(), assignment.stream());
         if (entry == null) {
@@ -201,7 +204,7 @@ public final class MetaState {
         return MetaEntry.CONSUMER_BYTES + consumer.name().length();
     }
 
-    /** Removes a consumer; returns what it was, or null. */
+    /** Removes a consumer. Returns the removed assignment, or null. */
     public @Nullable ConsumerAssignment removeConsumer(String account, String stream, String consumer) {
         StreamEntry entry = entry(account, stream);
         ConsumerAssignment removed =
@@ -222,7 +225,7 @@ public final class MetaState {
         return entry == null ? null : entry.consumers.get(consumer);
     }
 
-    /** The streams of an account, by name. */
+    /** Returns an account's streams, sorted by name. */
     public List<StreamAssignment> streams(String account) {
         List<StreamAssignment> list = new ArrayList<>();
         for (StreamEntry entry : entries(account)) {
@@ -231,7 +234,7 @@ public final class MetaState {
         return list;
     }
 
-    /** The mirrors that an account has of a stream of that name, in its own account or another, by name. */
+    /** Returns an account's mirrors of any stream with this name, local or external, sorted by name. */
     public List<StreamAssignment> mirrorsOf(String account, String stream) {
         AccountStreams streams = accounts.get(account);
         NameIndex<StreamEntry> mirrors = streams == null ? null : streams.mirrors.get(stream);
@@ -242,7 +245,7 @@ public final class MetaState {
         return list;
     }
 
-    /** Whether {@code test} holds for any stream of an account that captures a subject which one of these patterns captures, too. */
+    /** Returns whether {@code test} holds for any stream of the account whose subjects overlap one of the patterns. */
     boolean anyOverlap(String account, List<String> patterns, Predicate<StreamAssignment> test) {
         AccountStreams streams = accounts.get(account);
         if (streams == null) {
@@ -255,7 +258,7 @@ public final class MetaState {
         return found[0];
     }
 
-    /** All streams, by account and name. */
+    /** Returns all streams, sorted by account and name. */
     public List<StreamAssignment> streams() {
         List<StreamAssignment> list = new ArrayList<>(streamCount);
         for (AccountStreams streams : accounts.values()) {
@@ -266,18 +269,18 @@ public final class MetaState {
         return list;
     }
 
-    /** How many streams there are, of all accounts. */
+    /** Returns the number of streams in all accounts. */
     public int size() {
         return streamCount;
     }
 
-    /** The consumers of a stream, by name. */
+    /** Returns a stream's consumers, sorted by name. */
     public Collection<ConsumerAssignment> consumers(String account, String stream) {
         StreamEntry entry = entry(account, stream);
         return entry == null ? List.of() : Collections.unmodifiableCollection(entry.consumers.values());
     }
 
-    /** Accounts that have, or had, streams. */
+    /** Returns the accounts that have or once had a stream. */
     public Collection<String> accounts() {
         return Collections.unmodifiableSet(accounts.keySet());
     }

@@ -8,11 +8,11 @@ import wavetank.core.api.stream.Republish;
 import wavetank.core.api.stream.StreamConfig;
 
 /**
- * Who asks with {@code "pedantic": true} wants to hear of what would be put right in silence: values that give way to a default, and what one setting makes of
- * another.
+ * Extra checks for requests with {@code "pedantic": true}. They reject values that the server would otherwise silently
+ * replace with a default or derive from another setting.
  */
 final class PedanticValidator {
-    /** The first thing that is said; what comes later is not heard. */
+    /** Collector that keeps only the first error. */
     private static final class FirstError {
         @Nullable
         ApiError first;
@@ -50,7 +50,7 @@ final class PedanticValidator {
                 : null;
     }
 
-    /** For streams whose deletions leave markers. */
+    /** Checks a stream that has subject delete markers. */
     static @Nullable ApiError markerError(StreamConfig config) {
         if (!config.allowMsgTtl()) {
             return ApiErrors.streamInvalidConfig("subject delete marker cannot be set if message TTLs are disabled");
@@ -60,7 +60,7 @@ final class PedanticValidator {
                 : ApiErrors.streamInvalidConfig("subject delete marker cannot be set if roll-ups are disabled");
     }
 
-    /** For streams with scheduled messages. */
+    /** Checks a stream that allows scheduled messages. */
     static @Nullable ApiError scheduleError(StreamConfig config) {
         return config.allowRollup()
                 ? null
@@ -80,7 +80,7 @@ final class PedanticValidator {
                 : null;
     }
 
-    /** {@code upstream}: of the mirror that {@code config} is. */
+    /** Checks a mirror's direct get setting against that of its upstream stream. */
     static @Nullable ApiError mirrorError(StreamConfig config, StreamConfig upstream) {
         return config.mirrorDirect() == upstream.allowDirect()
                 ? null

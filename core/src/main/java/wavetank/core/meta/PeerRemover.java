@@ -7,9 +7,12 @@ import wavetank.core.api.common.Placement;
 import wavetank.core.placement.PlacementResult;
 import wavetank.core.raft.RaftView;
 
-/** Takes a server out of the streams that it holds (NATS {@code removePeerFromStream}, {@code remapStreamAssignment}). */
+/**
+ * Computes the meta entries that remove a server from a stream and its consumers (NATS {@code removePeerFromStream},
+ * {@code remapStreamAssignment}).
+ */
 public final class PeerRemover {
-    /** What is to be proposed; {@code replaced}: another server takes the place. */
+    /** The entries to propose, and whether a replacement peer was found. */
     public record Remap(List<MetaEntry> entries, boolean replaced) {}
 
     private final ClusterView clusterView;
@@ -20,7 +23,7 @@ public final class PeerRemover {
         this.groups = new GroupFactory(clusterView);
     }
 
-    /** The stream without that peer. An assignment is proposed in every case, even if nothing can be changed. */
+    /** Plans the removal of a peer. The result always contains a stream assignment, even if it is unchanged. */
     public Remap remove(StreamAssignment stream, int peer) {
         if (clusterView.usesLogReconfiguration()) {
             return removeWithHandoff(stream, peer);
@@ -41,8 +44,8 @@ public final class PeerRemover {
     }
 
     /**
-     * As it should be: while a stream moves, who stays behind needs no successor, and who takes its place where it goes must fit there; a group may always shrink,
-     * unless nobody or somebody who stays behind would be left in it.
+     * Plans a removal that is safe during a move. An outgoing peer needs no replacement, and a target peer is replaced
+     * within the target cluster. Without a replacement the group shrinks, unless it is moving or would become empty.
      */
     private Remap removeWithHandoff(StreamAssignment stream, int peer) {
         GroupAssignment group = stream.group();
@@ -73,7 +76,7 @@ public final class PeerRemover {
         return new Remap(entries(stream, remapped, peer), replaced);
     }
 
-    /** The cluster that a stream asks for, or else that of the last server that it goes to. */
+    /** Returns the cluster in the stream's placement, or else that of its last target peer. */
     private String targetCluster(StreamAssignment stream, int last) {
         Placement placement = stream.config().placement();
         String cluster =
@@ -81,7 +84,7 @@ public final class PeerRemover {
         return cluster.isEmpty() ? stream.group().cluster() : cluster;
     }
 
-    /** The removed peer's place is taken by the last one. */
+    /** Removes a peer by moving the last peer into its position. */
     private static List<Integer> swapRemove(List<Integer> peers, int peer) {
         List<Integer> result = new ArrayList<>(peers);
         int last = result.remove(result.size() - 1);

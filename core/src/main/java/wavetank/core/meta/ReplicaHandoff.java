@@ -6,13 +6,16 @@ import wavetank.core.api.Inbox;
 import wavetank.core.raft.RaftView;
 
 /**
- * What an entry of the meta log means in a profile whose groups change by their own logs alone: who is no longer among the peers of a group keeps its
- * replica until the group's leader says that the log has let it go ({@link MetaEntry.CompleteHandoff}); who is new joins a group that exists.
+ * Safe replica handoff for the {@code textbook} profile, in which a group changes its membership only through its own
+ * log.
+ *
+ * <p>A peer that is dropped from an assignment keeps its replica until the group leader reports, with
+ * {@link MetaEntry.CompleteHandoff}, that the log has removed it. A new peer always joins an existing group.
  */
 public final class ReplicaHandoff {
     private ReplicaHandoff() {}
 
-    /** That entry as it is to be applied to that state. */
+    /** Returns the entry to apply in place of a committed one, given the current state. */
     public static MetaEntry resolve(MetaState state, MetaEntry entry) {
         if (entry instanceof MetaEntry.AssignStream op) {
             return new MetaEntry.AssignStream(withHandoff(state, op.assignment()));
@@ -34,8 +37,8 @@ public final class ReplicaHandoff {
     }
 
     /**
-     * The group keeps its name as long as there is one; where there is none, who has the asset begins it alone, and leaves it when others have everything, if it
-     * is not among them.
+     * Returns the group to assign when {@code before} changes to {@code next}. An existing Raft group keeps its name. A
+     * sole replica bootstraps a new group on its own, and is marked as leaving if it is not one of the new peers.
      */
     static GroupAssignment transition(GroupAssignment before, GroupAssignment next) {
         if (!before.isReplicated()) {
@@ -53,13 +56,18 @@ public final class ReplicaHandoff {
         return next.withName(before.name()).withScaleUp(true).withHandoff(leaving, before.bootstrapPeer());
     }
 
-    /** Some server may still have the log of an earlier group of that name: {@code S-R1F-Mk2NmMLw}, {@code S-R1F-Mk2NmMLw.2}, … */
+    /**
+     * Returns a name for which no server can have an old log: {@code S-R1F-Mk2NmMLw} becomes {@code S-R1F-Mk2NmMLw.2},
+     * and so on.
+     */
     private static String nextGroupName(String name) {
         int dot = name.lastIndexOf('.');
         return dot < 0 ? name + ".2" : name.substring(0, dot + 1) + (Integer.parseInt(name.substring(dot + 1)) + 1);
     }
 
-    /** Nobody leaves any more; an order that has been overtaken by another assignment stays what it is. */
+    /**
+     * Converts a completion into an assignment update. An outdated completion is returned unchanged and has no effect.
+     */
     private static MetaEntry complete(MetaState state, MetaEntry.CompleteHandoff op) {
         StreamAssignment stream = state.stream(op.account(), op.stream());
         ConsumerAssignment consumer = state.consumer(op.account(), op.stream(), op.consumer());
@@ -73,7 +81,7 @@ public final class ReplicaHandoff {
         return op;
     }
 
-    /** Peers that do not stay must still leave; when there are none, those go that have left. */
+    /** Marks the dropped peers as leaving or, if the peers are unchanged, ends the handoff. */
     private static GroupAssignment completeGroup(GroupAssignment group, GroupAssignment next) {
         return next.peers().equals(group.peers())
                 ? group.withHandoff(List.of(), RaftView.NO_PEER)

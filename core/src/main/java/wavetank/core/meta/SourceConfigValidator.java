@@ -19,18 +19,18 @@ import wavetank.core.api.subject.SubjectMapping;
 import wavetank.core.api.subject.SubjectTransform;
 import wavetank.core.api.subject.Subjects;
 
-/** Whether what a stream says of mirrors, sources and the subjects of its copies can be (NATS {@code checkStreamCfg}). */
+/** Validates a stream's mirror, source, subject transform and republish settings (NATS {@code checkStreamCfg}). */
 final class SourceConfigValidator {
-    /** The streams of an account. */
+    /** Lookup of the streams in one account. */
     interface StreamLookup {
-        /** Null if there is none of that name. */
+        /** Returns a stream's configuration, or null if the stream does not exist. */
         @Nullable
         StreamConfig find(String name);
     }
 
     private static final ApiError CYCLE = ApiErrors.streamInvalidConfig("detected cycle");
 
-    /** What a mirror's or a source's errors are called. */
+    /** The error names and codes, which differ between mirrors and sources. */
     private record ErrorCodes(
             String name, int sourceError, int transformError, ApiError withFilter, ApiError overlap) {}
 
@@ -51,7 +51,11 @@ final class SourceConfigValidator {
 
     private SourceConfigValidator() {}
 
-    /** Why it cannot copy what it is to copy, or null. {@code pedantic}: see {@link PedanticValidator}. */
+    /**
+     * Returns the first error in the mirror and source settings, or null.
+     *
+     * @param pedantic see {@link PedanticValidator}
+     */
     static @Nullable ApiError upstreamsError(StreamConfig config, boolean pedantic, StreamLookup streams) {
         StreamSource mirror = config.mirror();
         ApiError error = mirror == null ? null : mirrorError(config, mirror, pedantic, streams);
@@ -157,7 +161,10 @@ final class SourceConfigValidator {
                 && !upstream.subjectTransforms().isEmpty();
     }
 
-    /** Whether a copy can be fed by the consumer that is to do it, if one is named: that consumer alone says where it begins and what it gives out. */
+    /**
+     * Returns whether the named upstream consumer, if any, is valid. The consumer determines the start position and
+     * filter, so the source must set neither.
+     */
     private static boolean hasValidConsumer(StreamSource upstream) {
         StreamSource.SourceConsumer consumer = upstream.consumer();
         return consumer == null
@@ -174,7 +181,10 @@ final class SourceConfigValidator {
         return external == null ? "" : external.api();
     }
 
-    /** What tells a source from the others (NATS {@code composeIName}): where it begins does not. */
+    /**
+     * Returns the fields that distinguish one source from another, which exclude the start position (NATS
+     * {@code composeIName}).
+     */
     private static StreamSource identityOf(StreamSource source) {
         List<SubjectTransform> transforms = source.subjectTransforms().stream()
                 .map(transform -> new SubjectTransform(orWildcard(transform.src()), orWildcard(transform.dest())))
@@ -195,7 +205,7 @@ final class SourceConfigValidator {
         return subject.isEmpty() ? ">" : subject;
     }
 
-    /** Only who makes a stream looks at these: a change may bring in others. */
+    /** Returns an error for an invalid filter subject, or null. NATS checks this on creation but not on update. */
     static @Nullable ApiError filtersError(StreamConfig config) {
         StreamSource mirror = config.mirror();
         ApiError error = mirror == null ? null : filterError(mirror, "mirror");
@@ -225,7 +235,7 @@ final class SourceConfigValidator {
         return null;
     }
 
-    /** Those of sources may overlap, but none may cover another. */
+    /** Validates a source's transforms. Their subjects may overlap, but none may be a subset of another. */
     private static @Nullable ApiError sourceTransformsError(List<SubjectTransform> transforms) {
         for (SubjectTransform transform : transforms) {
             ApiError error = transformError(transform, SOURCE);
@@ -241,12 +251,12 @@ final class SourceConfigValidator {
         return null;
     }
 
-    /** Whether a relation that a transform always has to itself holds for a second one, too, which may be its equal. */
+    /** Returns whether a reflexive relation also holds for a second element of the list. */
     private static boolean matchesAnother(List<SubjectTransform> transforms, Predicate<SubjectTransform> relation) {
         return transforms.stream().filter(relation).count() > 1;
     }
 
-    /** First of all prefixes of deliveries, then of all prefixes of the API. */
+    /** Validates all external deliver prefixes, then all external API prefixes. */
     private static @Nullable ApiError externalsError(StreamConfig config, StreamLookup streams) {
         List<StreamSource> upstreams = upstreams(config);
         for (StreamSource upstream : upstreams) {
@@ -333,8 +343,8 @@ final class SourceConfigValidator {
     }
 
     /**
-     * Whether somebody on the way from origin to origin copies from one that has been there before. What a stream copies only under a filter that its own subjects do not
-     * touch counts as no way back.
+     * Returns whether following mirrors and sources leads back to a visited stream. A source whose filter does not
+     * overlap the stream's own subjects does not form a cycle.
      */
     private static boolean hasCycle(StreamConfig config, StreamLookup streams) {
         Set<String> visited = new HashSet<>();

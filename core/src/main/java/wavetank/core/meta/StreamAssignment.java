@@ -6,12 +6,12 @@ import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.stream.StreamConfig;
 
 /**
- * A stream as the meta group knows it.
+ * The meta group's record of a stream.
  *
- * @param client who asked for it
- * @param syncSubject subject of its catch-ups, {@code $JSC.SYNC.…}
- * @param reply who waits for the answer
- * @param isRestored whether it comes from a backup, which its first leader is still to get; any later assignment is of a stream like others
+ * @param client the client that requested it
+ * @param syncSubject subject for catch-up requests, {@code $JSC.SYNC.<id>}
+ * @param reply inbox for the response
+ * @param isRestored whether the first leader has to receive a backup; false in all later assignments
  */
 public record StreamAssignment(
         ClientInfo client,

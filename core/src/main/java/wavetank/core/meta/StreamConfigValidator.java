@@ -15,14 +15,14 @@ import wavetank.core.api.subject.SubjectTransform;
 import wavetank.core.api.subject.Subjects;
 import wavetank.core.kernel.Micros;
 
-/** Whether a stream's configuration can be, and what it is with its defaults filled in (NATS {@code checkStreamCfg}). */
+/** Validates stream configurations and updates, and applies defaults (NATS {@code checkStreamCfg}). */
 public final class StreamConfigValidator {
     public static final int MAX_REPLICAS = 5;
 
-    /** What servers tell, and streams may keep. */
+    /** System subjects that a stream may capture without {@code no_ack}. */
     private static final List<String> EVENT_SUBJECTS = List.of("$JS.EVENT.>", "$SYS.ACCOUNT.>");
 
-    /** A persist mode: what is written is not synced. */
+    /** The persist mode in which writes are not synced. */
     static final String ASYNC = "async";
 
     static final int MAX_NAME = 255;
@@ -34,9 +34,10 @@ public final class StreamConfigValidator {
     private StreamConfigValidator() {}
 
     /**
-     * Checks in the real server's order; the first failure wins. {@code pedantic}: see {@link PedanticValidator}.
+     * Returns the configuration with defaults applied, or the first error, checking in the same order as nats-server.
      *
-     * @param streams the account's streams, the present form of this one among them
+     * @param pedantic see {@link PedanticValidator}
+     * @param streams the account's streams, including this stream's current version
      */
     static ApiResult<StreamConfig> validate(
             StreamConfig config, boolean pedantic, SourceConfigValidator.StreamLookup streams, AccountLimits limits) {
@@ -85,7 +86,7 @@ public final class StreamConfigValidator {
                 : null;
     }
 
-    /** Whether a name has no character that means something in subjects or paths. */
+    /** Returns whether a name is free of whitespace and of characters that are special in subjects or paths. */
     static boolean isValidName(String name) {
         for (int i = 0; i < name.length(); i++) {
             if (" \t\r\n\f.*>\\/".indexOf(name.charAt(i)) >= 0) {
@@ -149,7 +150,10 @@ public final class StreamConfigValidator {
                 : null;
     }
 
-    /** What counts needs the last message of each subject. Asked of what was requested, and where it is made or changed of what that has become. */
+    /**
+     * Checks that a counter stream always keeps the last message of each subject. It runs on the requested
+     * configuration and again after defaults are applied.
+     */
     static @Nullable ApiError counterError(StreamConfig config) {
         if (!config.allowMsgCounter()) {
             return null;
@@ -186,7 +190,7 @@ public final class StreamConfigValidator {
         return pedantic ? PedanticValidator.scheduleError(config) : null;
     }
 
-    /** What refuses new messages of one subject must refuse new ones at all, and know how many are too many. */
+    /** Checks that {@code discard_new_per_subject} comes with the discard-new policy and a per-subject limit. */
     private static @Nullable ApiError discardError(StreamConfig config) {
         if (!config.discardNewPerSubject()) {
             return null;
@@ -250,7 +254,10 @@ public final class StreamConfigValidator {
                 : new Republish(source, republish.dest(), republish.headersOnly());
     }
 
-    /** All from {@code >} to {@code >} of a stream that turns its only subject into others means those (NATS: implicit republish). */
+    /**
+     * Returns whether a republish from {@code >} to {@code >} stands for the destination of the transform of the
+     * stream's only subject, which NATS calls an implicit republish.
+     */
     static boolean isImplicitRepublish(Republish republish, StreamConfig config) {
         SubjectTransform transform = config.subjectTransform();
         boolean isAll = (republish.src().isEmpty() || republish.src().equals(">"))
@@ -306,7 +313,7 @@ public final class StreamConfigValidator {
                 : null;
     }
 
-    /** What sealing a stream does to its other settings. */
+    /** Returns the configuration with the settings that sealing implies. */
     static StreamConfig sealed(StreamConfig config) {
         StreamConfig.Builder builder = config.toBuilder();
         builder.maxAgeNanos = 0;
@@ -317,7 +324,7 @@ public final class StreamConfigValidator {
         return builder.build();
     }
 
-    /** Why a running stream cannot become {@code next}, or null (NATS {@code configUpdateCheck}). */
+    /** Returns an error if the update changes an immutable setting, otherwise null (NATS {@code configUpdateCheck}). */
     static @Nullable ApiError updateError(StreamConfig old, StreamConfig next) {
         if (!old.name().equals(next.name())) {
             return ApiErrors.streamInvalidConfig("stream configuration name must match original");
@@ -356,7 +363,7 @@ public final class StreamConfigValidator {
                 : ApiErrors.streamInvalidConfig("stream configuration update can not change persist mode");
     }
 
-    /** Letter for the storage in a group's name. */
+    /** Returns the letter for a storage type in a group name. */
     static String storageLetter(Storage storage) {
         return storage == Storage.FILE ? "F" : "M";
     }

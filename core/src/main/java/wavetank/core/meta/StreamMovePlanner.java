@@ -16,8 +16,8 @@ import wavetank.core.placement.ServerView;
 import wavetank.core.raft.RaftView;
 
 /**
- * Moves that an operator asks for without changing the stream, and their cancelling (NATS {@code jsLeaderServerStreamMoveRequest},
- * {@code jsLeaderServerStreamCancelMoveRequest}; section 9.3 of the spec).
+ * Computes the meta entries for an operator's stream move or its cancellation (NATS
+ * {@code jsLeaderServerStreamMoveRequest}, {@code jsLeaderServerStreamCancelMoveRequest}).
  */
 public final class StreamMovePlanner {
     private final ClusterView clusterView;
@@ -30,7 +30,11 @@ public final class StreamMovePlanner {
         this.groups = new GroupFactory(clusterView);
     }
 
-    /** {@code from}: the server that the stream shall leave, {@link RaftView#NO_PEER} if none was named. */
+    /**
+     * Plans a move.
+     *
+     * @param from the server to move off, or {@link RaftView#NO_PEER} if the request names none
+     */
     public ApiResult<List<MetaEntry>> move(
             String account, String stream, ApiRequest.StreamMove request, int from, Inbox reply) {
         StreamAssignment current = clusterView.inflight().stream(account, stream);
@@ -53,7 +57,7 @@ public final class StreamMovePlanner {
                 current.withRequest(current.client(), reply), ((ApiResult.Ok<List<Integer>>) chosen).value());
     }
 
-    /** The tags asked for count beside those of the stream, in this choice only. */
+    /** Adds the request's tags to the stream's placement, for this peer selection only. */
     private static StreamConfig withTags(StreamConfig config, ApiRequest.StreamMove request) {
         if (request.tags().isEmpty()) {
             return config;
@@ -66,7 +70,7 @@ public final class StreamMovePlanner {
         return builder.build();
     }
 
-    /** One peer more in the same cluster; where that cannot be, a whole new set in another. */
+    /** Adds one peer in the same cluster or, if that fails, a full peer set in another cluster. */
     private ApiResult<List<Integer>> expandPeers(
             StreamAssignment current, List<Integer> peers, StreamConfig config, String requestedCluster) {
         int replicas = config.numReplicas();
@@ -104,7 +108,7 @@ public final class StreamMovePlanner {
         return clusters;
     }
 
-    /** The stream goes back to where it came from. */
+    /** Plans the return of a moving stream to its original peers. */
     public ApiResult<List<MetaEntry>> cancel(String account, String stream, Inbox reply) {
         StreamAssignment current = clusterView.inflight().stream(account, stream);
         if (current == null) {
@@ -122,7 +126,7 @@ public final class StreamMovePlanner {
                 : planner.planMove(next.withConfig(withoutPlacement(current.config())), originalPeers);
     }
 
-    /** Whether all these servers have the tags and the cluster that the stream asks for. */
+    /** Returns whether all peers match the cluster and tags of the stream's placement. */
     private boolean matchesPlacement(StreamConfig config, List<Integer> peers) {
         Placement placement = config.placement();
         if (placement == null) {

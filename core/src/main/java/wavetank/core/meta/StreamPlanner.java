@@ -21,9 +21,9 @@ import wavetank.core.api.stream.StreamSource;
 import wavetank.core.placement.PlacementResult;
 import wavetank.core.raft.RaftView;
 
-/** What the meta leader proposes when a stream is asked for, changed or deleted (NATS {@code jsClusteredStreamRequest} …). */
+/** Computes the meta entries that create, update or delete a stream (NATS {@code jsClusteredStreamRequest}). */
 public final class StreamPlanner {
-    /** Metadata key of the API level that a configuration needs. */
+    /** Metadata key for the API level that a configuration requires. */
     public static final String REQUIRED_LEVEL = "_nats.req.level";
 
     private final ClusterView clusterView;
@@ -34,7 +34,7 @@ public final class StreamPlanner {
         this.groups = new GroupFactory(clusterView);
     }
 
-    /** A stream is asked for. One of that name and configuration is proposed again as it is. */
+    /** Plans the creation of a stream. If an identical stream exists, its assignment is proposed again. */
     public ApiResult<List<MetaEntry>> create(
             ClientInfo client, ApiRequest.StreamCreate request, AccountLimits limits, Inbox reply) {
         ApiResult<StreamConfig> checked =
@@ -58,7 +58,10 @@ public final class StreamPlanner {
         return place(client, config, limits, reply, false);
     }
 
-    /** A stream is to come back from a backup. In a cluster nobody minds whether another one has its subjects [measured]. */
+    /**
+     * Plans the assignment of a stream to be restored from a backup. Clustered servers do not check for subject overlap
+     * here.
+     */
     public ApiResult<List<MetaEntry>> restore(
             ClientInfo client, StreamConfig requested, AccountLimits limits, Inbox reply) {
         ApiResult<StreamConfig> checked = validateAndComplete(requested, false, client.account(), limits);
@@ -111,7 +114,7 @@ public final class StreamPlanner {
         return builder.build();
     }
 
-    /** What a stream is to be, with what the server adds, or why it cannot be. */
+    /** Validates a requested configuration and adds the defaults and the server's metadata. */
     private ApiResult<StreamConfig> validateAndComplete(
             StreamConfig requested, boolean pedantic, String account, AccountLimits limits) {
         ApiResult<StreamConfig> checked =
@@ -127,8 +130,8 @@ public final class StreamPlanner {
     }
 
     /**
-     * A mirror gives out messages in its origin's name if the origin does so itself, whatever was asked for [measured]. In a cluster it has no window for duplicates
-     * (NATS {@code fixCfgMirrorWithDedupWindow}).
+     * Adjusts a mirror's configuration. {@code mirror_direct} follows the upstream's {@code allow_direct} regardless of
+     * the request, and a clustered mirror has no duplicate window (NATS {@code fixCfgMirrorWithDedupWindow}).
      */
     private StreamConfig withMirrorSettings(StreamConfig config, String account) {
         StreamSource mirror = config.mirror();
@@ -142,7 +145,7 @@ public final class StreamPlanner {
         return builder.build();
     }
 
-    /** Adds what every stored configuration says: the API level that it needs. */
+    /** Records the required API level in the metadata. */
     private static StreamConfig withRequiredLevel(StreamConfig config) {
         StreamConfig.Builder builder = config.toBuilder();
         SortedMap<String, String> metadata = new TreeMap<>(config.metadata());
@@ -166,26 +169,30 @@ public final class StreamPlanner {
         return config.allowMsgTtl() || config.subjectDeleteMarkerTtlNanos() > 0 ? 1 : 0;
     }
 
-    /** A stream is deleted. */
+    /** Plans the deletion of a stream. */
     public ApiResult<List<MetaEntry>> delete(ClientInfo client, String stream, Inbox reply) {
         return clusterView.inflight().stream(client.account(), stream) == null
                 ? ApiResult.failed(ApiErrors.STREAM_NOT_FOUND)
                 : singleEntry(new MetaEntry.RemoveStream(client, stream, reply));
     }
 
-    /** Whether an update must know the stream's leader before it is decided: it takes replicas away. */
+    /** Returns whether the update reduces the replica count, so that planning needs to know the stream's leader. */
     public boolean needsLeader(String account, StreamConfig next) {
         StreamAssignment current = clusterView.inflight().stream(account, next.name());
         return current != null && next.numReplicas() < current.config().numReplicas();
     }
 
-    /** What a stream is to become, or why none can be that, whether it is there or not. */
+    /** Validates and completes the configuration in an update request, without looking at the existing stream. */
     public ApiResult<StreamConfig> validateUpdate(
             String account, ApiRequest.StreamUpdate request, AccountLimits limits) {
         return validateAndComplete(request.config(), request.pedantic(), account, limits);
     }
 
-    /** A stream is changed to what {@link #validateUpdate} has found fine. {@code leader}: who leads it, {@link RaftView#NO_PEER} if that is unknown. */
+    /**
+     * Plans an update to a configuration returned by {@link #validateUpdate}.
+     *
+     * @param leader the stream's current leader, or {@link RaftView#NO_PEER} if it is unknown
+     */
     public ApiResult<List<MetaEntry>> update(
             ClientInfo client, StreamConfig config, AccountLimits limits, int leader, Inbox reply) {
         StreamAssignment current = clusterView.inflight().stream(client.account(), config.name());
@@ -230,7 +237,7 @@ public final class StreamPlanner {
                 next.withGroup(next.group().withPreferred(RaftView.NO_PEER).withScaleUp(false))));
     }
 
-    /** Consumers must stay within the limits that their stream puts on them anew. */
+    /** Returns an error if existing consumers violate the stream's new consumer limits, otherwise null. */
     private @Nullable ApiError consumersError(ConsumerLimits before, StreamConfig config, String account) {
         if (config.consumerLimits().equals(before)) {
             return null;
@@ -278,7 +285,7 @@ public final class StreamPlanner {
         return withConsumers(next.withGroup(scaled), group);
     }
 
-    /** A placement elsewhere: first more peers, the new ones last; the stream's leader does the rest (NATS 9.3, 9.4 of the spec). */
+    /** Plans a move to a new placement by appending the target peers. The stream leader later drops the old peers. */
     private ApiResult<List<MetaEntry>> move(StreamAssignment next, ClientInfo client) {
         ApiResult<GroupAssignment> target = groups.forStream(next.config(), client);
         if (target instanceof ApiResult.Failed<GroupAssignment> failed) {
@@ -296,7 +303,10 @@ public final class StreamPlanner {
         return planMove(next, peers);
     }
 
-    /** The stream on these peers, of which the last are where it goes; its consumers follow. With no more peers than replicas it is there already. */
+    /**
+     * Plans the assignment of a stream and its consumers to {@code peers}, whose last entries are the target. If there
+     * are no more peers than replicas, no migration follows.
+     */
     ApiResult<List<MetaEntry>> planMove(StreamAssignment next, List<Integer> peers) {
         int replicas = next.config().numReplicas();
         List<Integer> targetPeers = peers.subList(peers.size() - replicas, peers.size());
@@ -316,8 +326,8 @@ public final class StreamPlanner {
     }
 
     /**
-     * A consumer of a stream that moves to {@code targetPeers}: its peers that stay behind, then as many of the goal as it has replicas, of those that it
-     * has already as many as possible. Its leader shrinks the group to the goal. Of a move that is called off, only the goal.
+     * Returns a consumer's assignment for a stream move: its outgoing peers, followed by as many target peers as it has
+     * replicas, preferring those that it already uses. A cancelled move keeps only the target peers.
      */
     private ConsumerAssignment planMove(
             ConsumerAssignment consumer, StreamConfig stream, List<Integer> targetPeers, boolean isMoving) {
@@ -340,7 +350,7 @@ public final class StreamPlanner {
         return consumer.withGroup(moving.withScaleUp(false)).withRequest(consumer.client(), Inbox.NONE);
     }
 
-    /** The stream's entry, and those of its consumers whose peers change with it. */
+    /** Returns the stream's update entry, followed by entries for the consumers whose peers change with it. */
     private ApiResult<List<MetaEntry>> withConsumers(StreamAssignment next, GroupAssignment before) {
         List<MetaEntry> entries = new ArrayList<>();
         entries.add(new MetaEntry.UpdateStream(next));
@@ -381,7 +391,7 @@ public final class StreamPlanner {
         return renameIfNeeded(current.withPeers(peers).withPreferred(RaftView.NO_PEER), current);
     }
 
-    /** A group that had, or gets, one peer takes a new name. */
+    /** Gives the group a new name if it changes between one peer and several. */
     private GroupAssignment renameIfNeeded(GroupAssignment group, GroupAssignment before) {
         boolean single = !group.isReplicated() || !before.isReplicated();
         return single && group.isReplicated() != before.isReplicated()

@@ -1,8 +1,9 @@
 /**
- * What the meta group agrees on: which streams and consumers there are and which servers hold them. {@link wavetank.core.meta.MetaState} is the
- * state, {@link wavetank.core.meta.MetaEntry} what its log holds; {@link wavetank.core.meta.StreamPlanner},
- * {@link wavetank.core.meta.ConsumerPlanner} and {@link wavetank.core.meta.PeerRemover} decide what the leader proposes. Nothing here knows servers'
- * nodes or stores.
+ * The meta group's data model: which streams and consumers exist and which servers hold them.
+ * {@link wavetank.core.meta.MetaState} is the replicated state and {@link wavetank.core.meta.MetaEntry} a log
+ * operation. {@link wavetank.core.meta.StreamPlanner}, {@link wavetank.core.meta.ConsumerPlanner} and
+ * {@link wavetank.core.meta.PeerRemover} compute the entries that the leader proposes. The package does not depend on
+ * running Raft nodes or message stores.
  */
 @NullMarked
 package wavetank.core.meta;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Chooses peers for a stream (NATS {@code selectPeerGroup}). The order of the view decides among equals: the caller shuffles it, as the
- * real server does.
+ * Selects the peers of a stream (NATS {@code selectPeerGroup}). Ties are broken by the order of the server list, which
+ * the caller shuffles as nats-server does.
  */
 public final class PeerSelector {
     private static final String NO_JETSTREAM_TAG = "!jetstream";
@@ -20,7 +20,7 @@ public final class PeerSelector {
         this.request = request;
     }
 
-    /** Peers in {@code servers} that fit the request, or the reasons why they are too few. */
+    /** Returns peers from {@code servers} that satisfy the request, or the reasons why there are too few. */
     public static PlacementResult select(PlacementRequest request, List<ServerView> servers) {
         return new PeerSelector(request).select(servers);
     }
@@ -46,7 +46,7 @@ public final class PeerSelector {
         return hasEnoughCandidates(candidates, servers) ? placed(candidates) : new PlacementResult.Rejected(error);
     }
 
-    // Written out: composed comparators cost a start of the program several ms.
+    // Hand-written because composed comparators add several ms to JVM startup.
 
     private static int compareByFreeSpace(ServerView a, ServerView builder) {
         int order = Boolean.compare(a.offline(), builder.offline());
@@ -59,7 +59,7 @@ public final class PeerSelector {
         return order == 0 ? Integer.compare(a.haStreams(), builder.haStreams()) : order;
     }
 
-    /** A placement tag that begins like the unique tag switches the uniqueness off. */
+    /** Returns the unique tag prefix to enforce. A placement tag with that prefix disables the constraint. */
     private String uniqueTag() {
         for (String tag : request.tags()) {
             if (!request.uniqueTag().isEmpty() && stripNegation(tag).startsWith(request.uniqueTag())) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Why no peers were found; the reasons of several clusters add up. Mutable while a selection runs. */
+/** The reasons why placement failed, accumulated over servers and clusters. Mutable while a selection runs. */
 public final class PlacementError {
     boolean offline;
     boolean excludeTag;
@@ -16,7 +16,7 @@ public final class PlacementError {
     final SortedSet<String> noMatchTags = new TreeSet<>();
     final SortedSet<String> excludedTags = new TreeSet<>();
 
-    /** One peer that was turned down, and why. */
+    /** A rejected peer and the reason. */
     public record Rejection(int peer, String reason) {}
 
     private final List<Rejection> rejections = new ArrayList<>();
@@ -25,12 +25,12 @@ public final class PlacementError {
         rejections.add(new Rejection(server.peer(), reason));
     }
 
-    /** Peer by peer, in the order in which they were looked at. */
+    /** Returns the rejected peers in the order in which they were considered. */
     public List<Rejection> rejections() {
         return List.copyOf(rejections);
     }
 
-    /** Takes the reasons of another cluster too. */
+    /** Merges in the reasons from another cluster. */
     public void add(PlacementError other) {
         offline |= other.offline;
         excludeTag |= other.excludeTag;
@@ -43,7 +43,7 @@ public final class PlacementError {
         rejections.addAll(other.rejections);
     }
 
-    /** The text of error 10005. Tags come sorted; the real server's order is random. */
+    /** Returns the description of error 10005. Tags are sorted, whereas nats-server lists them in random order. */
     public String description() {
         StringBuilder text = new StringBuilder("no suitable peers for placement");
         append(text, offline, ", peer offline");

@@ -3,17 +3,17 @@ package wavetank.core.placement;
 import java.util.List;
 
 /**
- * What is to be placed.
+ * The constraints for selecting a stream's peers.
  *
- * @param replicas peers wanted in all
- * @param configReplicas R of the configuration, which may differ while a stream shrinks or moves
- * @param maxBytes what the stream may need, −1 = not said
- * @param tags the configuration's placement tags; one that begins with {@code !} must not be there
+ * @param replicas total number of peers to return
+ * @param configReplicas the configured replica count, which can differ during a scale-down or move
+ * @param maxBytes the stream's size limit in bytes, or -1 for none
+ * @param tags required server tags; a tag that starts with {@code !} must be absent
  * @param existing peers to keep, in order
- * @param replaceFirst how many of {@code existing} do not count for the unique tag
- * @param ignore peers not to choose
- * @param uniqueTag prefix of which every peer must have another tag, or empty
- * @param maxHaAssets RAFT nodes a server may run, 0 = no limit
+ * @param replaceFirst number of leading {@code existing} peers that the unique tag check ignores
+ * @param ignore peers that must not be selected
+ * @param uniqueTag tag prefix for which every peer must have a different value, or empty
+ * @param maxHaAssets maximum number of Raft nodes per server, or 0 for no limit
  */
 public record PlacementRequest(
         int replicas,

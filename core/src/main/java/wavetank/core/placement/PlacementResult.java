@@ -2,9 +2,9 @@ package wavetank.core.placement;
 
 import java.util.List;
 
-/** Peers, or reasons. */
+/** The selected peers, or the reasons why placement failed. */
 public sealed interface PlacementResult {
-    /** The chosen peers, the kept ones first. */
+    /** The selected peers, starting with the existing ones. */
     record Placed(List<Integer> peers) implements PlacementResult {}
 
     record Rejected(PlacementError error) implements PlacementResult {}

@@ -3,13 +3,14 @@ package wavetank.core.placement;
 import java.util.List;
 
 /**
- * What the placing server knows of another one.
+ * The meta leader's information about one candidate server.
  *
- * @param reporting whether its configuration and statistics are known (NATS: {@code cfg} and {@code stats} not nil)
- * @param available bytes left for the storage asked for: limit − max(reserved, used), at least 0
- * @param haAssets RAFT nodes that it reported
- * @param haStreams streams with more than one peer that are assigned to it (NATS {@code haCount})
- * @param streams all streams assigned to it
+ * @param reporting whether its configuration and statistics are known (NATS: {@code cfg} and {@code stats} are not
+ *     nil)
+ * @param available free bytes of the requested storage type: limit - max(reserved, used), at least 0
+ * @param haAssets number of Raft nodes that it reported
+ * @param haStreams number of replicated streams assigned to it (NATS {@code haCount})
+ * @param streams number of all streams assigned to it
  */
 public record ServerView(
         int peer,
@@ -22,7 +23,7 @@ public record ServerView(
         int haAssets,
         int haStreams,
         int streams) {
-    /** Tags compare without regard to case. */
+    /** Returns whether the server has a tag, ignoring case. */
     boolean hasTag(String tag) {
         for (String own : tags) {
             if (own.equalsIgnoreCase(tag)) {

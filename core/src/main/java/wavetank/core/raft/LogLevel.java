@@ -1,6 +1,6 @@
 package wavetank.core.raft;
 
-/** Levels of the server's log. */
+/** Severity of a line in the simulated server's log. */
 public enum LogLevel {
     DEBUG,
     INFO,

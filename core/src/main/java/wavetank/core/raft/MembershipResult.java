@@ -1,9 +1,9 @@
 package wavetank.core.raft;
 
-/** What became of a proposal to change the membership; the texts are the real server's. */
+/** Outcome of proposing a membership change. The error strings are those of nats-server. */
 public enum MembershipResult {
     PROPOSED(""),
-    /** Not the leader: handed to whoever leads, without any promise. */
+    /** This node is not the leader and forwarded the proposal, with no guarantee of delivery. */
     FORWARDED(""),
     NOT_LEADER("raft: not leader"),
     IN_PROGRESS("raft: membership change in progress"),
@@ -16,7 +16,7 @@ public enum MembershipResult {
         this.error = error;
     }
 
-    /** The server's error text, empty when there is none. */
+    /** Returns the nats-server error string, or an empty string on success. */
     public String error() {
         return error;
     }

@@ -6,30 +6,31 @@ import wavetank.core.raft.log.EntryArray;
 import wavetank.core.raft.log.EntryBatch;
 
 /**
- * What travels between nodes of one group: a cell of the network's pool, complete for one delivery, valid until the step that receives it
- * returns. Which fields count depends on {@link #kind}; all others are in their initial state. Its printable form is a
- * {@link RaftMessage}.
+ * A mutable, pooled message between the nodes of one group. It is valid only until the step that receives it returns.
+ *
+ * <p>{@link #kind} determines which fields are used; the others keep their default values. {@link RaftMessage} is the
+ * immutable, printable equivalent.
  */
 public class Message extends Event {
-    /** Live append entry: term, commit, prevTerm, prevIndex, entries (empty: heartbeat). */
+    /** Live append entry. Uses term, commit, prevTerm, prevIndex and entries, which are empty in a heartbeat. */
     public static final byte APPEND_ENTRY = 1;
 
-    /** Append entry of a catch-up: as above, and inbox, leaderTerm. */
+    /** Catch-up append entry. Uses the fields of a live entry, inbox and leaderTerm. */
     public static final byte CATCHUP_ENTRY = 2;
 
-    /** term, index, success; inbox ≠ 0: asks for a catch-up into that inbox. */
+    /** Uses term, index and success. A non-zero inbox requests a catch-up. */
     public static final byte APPEND_RESPONSE = 3;
 
-    /** term, prevTerm and prevIndex (of the candidate's last entry). */
+    /** Uses term, and prevTerm and prevIndex for the candidate's last entry. */
     public static final byte VOTE_REQUEST = 4;
 
-    /** term, success (granted), empty (the voter's log is). */
+    /** Uses term, success (vote granted) and empty (the voter's log is empty). */
     public static final byte VOTE_RESPONSE = 5;
 
-    /** A proposal for whoever leads: entries. */
+    /** Proposal forwarded to the leader. Uses entries. */
     public static final byte PROPOSAL = 6;
 
-    /** Removal of a peer for whoever leads: index is the peer. */
+    /** Peer removal forwarded to the leader. The index field holds the peer. */
     public static final byte REMOVE_PEER = 7;
 
     private static final int APPEND_RESPONSE_SIZE = 25;
@@ -42,7 +43,7 @@ public class Message extends Event {
     public boolean success;
     public boolean empty;
 
-    /** Which connection of its link it travels on; the network's business. */
+    /** Identifies the connection that carries the message. Used only by the simulated network. */
     public int connection;
 
     public long term;
@@ -54,7 +55,9 @@ public class Message extends Event {
     public long inbox;
     public @Nullable EntryBatch entries;
 
-    /** Back to the initial state of all that a message says. Kind and address are set anew each time; time and queue link are the queue's business. */
+    /**
+     * Resets the payload fields. The sender sets kind and addresses on each use, and the queue owns the event fields.
+     */
     public void clear() {
         success = false;
         empty = false;
@@ -68,7 +71,7 @@ public class Message extends Event {
         entries = null;
     }
 
-    /** Says the same as another cell. */
+    /** Copies the kind, addresses and payload of another message. */
     public void copy(Message other) {
         kind = other.kind;
         to = other.to;
@@ -87,7 +90,7 @@ public class Message extends Event {
         entries = other.entries;
     }
 
-    /** The entries of a kind that has them. */
+    /** Returns the entries. The message must be of a kind that has them. */
     public EntryBatch batch() {
         EntryBatch batch = entries;
         if (batch == null) {
@@ -96,7 +99,7 @@ public class Message extends Event {
         return batch;
     }
 
-    /** Bytes of the body on the wire (raft.go: the encodings of its messages). */
+    /** Returns the size in bytes of the body in the NATS wire encoding ({@code raft.go}). */
     public int encodedSize() {
         return switch (kind) {
             case APPEND_ENTRY -> batch().encodedSize();
@@ -114,7 +117,7 @@ public class Message extends Event {
         return 1 + (63 - Long.numberOfLeadingZeros(value | 1)) / 7;
     }
 
-    /** What this cell says, detached from it. */
+    /** Returns an immutable copy of this message. */
     public RaftMessage toMessage() {
         return switch (kind) {
             case APPEND_ENTRY -> new RaftMessage.AppendEntry(from, term, commit, prevTerm, prevIndex, batch());

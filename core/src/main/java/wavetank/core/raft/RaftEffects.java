@@ -4,19 +4,25 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.storage.WriteKind;
 
 /**
- * Where a step puts its consequences, in the order in which they must happen. The implementation speaks for one member at a time: the
- * one whose node is being stepped. A node touches no outgoing message.
+ * Receives the outputs of a node (messages, disk writes and notifications) in the order in which they must take effect.
+ * An implementation acts for the member whose node is currently being stepped.
  */
 public interface RaftEffects {
-    /** To every other running node of the group, member or not (NATS: whoever subscribes to the group's subject). */
+    /**
+     * Broadcasts a vote request to every other running node of the group. As in NATS, this includes non-members that
+     * subscribe to the group's subject.
+     */
     void voteRequest(long term, long lastTerm, long lastIndex);
 
     void voteResponse(int to, long term, boolean granted, boolean empty);
 
-    /** To every other running node of the group. */
+    /** Broadcasts an append entry to every other running node of the group. */
     void appendEntry(long term, long commit, long prevTerm, long prevIndex, EntryBatch entries);
 
-    /** To one follower's catch-up inbox. {@code term}: that of the entry; {@code leaderTerm}: that of the sender. */
+    /**
+     * Sends an append entry to a follower's catch-up inbox. {@code term} is the entry's term and {@code leaderTerm} is
+     * the sender's.
+     */
     void catchupEntry(
             int to,
             long inbox,
@@ -27,48 +33,50 @@ public interface RaftEffects {
             EntryBatch entries,
             long leaderTerm);
 
-    /** {@code inbox} 0: no catch-up wanted. */
+    /** Sends an append response. A non-zero {@code inbox} requests a catch-up. */
     void appendResponse(int to, long term, long index, boolean success, long inbox);
 
-    /** To the announced leader, if there is one; else it is lost. */
+    /** Forwards to the announced leader. The message is dropped if there is none. */
     void forwardProposal(EntryBatch entries);
 
-    /** To the announced leader, if there is one; else it is lost. */
+    /** Forwards to the announced leader. The message is dropped if there is none. */
     void forwardRemovePeer(int peer);
 
-    /** That is about to be written. A process may die here: then nothing of the write, and of what follows, has happened. */
+    /**
+     * Called before a disk write. If the host crashes the process here, neither the write nor any later effect happens.
+     */
     default void beforeWrite(WriteKind kind) {}
 
-    /** Term and vote have changed and are durable before anything sent after this leaves the server. */
+    /** Reports that the term and vote were written. They must be durable before any later message leaves the server. */
     void persistedVote();
 
-    /** The peer set has been written; synced, as the vote. */
+    /** Reports that the peer set was written and synced. */
     void persistedPeers();
 
-    /** An append entry of that many bytes went to the log: written, not synced. */
+    /** Reports that an append entry of {@code bytes} bytes was written to the log but not yet synced. */
     void stored(long index, int bytes);
 
-    /** The log now ends at {@code index}. */
+    /** Reports that the log was truncated and now ends at {@code index}. */
     void truncated(long index);
 
-    /** A snapshot at that index has been written; synced. The log still has what it stands for. */
+    /** Reports that a snapshot at {@code index} was written and synced. The log has not been compacted yet. */
     void persistedSnapshot(long index);
 
-    /** Everything up to {@link wavetank.core.raft.node.RaftNode#commit()} may be applied. */
+    /** Reports that the entries up to {@code commit} can be applied. */
     void committed(long commit);
 
-    /** The state at {@code index} replaces the layer above's: {@link wavetank.core.raft.node.RaftNode#snapshot()}. */
+    /** Reports that the state machine must be restored from the node's snapshot at {@code index}. */
     void snapshotReceived(long index);
 
-    /** The layer above must know: this node now leads and has processed all that came before it ({@code leader}), or does not. */
+    /** Reports that this node is now the leader and has processed all earlier entries, or that it is not the leader. */
     void leadershipChanged(boolean leader, long term);
 
-    /** A catch-up has begun to move this node (true), or has ended (false). */
+    /** Reports that a catch-up started to deliver data (true) or ended (false). */
     void catchupChanged(boolean active);
 
-    /** The node has stopped for good: it led a group that removed it, or its log cannot be written. */
+    /** Reports that the node closed itself, for example after its removal as leader or after a write error. */
     void closed();
 
-    /** The node says something that the real server would write to its log. Rare. */
+    /** Emits a line that nats-server would write to its log. */
     void log(LogLevel level, String line);
 }

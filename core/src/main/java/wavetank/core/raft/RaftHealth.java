@@ -4,14 +4,17 @@ import static wavetank.core.kernel.Micros.MILLISECOND;
 
 import wavetank.core.raft.state.Membership;
 
-/** What a node says of itself and its peers when it is asked. */
+/** Computes the health and lag that a node reports for itself and its peers. */
 final class RaftHealth {
-    /** NATS {@code Healthy} looks for 10 ms whether the gap shrinks. */
+    /** NATS {@code Healthy} waits up to 10 ms for the applied index to advance. */
     private static final long PROGRESS_WINDOW = 10 * MILLISECOND;
 
     private RaftHealth() {}
 
-    /** NATS {@code Peers()}: what that peer lacks of what is committed; only a leader knows. */
+    /**
+     * Returns the number of committed entries that the peer has not acknowledged, or 0 on a non-leader (NATS
+     * {@code Peers()}).
+     */
     static long lag(RaftView node, int peer) {
         if (peer == node.self() || node.leader() != node.self()) {
             return 0;
@@ -35,7 +38,7 @@ final class RaftHealth {
         return isReady(node, now) && (node.role() == Role.LEADER || node.commit() == node.applied());
     }
 
-    /** NATS {@code Healthy()}; what it would see by waiting is taken from what has just happened. */
+    /** NATS {@code Healthy()}. Uses progress in the recent past instead of waiting for it. */
     static boolean isHealthy(RaftView node, long now) {
         return isCurrent(node, now)
                 || (isReady(node, now) && node.applied() > 0 && now - node.appliedAt() <= PROGRESS_WINDOW);
@@ -55,7 +58,7 @@ final class RaftHealth {
         return reachable >= node.quorumSize();
     }
 
-    /** All of {@code isCurrent} but that everything is applied. */
+    /** Checks all conditions of {@code isCurrent} except that every committed entry is applied. */
     private static boolean isReady(RaftView node, long now) {
         if (node.role() == Role.CLOSED || node.commit() == 0) {
             return false;
@@ -71,7 +74,7 @@ final class RaftHealth {
                 || hasRecentContact(node, node.leader(), now);
     }
 
-    /** NATS: within two heartbeats. */
+    /** Returns whether the peer was in contact within two heartbeat intervals, as in NATS. */
     private static boolean hasRecentContact(RaftView node, int peer, long now) {
         return Membership.isWithin(
                 node.lastContact(peer), now, 2 * node.timings().heartbeat() + 1);

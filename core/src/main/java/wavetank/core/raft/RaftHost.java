@@ -1,14 +1,17 @@
 package wavetank.core.raft;
 
-/** Where a server's nodes live. */
+/** Runs the Raft nodes of one server and owns their storage. */
 public interface RaftHost {
     /**
-     * How a member starts.
+     * Settings for starting a member.
      *
      * @param group name of the group
-     * @param bootstrapPeers the peer set if there is nothing on disk
-     * @param bootstrapSize the cluster size if there is nothing on disk
-     * @param file whether the log is a file or memory
+     * @param bootstrapPeers the peer set to use if none is persisted
+     * @param bootstrapSize the cluster size to use if none is persisted
+     * @param file true for a file-backed log, false for an in-memory log
+     * @param recovering see {@link RaftOptions}
+     * @param scaleUp see {@link RaftOptions}
+     * @param observer see {@link RaftOptions}
      */
     record MemberConfig(
             String group,
@@ -19,15 +22,15 @@ public interface RaftHost {
             boolean scaleUp,
             boolean observer) {}
 
-    /** Starts this server's node of the group, over what its disk holds of it; there must be none running. */
+    /** Starts this server's member of a group from its persisted state. The member must not already be running. */
     RaftMember startMember(MemberConfig config, StateMachine stateMachine);
 
-    /** How many nodes this server runs. */
+    /** Returns the number of members running on this server. */
     int memberCount();
 
-    /** Whether this server's disk holds something of that group. */
+    /** Returns whether this server has persisted state for the group. */
     boolean hasStorage(String group);
 
-    /** Deletes what the disk holds of a group that has no running node. */
+    /** Deletes the persisted state of a group whose member is not running. */
     void deleteStorage(String group);
 }

@@ -4,62 +4,93 @@ import wavetank.core.raft.log.Operation;
 import wavetank.core.raft.log.StateSnapshot;
 
 /**
- * A running node as the layer above holds it: calls reach the node at the present time, and what follows from them is done when the
- * caller has returned.
+ * The state machine's handle to its running Raft node. Calls execute at the current virtual time, and the host
+ * processes their effects after the caller returns. Peer sets are bit sets with one bit per server index.
  */
 public interface RaftMember {
-    /** The node, to look at. */
+    /** Returns a read-only view of the node. */
     RaftView view();
 
-    /** Name of the group. */
+    /** Returns the name of the group. */
     String group();
 
-    /** See {@link wavetank.core.raft.node.RaftNode#propose}. */
+    /**
+     * Proposes an operation (NATS {@code Propose}). Returns false if this node is not the leader of {@code term} or has
+     * stepped down because it is overrun.
+     */
     boolean propose(long term, Operation operation);
 
-    /** See {@link wavetank.core.raft.node.RaftNode#forward}. */
+    /**
+     * Proposes an operation, or forwards it to the leader with no guarantee of delivery (NATS {@code ForwardProposal}).
+     */
     void forward(Operation operation);
 
-    /** See {@link wavetank.core.raft.node.RaftNode#sendSnapshot}. */
+    /** Replicates a state machine snapshot as a log entry (NATS {@code SendSnapshot}). */
     void sendSnapshot(StateSnapshot state);
 
-    /** See {@link wavetank.core.raft.node.RaftNode#snapshot(long, StateSnapshot, boolean, RaftEffects)}. */
+    /**
+     * Takes a snapshot at the applied index and compacts the log.
+     *
+     * @param forced whether to proceed even while catch-ups are active
+     */
     SnapshotResult snapshot(StateSnapshot state, boolean forced);
 
+    /** Returns whether there is no snapshot although more than one entry is applied (NATS {@code NeedSnapshot}). */
     boolean needsSnapshot();
 
-    /** See {@link wavetank.core.raft.node.RaftNode#stepDown}. */
+    /**
+     * Transfers leadership to {@code preferred} if that peer is healthy, otherwise to any healthy peer (NATS
+     * {@code StepDown}).
+     *
+     * @param preferred a peer or {@link RaftView#NO_PEER}
+     * @param online the servers that are not marked offline
+     * @return false if this node is not the leader
+     */
     boolean stepDown(int preferred, long online);
 
+    /** Starts an election after a random delay of 100 to 800 ms (NATS {@code Campaign}). */
     void campaign();
 
+    /** Starts an election after 50 ms (NATS {@code CampaignImmediately}). */
     void campaignImmediately();
 
     void setObserver(boolean observer);
 
-    /** See {@link wavetank.core.raft.node.RaftNode#setOutOfResources}. */
+    /**
+     * Sets whether the server exceeds its resource limits. If so, the node drops append entries and does not campaign.
+     */
     void setOutOfResources(boolean exceeded);
 
-    /** {@code online}: servers not called offline, among which a leader that removes itself looks for its successor. */
+    /**
+     * Proposes the removal of a peer, or forwards it to the leader (NATS {@code ProposeRemovePeer}).
+     *
+     * @param online the servers that are not marked offline, from which a removed leader picks its successor
+     */
     MembershipResult proposeRemovePeer(int peer, long online);
 
+    /** Assigns the peer set without going through the log (NATS {@code UpdateKnownPeers}). */
     void updateKnownPeers(long peers);
 
+    /** Assigns and replicates the peer set if this node is the leader (NATS {@code ProposeKnownPeers}). */
     void proposeKnownPeers(long peers);
 
     void adjustBootClusterSize(int clusterSize);
 
     void adjustClusterSize(int clusterSize);
 
+    /** Defers commits until {@link #resumeApply}. A leader steps down first (NATS {@code PauseApply}). */
     void pauseApply();
 
     void resumeApply();
 
+    /**
+     * Pauses and redelivers the last snapshot (NATS {@code DrainAndReplaySnapshot}). Returns false if there is none.
+     */
     boolean drainAndReplaySnapshot();
 
-    /** Stops the node; what it has on disk stays. */
+    /** Stops the node and keeps its persisted state. */
     void stop();
 
-    /** Stops the node and deletes what it has on disk. */
+    /** Stops the node and deletes its persisted state. */
     void delete();
 }

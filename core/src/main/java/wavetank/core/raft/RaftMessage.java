@@ -2,13 +2,18 @@ package wavetank.core.raft;
 
 import wavetank.core.raft.log.EntryBatch;
 
-/** What one node tells another, as people and tests see it: immutable, equal by value. Nodes themselves exchange {@link Message} cells. */
+/**
+ * An immutable Raft message with value equality, for traces and tests. Nodes exchange pooled {@link Message} objects.
+ */
 public sealed interface RaftMessage {
-    /** Live, to all; a heartbeat when there are no entries. */
+    /** A live append entry, broadcast to the group. It is a heartbeat if it has no entries. */
     record AppendEntry(int leader, long term, long commit, long prevTerm, long prevIndex, EntryBatch entries)
             implements RaftMessage {}
 
-    /** To one follower's catch-up inbox. {@code leaderTerm} is 0 in front of a snapshot, whose {@code term} is the leader's. */
+    /**
+     * An append entry sent to a follower's catch-up inbox. For a snapshot, {@code leaderTerm} is 0 and {@code term} is
+     * the leader's term.
+     */
     record CatchupEntry(
             int leader,
             long inbox,
@@ -20,16 +25,19 @@ public sealed interface RaftMessage {
             long leaderTerm)
             implements RaftMessage {}
 
-    /** Acknowledges {@code index} of {@code term}; or, without success, asks for a catch-up ({@code inbox}) or refuses an old term. */
+    /**
+     * On success, acknowledges the entry at {@code index} and {@code term}. Otherwise requests a catch-up (non-zero
+     * {@code inbox}) or rejects a stale term.
+     */
     record AppendResponse(int peer, long term, long index, boolean success, long inbox) implements RaftMessage {}
 
     record VoteRequest(int candidate, long term, long lastTerm, long lastIndex) implements RaftMessage {}
 
     record VoteResponse(int voter, long term, boolean granted, boolean empty) implements RaftMessage {}
 
-    /** Operations for whoever leads. */
+    /** Operations forwarded to the leader. */
     record Proposal(int from, EntryBatch entries) implements RaftMessage {}
 
-    /** A removal for whoever leads. */
+    /** A peer removal forwarded to the leader. */
     record RemovePeer(int from, int peer) implements RaftMessage {}
 }

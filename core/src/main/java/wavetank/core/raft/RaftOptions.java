@@ -1,14 +1,16 @@
 package wavetank.core.raft;
 
 /**
- * How a node starts.
+ * Settings for one Raft node.
  *
- * @param group the group's number in this simulation; a coordinate of its draws
+ * @param group the group's number in the simulation, used as a key for random draws
  * @param self this node's peer index
- * @param profile the version of the server
- * @param recovering NATS: true for the meta group and for assets whose assignment was recovered, so that an empty log is suspicious
- * @param scaleUp NATS {@code group.ScaleUp}: an empty log waits as observer for its first entry
- * @param observer never campaigns
+ * @param profile the server version to simulate
+ * @param timings the timer settings
+ * @param recovering whether an empty log suggests data loss; NATS sets this for the meta group and for recovered
+ *     assignments
+ * @param scaleUp whether a node with an empty log is an observer until its first entry (NATS {@code group.ScaleUp})
+ * @param observer whether the node never campaigns
  */
 public record RaftOptions(
         int group,

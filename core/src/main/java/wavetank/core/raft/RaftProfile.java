@@ -25,13 +25,13 @@ import wavetank.core.raft.node.TextbookMembershipProtocol;
  * </table>
  */
 public final class RaftProfile {
-    /** What a node does that finds its last snapshot damaged. */
+    /** How a starting node handles a corrupt snapshot. */
     public enum CorruptSnapshotPolicy {
-        /** It is not started. */
+        /** The node does not start. */
         REFUSE_TO_START,
-        /** It deletes the file and takes the log as it is, whether it begins at the beginning or not. */
+        /** The node deletes the snapshot and uses the log alone, even if the log has been compacted. */
         IGNORE_SNAPSHOT,
-        /** It gives up what it has and is caught up from the leader. */
+        /** The node discards its log and snapshot and catches up from the leader. */
         DISCARD_REPLICA
     }
 
@@ -43,7 +43,10 @@ public final class RaftProfile {
     public static final RaftProfile V2_12_1 = new RaftProfile(
             "2.12.1", CorruptSnapshotPolicy.IGNORE_SNAPSHOT, new ConcurrentMembershipProtocol(), true, false, false);
 
-    /** The protocol as the Raft paper and dissertation have it, in the server's manner of speaking: loses nothing while a minority fails. */
+    /**
+     * The protocol of the Raft paper and dissertation over the NATS messages. It loses no data while only a minority of
+     * the members fail.
+     */
     public static final RaftProfile TEXTBOOK = new RaftProfile(
             "textbook", CorruptSnapshotPolicy.DISCARD_REPLICA, new TextbookMembershipProtocol(), false, false, true);
 
@@ -51,13 +54,15 @@ public final class RaftProfile {
     public final CorruptSnapshotPolicy corruptSnapshotPolicy;
     public final MembershipProtocol membershipProtocol;
 
-    /** Whether a vote is given even if it could not be written. */
+    /** Whether a vote is granted even if it could not be persisted. */
     public final boolean grantsUnpersistedVotes;
 
-    /** Whether a node that applies too slowly turns deaf, or steps down (NATS {@code pauseQuorumThreshold}). */
+    /**
+     * Whether a node whose state machine lags too far drops entries or steps down (NATS {@code pauseQuorumThreshold}).
+     */
     public final boolean protectsFromOverrun;
 
-    /** Whether a member that has lost its log waits until it is known to be whole, and all writes are synced at once. */
+    /** Whether this is the {@code textbook} profile. */
     private final boolean textbook;
 
     private RaftProfile(
@@ -75,32 +80,41 @@ public final class RaftProfile {
         this.textbook = textbook;
     }
 
-    /** Whether each write to a log is synced before what follows from it is sent, whatever the server's {@code sync_interval}. */
+    /**
+     * Returns whether every log write is synced before dependent messages are sent, regardless of
+     * {@code sync_interval}.
+     */
     public boolean syncsEveryWrite() {
         return textbook;
     }
 
-    /** Whether a leader refuses what could do nothing now, but would when the log is gone through again. */
+    /** Returns whether a leader rejects deletes that have no effect now but would have one when the log is replayed. */
     public boolean rejectsNoOpDeletes() {
         return textbook;
     }
 
-    /** Whether a leader reads for others only when its log has confirmed that it leads (Raft §8: a new leader may have deposed it). */
+    /** Returns whether a leader confirms its leadership through the log before serving a read (Raft §8). */
     public boolean confirmsReads() {
         return textbook;
     }
 
-    /** Whether decrees of the layer above do not touch a peer set, but have the group's leader change it, entry by entry. */
+    /**
+     * Returns whether an assigned peer set is reached through single-peer log entries instead of being applied
+     * directly.
+     */
     public boolean changesPeersOnlyThroughLog() {
         return textbook;
     }
 
-    /** Whether a member that finds anything of its own damaged begins anew and is brought up to date by the others. */
+    /** Returns whether a member that detects corruption discards its replica and catches up from its peers. */
     public boolean discardsCorruptReplicas() {
         return textbook;
     }
 
-    /** Whether a consumer goes back to where its stream ends after a loss (NATS {@code reconcileStateWithStream}). */
+    /**
+     * Returns whether a consumer is rewound to the end of its stream after data loss (NATS
+     * {@code reconcileStateWithStream}).
+     */
     public boolean rewindsConsumers() {
         return this != V2_12_1;
     }
@@ -110,11 +124,15 @@ public final class RaftProfile {
         return this == V2_14_5;
     }
 
+    /**
+     * Returns whether the votes and acknowledgements of a member that lost its log are discounted until it has
+     * recovered.
+     */
     public boolean guardsAgainstLogLoss() {
         return textbook;
     }
 
-    /** As people write it: {@code 2.14.5}. */
+    /** Returns the profile's name, such as {@code 2.14.5}. */
     @Override
     public String toString() {
         return name;

@@ -4,20 +4,23 @@ import static wavetank.core.kernel.Micros.MILLISECOND;
 import static wavetank.core.kernel.Micros.SECOND;
 
 /**
- * The timers of a group, virtual µs. None is configurable by users of the real server ({@code raft.go}); its own tests use shorter ones.
+ * The timer settings of a group, in virtual µs. They are constants in nats-server ({@code raft.go}); its test suite
+ * uses shorter values.
  *
  * @param electionMin lower bound of the election timeout
- * @param electionMax upper bound, exclusive
- * @param heartbeat period of the leader's heartbeats
- * @param lostQuorum silence after which a peer no longer counts
- * @param lostQuorumCheck period in which a leader looks for that
+ * @param electionMax upper bound of the election timeout, exclusive
+ * @param heartbeat interval between heartbeats
+ * @param lostQuorum time without contact after which a peer no longer counts towards the quorum
+ * @param lostQuorumCheck interval at which the leader checks for a lost quorum
  */
 public record RaftTimings(long electionMin, long electionMax, long heartbeat, long lostQuorum, long lostQuorumCheck) {
-    /** NATS: 4 to 9 s, 1 s, 10 s, 10 s. */
+    /**
+     * The nats-server defaults: election timeout 4 to 9 s, heartbeat 1 s, lost quorum after 10 s, checked every 10 s.
+     */
     public static final RaftTimings PRODUCTION =
             new RaftTimings(4 * SECOND, 9 * SECOND, SECOND, 10 * SECOND, 10 * SECOND);
 
-    /** The server's own test suite: 1.5 to 3.5 s, 50 ms, 2 s, 200 ms. */
+    /** The values of the nats-server test suite: 1.5 to 3.5 s, 50 ms, 2 s and 200 ms. */
     public static final RaftTimings TEST_SUITE =
             new RaftTimings(1_500 * MILLISECOND, 3_500 * MILLISECOND, 50 * MILLISECOND, 2 * SECOND, 200 * MILLISECOND);
 }

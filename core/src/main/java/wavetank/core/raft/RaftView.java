@@ -3,74 +3,89 @@ package wavetank.core.raft;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.state.Membership;
 
-/** What may be seen of a node from outside: by the layer above, reports, checkers, traces. Reading changes nothing. */
+/**
+ * Read-only view of a Raft node, for state machines, reports, checkers and traces. Peers are server indexes, peer sets
+ * are bit sets, and times are virtual µs.
+ */
 public interface RaftView {
-    /** No peer, no leader, no vote. */
+    /** The peer index that means no peer, no leader or no vote. */
     int NO_PEER = -1;
 
-    /** This node's peer index. */
+    /** Returns this node's peer index. */
     int self();
 
-    /** Whose rules it follows. */
+    /** Returns the server version that this node simulates. */
     RaftProfile profile();
 
     RaftTimings timings();
 
     Role role();
 
-    /** NATS {@code Leader()}: leads, and has processed everything up to its own first entry. */
+    /**
+     * Returns whether this node is the announced leader: it was elected and has processed the first entry of its term
+     * (NATS {@code Leader()}).
+     */
     boolean isLeader();
 
-    /** When {@link #isLeader()} became true, virtual µs; meaningless when it is false. */
+    /** Returns the time at which {@link #isLeader()} became true. Undefined while it is false. */
     long leaderSince();
 
-    /** The known leader's peer index or {@link #NO_PEER}. */
+    /** Returns the peer index of the known leader, or {@link #NO_PEER}. */
     int leader();
 
-    /** NATS {@code HadPreviousLeader}: a leader has been known since this member was started. */
+    /** Returns whether any leader has been known since this node started (NATS {@code HadPreviousLeader}). */
     boolean hadLeader();
 
-    /** When this member was started, virtual µs. */
+    /** Returns the time at which this node started. */
     long startedAt();
 
-    /** When its next timer runs out, virtual µs. */
+    /** Returns the time at which the node's next timer fires. */
     long deadline();
 
     long term();
 
     int votedFor();
 
-    /** The set of those who voted for this node when it last stood, itself and voters without a log included. */
+    /** Returns the peers that voted for this node in its last campaign, including itself and voters with empty logs. */
     long voters();
 
     long commit();
 
-    /** The highest commit it has heard of: beyond {@link #commit()} while applying is paused (NATS {@code hcommit}). */
+    /**
+     * Returns the highest commit index received, which can exceed {@link #commit()} while applying is paused (NATS
+     * {@code hcommit}).
+     */
     long highestKnownCommit();
 
+    /** Returns the last index that the state machine has processed, which is at least {@link #applied()}. */
     long processed();
 
+    /** Returns the last index that the state machine has applied and could restart from. */
     long applied();
 
-    /** When {@link #applied()} last moved, virtual µs. */
+    /** Returns the time at which {@link #applied()} last advanced. */
     long appliedAt();
 
     long lastIndex();
 
     long lastTerm();
 
-    /** Index of the last snapshot, 0 = none. */
+    /** Returns the index of the latest snapshot, or 0 if there is none. */
     long snapshotIndex();
 
-    /** Bytes of the log as its store accounts them. */
+    /** Returns the size of the log in bytes, as the NATS store would report it. */
     long logBytes();
 
-    /** The peer set, itself included when it is a member. */
+    /** Returns the peer set, which includes this node if it is a member. */
     long peers();
 
-    /** The peer set that the layer above wants, as this node knows it; {@link #peers()} where decrees are in force at once. */
+    /**
+     * Returns the peer set assigned by the state machine. It equals {@link #peers()} except in {@code textbook}, where
+     * it is 0 until a set is assigned.
+     */
     long desiredPeers();
 
+    /** Returns the size from which the quorum is computed. It can exceed the number of known peers during bootstrap. */
     int clusterSize();
 
     default int quorumSize() {
@@ -83,52 +98,61 @@ public interface RaftView {
 
     boolean isCatchingUp();
 
-    /** Whether its server stores more than it may, so that it is deaf and does not stand. */
+    /**
+     * Returns whether the server exceeds its storage limits, so that the node drops append entries and does not
+     * campaign.
+     */
     boolean isOutOfResources();
 
-    /** When that peer was last heard, virtual µs; −1 = never. */
+    /** Returns the time of the last message from {@code peer}, or -1 if there was none. */
     long lastContact(int peer);
 
-    /** The last index that peer acknowledged live to this leader. */
+    /** Returns the highest index that {@code peer} acknowledged to this leader. */
     long replicated(int peer);
 
-    /** NATS {@code Peers()}: entries that peer lacks, as this node may tell; 0 unless it leads. */
+    /**
+     * Returns the number of committed entries that {@code peer} has not acknowledged, or 0 if this node is not the
+     * leader (NATS {@code Peers()}).
+     */
     default long lag(int peer) {
         return RaftHealth.lag(this, peer);
     }
 
-    /** NATS {@code Peers()}: whether that peer is current, as this node may tell at {@code now}. */
+    /** Returns whether this node considers {@code peer} current (NATS {@code Peers()}). */
     default boolean isPeerCurrent(int peer, long now) {
         return RaftHealth.isPeerCurrent(this, peer, now);
     }
 
-    /** NATS {@code Current()}. */
+    /**
+     * Returns whether this node is the leader, or is an up-to-date follower that has applied all commits (NATS
+     * {@code Current()}).
+     */
     default boolean isCurrent(long now) {
         return RaftHealth.isCurrent(this, now);
     }
 
-    /** NATS {@code Healthy()}; as current, but a shrinking gap is tolerated. */
+    /** Returns whether this node is current or is making progress towards it (NATS {@code Healthy()}). */
     default boolean isHealthy(long now) {
         return RaftHealth.isHealthy(this, now);
     }
 
-    /** NATS {@code Quorum()}: itself and the peers heard within 10 s are a quorum. */
+    /** Returns whether this node and the peers recently in contact with it form a quorum (NATS {@code Quorum()}). */
     default boolean hasQuorum(long now) {
         return RaftHealth.hasQuorum(this, now);
     }
 
-    /** Whether an add or remove of that peer is appended here and not yet committed. */
+    /** Returns whether an addition or removal of {@code peer} is appended but not yet committed. */
     boolean hasPendingChange(int peer);
 
-    /** Whether any is. */
+    /** Returns whether any membership change is appended but not yet committed. */
     boolean hasPendingChange();
 
-    /** The term of the entry at that index, or 0 where the log does not hold it. */
+    /** Returns the term at {@code index}, or 0 if the log does not contain it. */
     long termAt(long index);
 
-    /** The entries at that index; the log must hold it. */
+    /** Returns the entries at {@code index}, which must be in the log. */
     EntryBatch entriesAt(long index);
 
-    /** First index that the log holds; lastIndex + 1 when it holds none. */
+    /** Returns the first index in the log, or {@code lastIndex() + 1} if the log is empty. */
     long firstIndex();
 }

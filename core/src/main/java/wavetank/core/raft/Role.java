@@ -1,6 +1,6 @@
 package wavetank.core.raft;
 
-/** What a node is (NATS {@code RaftState}); the order is NATS's. */
+/** The role of a node (NATS {@code RaftState}), in the order of the NATS constants. */
 public enum Role {
     FOLLOWER,
     LEADER,

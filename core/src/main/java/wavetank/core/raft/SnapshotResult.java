@@ -1,12 +1,12 @@
 package wavetank.core.raft;
 
-/** What became of an attempt to take a snapshot; the texts are the real server's. */
+/** Outcome of taking a snapshot. The error strings are those of nats-server. */
 public enum SnapshotResult {
     DONE(""),
     CLOSED("raft: node is closed"),
     CATCHUPS_RUNNING("raft: snapshot can not be installed while catchups running"),
     NOTHING_APPLIED("raft: no snapshot available"),
-    /** The disk said no, in words of its own; not fatal. */
+    /** The write failed with a disk-specific error. The node keeps running. */
     NOT_WRITTEN("");
 
     private final String error;

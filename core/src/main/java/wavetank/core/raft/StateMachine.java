@@ -3,23 +3,29 @@ package wavetank.core.raft;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.storage.RaftSnapshot;
 
-/** The layer above one node (NATS: the monitor of the meta group, a stream or a consumer). */
+/**
+ * The replicated state machine of one node (in NATS, the monitor goroutine of the meta group, a stream or a consumer).
+ * The {@code now} arguments are virtual µs.
+ */
 public interface StateMachine {
-    /** The entries of that index are committed; indices come in order, each once. */
+    /** Applies the committed entries at {@code index}. Called once per index, in order. */
     void apply(long now, long index, EntryBatch entries);
 
-    /** That state replaces what has been applied; the next {@link #apply} goes on behind its index. */
+    /** Replaces the state with a snapshot. The next {@link #apply} continues after the snapshot's index. */
     void applySnapshot(long now, RaftSnapshot snapshot);
 
-    /** This node is now the announced leader of {@code term}, or is not (any more). Only the newest of several changes is told. */
+    /**
+     * Called when this node becomes the announced leader of {@code term}, or learns that it is not the leader. Only the
+     * last of several changes in one step is reported.
+     */
     void onLeadershipChange(long now, boolean leader, long term);
 
-    /** What was on disk has been applied. */
+    /** Called when the persisted snapshot and committed log entries have been applied after a start. */
     void onRecovered(long now);
 
-    /** A catch-up moves this node from now on, or has ended. */
+    /** Called when a catch-up starts to deliver data, and when it ends. */
     default void onCatchupChange(long now, boolean active) {}
 
-    /** The node has closed itself for good. */
+    /** Called when the node has closed itself permanently. */
     default void onClosed(long now) {}
 }

@@ -57,8 +57,8 @@ import wavetank.core.source.SourceMessage;
 import wavetank.core.stream.PublishRequest;
 
 /**
- * One server process, from its start to its end. It takes what arrives and hands it to its parts; what it wants to happen it asks of its {@link
- * ServerRuntime}. A restarted server is a new object over the same {@link ServerDisk}.
+ * One simulated nats-server process. It wires the server's components together and routes incoming messages to them;
+ * all output goes through its {@link ServerRuntime}. A restart creates a new instance over the same {@link ServerDisk}.
  */
 public final class JetStreamServer implements StreamManager.ReplicaHost {
     private final ServerSpec spec;
@@ -127,9 +127,9 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         this.statsz = new StatszScheduler(env, this::sendStatsz);
     }
 
-    // ---- life
+    // ---- lifecycle
 
-    /** Boots: recovers what is on disk, joins the meta group, begins to report. */
+    /** Starts the server: joins the meta group, recovering its state from disk, and starts sending STATSZ reports. */
     public void start() {
         api.startedAt = env.now();
         nodes.updateSelf(spec, reporter.config(false), null, env.now());
@@ -144,7 +144,7 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         env.scheduler().schedule(NodeRegistry.SWEEP_PERIOD, this::sweep);
     }
 
-    /** A connection to that server of the same cluster has come up. */
+    /** Handles a new connection to another server, which belongs to {@code cluster}. */
     public void routeUp(int peer, String cluster) {
         nodes.setConnected(peer, true);
         if (cluster.equals(spec.cluster())) {
@@ -154,13 +154,16 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         usage.onChanged();
     }
 
-    /** The connection to that server is gone; what is known of the server stays. */
+    /** Handles a lost connection to another server. The server's node info is kept. */
     public void routeDown(int peer) {
         nodes.setConnected(peer, false);
         streamManager.sources().onPeerDisconnected(peer);
     }
 
-    /** Graceful stop (section 2.6): leaders hand over, the others are told, everything stops. The process may end when it returns. */
+    /**
+     * Shuts down gracefully: transfers leaderships, notifies the other servers and stops JetStream. The process may
+     * exit afterwards.
+     */
     public void shutDown() {
         streamManager.shutdown().terminatePullRequests();
         transferLeaderships();
@@ -170,8 +173,10 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
     }
 
     /**
-     * Lame-duck mode (section 2.6): the others are told, leaders hand over. Returns whether any leader did; then the server waits a second before
-     * {@link #stopJetStream}.
+     * Enters lame-duck mode: notifies the other servers and transfers leaderships.
+     *
+     * @return whether this server led any group; if so, the caller should wait a second before
+     *     {@link #stopJetStream}
      */
     public boolean enterLameDuckMode() {
         publishLeavingAdvisory(true);
@@ -195,14 +200,14 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         return wasMetaLeader || wasAssetLeader;
     }
 
-    /** All groups stop; what is on disk stays. */
+    /** Stops all Raft nodes and replicas. Their files are kept. */
     public void stopJetStream() {
         statsz.stop();
         streamManager.shutdown().stop();
         meta.stop();
     }
 
-    // ---- what arrives
+    // ---- incoming messages
 
     public void onSystemMessage(int from, SystemMessage message) {
         if (message instanceof SystemMessage.Statsz report) {
@@ -247,61 +252,70 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         }
     }
 
-    /** A client has connected here. */
+    /** Publishes the events for a new client connection. */
     public void clientConnected(ClientInfo client) {
         connections.onConnected(client);
     }
 
-    /** A client has left; {@code sent} and {@code received}: what this server gave to it and got from it. */
+    /**
+     * Publishes the events for a closed client connection.
+     *
+     * @param sent traffic from this server to the client
+     * @param received traffic from the client to this server
+     */
     public void clientDisconnected(ClientInfo client, DataStats sent, DataStats received, String reason) {
         connections.onDisconnected(client, sent, received, reason);
     }
 
-    /** A request on a subject that all servers listen to. */
+    /** Handles a {@code $JS.API} or {@code $SYS.REQ} request. A stopping server ignores it. */
     public void onApiRequest(ApiCall call) {
         if (!api.stopping) {
             dispatcher.dispatch(call);
         }
     }
 
-    /** Whether it listens to that subject of the system account. */
+    /** Returns whether this server subscribes to the {@code $SYS.REQ} subject. */
     public boolean hasService(String subject) {
         return dispatcher.hasService(subject);
     }
 
-    /** Whether a stream's leader here takes what is published on that subject. */
+    /** Returns whether a stream led by this server captures the subject. */
     public boolean hasInterest(String account, String subject) {
         return streamManager.hasInterest(account, subject);
     }
 
-    /** Whether a stream's leader here listens on exactly that subject. */
+    /** Returns whether a stream led by this server has exactly this subject in its configuration. */
     public boolean hasLiteralInterest(String account, String subject) {
         return streamManager.hasLiteralInterest(account, subject);
     }
 
-    /** Whether this consumer's leader is here: the only one that hears its pull requests and acknowledgments. */
+    /** Returns whether this server leads the consumer. Only the leader receives pull requests and acknowledgments. */
     public boolean leadsConsumer(String account, String stream, String consumer) {
         HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
         return hosted != null && hosted.node.isLeader();
     }
 
-    /** Whether this consumer's leader is here and listens to acknowledgments. */
+    /** Returns whether this server leads the consumer and subscribes to its acknowledgments. */
     public boolean acceptsAcks(String account, String stream, String consumer) {
         HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
         return hosted != null && hosted.node.acceptsAcks();
     }
 
-    /** Whether a replica here answers requests for the stream's messages itself. */
+    /** Returns whether a replica on this server serves direct gets for the stream. */
     public boolean servesDirectGets(String account, String stream) {
         return streamManager.directGets().isServed(account, stream);
     }
 
-    /** {@code target}: the subject that decides who gets it; a consumer's messages keep their own. */
+    /**
+     * Passes a message to the local stream leader, if any, that captures {@code target}.
+     *
+     * @param target the routing subject, which differs from the message's own subject for a consumer delivery
+     */
     public void onPublish(String account, String target, PublishRequest publish) {
         streamManager.publish(account, target, publish);
     }
 
-    /** Whether a part of a backup that is sent there, or its acknowledgment, is for this server. */
+    /** Returns whether a backup or restore on this server subscribes to the subject. */
     public boolean hasTransferInterest(String account, String subject) {
         return transferSubjects.find(account, subject) != null;
     }
@@ -313,7 +327,7 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         }
     }
 
-    /** What a client says about a message that it got. */
+    /** Passes a client's acknowledgment to the local consumer replica, if any. */
     public void onAck(String account, String stream, String consumer, Acknowledgment ack, Inbox reply) {
         HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
         if (hosted != null) {
@@ -321,7 +335,7 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         }
     }
 
-    /** A client has answered the flow-control request that told it to answer at {@code subject}. */
+    /** Passes a client's flow-control response, sent to {@code subject}, to the local consumer replica, if any. */
     public void onFlowControl(String account, String stream, String consumer, String subject, Headers headers) {
         HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
         if (hosted != null) {
@@ -349,19 +363,18 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         }
     }
 
-    /** Helps the chance of placements that this server decides as meta leader, until told otherwise. */
+    /** Overrides the random choices of this server's placement and step-down decisions until the next call. */
     public void setPlacementOverride(PlacementOverride override) {
         clusterView.setOverride(override);
     }
 
-    // ---- what its parts ask of it
+    // ---- services for its components
 
     @Override
     public ServerContext env() {
         return env;
     }
 
-    /** Who it is and how it is configured. */
     public ServerSpec spec() {
         return spec;
     }
@@ -454,7 +467,7 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         usage.onChanged();
     }
 
-    /** Whoever places streams is to know it at once. */
+    /** Sends a STATSZ report early, so that the meta leader sees the new reservation. */
     @Override
     public void reservationChanged() {
         if (spec.isClustered()) {
@@ -467,25 +480,24 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         return nodes.online();
     }
 
-    /** Its monitoring services. */
     public MonitorService monitor() {
         return monitor;
     }
 
-    // ---- views, for checkers and conditions of the simulator
+    // ---- inspection by the simulator
 
-    /** What it says of itself with the next system message that it sends. */
+    /** Returns the sender block for a system message, and advances its sequence number. */
     public ServerInfo nextServerInfo() {
         return reporter.serverInfo();
     }
 
-    /** Servers of other clusters that this one has dialled, one in each. */
+    /** Returns the targets of this server's outbound gateway connections, one per remote cluster. */
     public List<Integer> gateways() {
         return new GatewaySelector(api)
                 .outbound().stream().map(ServerSockets.Peer::index).toList();
     }
 
-    /** What there is to see of this server from outside. */
+    /** Returns a read-only view of this server's internal state. */
     public ServerInspector inspector() {
         return new ServerInspector(api);
     }

@@ -21,7 +21,10 @@ import wavetank.core.server.replica.HostedStream;
 import wavetank.core.server.replica.StreamManager;
 import wavetank.core.stream.StreamNode;
 
-/** A read-only look into one server, for conditions, checkers and explanations. The tool never uses it. */
+/**
+ * Read-only view of a server's internal state, for scenario conditions, invariant checks and explanations. The
+ * simulated {@code nats} CLI uses only the API.
+ */
 public final class ServerInspector {
     private final ApiContext api;
     private final MetaController meta;
@@ -37,83 +40,91 @@ public final class ServerInspector {
         this.clusterView = api.clusterView;
     }
 
-    /** Its node of the meta group, or null when JetStream is off. */
+    /** Returns the meta group node, or null if JetStream is disabled. */
     public @Nullable RaftView meta() {
         RaftMember member = meta.memberOrNull();
         return member == null ? null : member.view();
     }
 
-    /** Whether it is the announced meta leader. */
+    /** Returns whether the server is acting as the meta leader. */
     public boolean isMetaLeader() {
         return meta.isLeader();
     }
 
-    /** The assignments that it has applied. */
+    /** Returns the assignments that the server has applied. */
     public MetaState assignments() {
         return meta.state();
     }
 
-    /** Whether this server calls that one offline. */
+    /** Returns whether the server reports a peer as offline. */
     public boolean considersOffline(int peer) {
         return nodes.isOffline(peer);
     }
 
-    /** Whether it tells clients that a group has no leader; {@code group}: its own node of it. */
+    /**
+     * Returns whether the server reports a group as leaderless to clients.
+     *
+     * @param group the server's own node of the group
+     */
     public boolean considersLeaderless(RaftView group) {
         return api.isLeaderless(group);
     }
 
-    /** Whether it has had that server's report, so that it can place something there. */
+    /** Returns whether the server has received a peer's usage statistics, which placement requires. */
     public boolean hasStatsFor(int peer) {
         NodeInfo node = nodes.get(peer);
         return node != null && node.stats() != null;
     }
 
-    /** What it would know of the members of the meta group if it placed something now, by peer. {@code storage}: whose room is told. */
+    /**
+     * Returns the placement inputs for each meta group member, in peer order.
+     *
+     * @param storage the storage type whose free space is reported
+     */
     public List<ServerView> placementViews(Storage storage) {
         return clusterView.serversInPeerOrder(storage);
     }
 
-    /** Its option {@code unique_tag}, or empty. */
+    /** Returns the {@code unique_tag} option, or an empty string. */
     public String uniqueTag() {
         return clusterView.uniqueTag();
     }
 
-    /** Its option {@code max_ha_assets}; 0 = no limit. */
+    /** Returns the {@code max_ha_assets} option, or 0 for no limit. */
     public int maxHaAssets() {
         return clusterView.maxHaAssets();
     }
 
-    /** Whether it stores more than it may. */
+    /** Returns whether the server has exceeded its limit for the storage type. */
     public boolean isFull(Storage storage) {
         return streamManager.resources().budget(storage).isExceeded();
     }
 
-    /** Its replica of a stream, or null. */
+    /** Returns the local replica of a stream, or null. */
     public @Nullable StreamNode stream(String account, String stream) {
         HostedStream hosted = streamManager.stream(account, stream);
         return hosted == null ? null : hosted.node;
     }
 
-    /** The assignment that its replica follows, or null. */
+    /** Returns the assignment of the local stream replica, or null. */
     public @Nullable StreamAssignment hostedAssignment(String account, String stream) {
         HostedStream hosted = streamManager.stream(account, stream);
         return hosted == null ? null : hosted.assignment;
     }
 
-    /** Its replica of a consumer, or null. */
+    /** Returns the local replica of a consumer, or null. */
     public @Nullable ConsumerNode consumer(String account, String stream, String consumer) {
         HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
         return hosted == null ? null : hosted.node;
     }
 
-    /** The assignment that its replica of a consumer follows, or null. */
+    /** Returns the assignment of the local consumer replica, or null. */
     public @Nullable ConsumerAssignment hostedAssignment(String account, String stream, String consumer) {
         HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
         return hosted == null ? null : hosted.assignment;
     }
 
-    /** All its stream replicas. */
+    /** Returns all local stream replicas. */
     public List<StreamNode> streams() {
         List<StreamNode> all = new ArrayList<>();
         for (HostedStream hosted : streamManager.streams()) {

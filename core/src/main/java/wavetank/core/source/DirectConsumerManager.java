@@ -18,11 +18,11 @@ import wavetank.core.consumer.ConsumerState;
 import wavetank.core.stream.StreamNode;
 
 /**
- * The consumers that feed copies of one stream (NATS direct consumers). They live in no group but on the server that led the stream when they were asked
- * for, and stay there when another leads, since every replica has the messages.
+ * The consumers that serve the mirrors and sources of one stream (NATS direct consumers). They have no Raft group. Each
+ * stays on the server that led the stream when it was created, since every replica has the messages.
  */
 public final class DirectConsumerManager {
-    /** A consumer that its copy has left stays that long [measured]. */
+    /** Time for which a released consumer is still counted (measured on nats-server). */
     private static final long INACTIVE_THRESHOLD = 10 * SECOND;
 
     private record DirectConsumer(int targetServer, ConsumerNode consumer) {}
@@ -32,7 +32,7 @@ public final class DirectConsumerManager {
     private final ConsumerListener listener;
     private final SortedMap<String, DirectConsumer> consumers = new TreeMap<>();
 
-    /** When copies left their consumers. */
+    /** Virtual times (µs) at which consumers were released. */
     private final Deque<Long> releaseTimes = new ArrayDeque<>();
 
     public DirectConsumerManager(ServerContext env, StreamNode stream, ConsumerListener listener) {
@@ -41,7 +41,7 @@ public final class DirectConsumerManager {
         this.listener = listener;
     }
 
-    /** Makes a consumer for a copy that is led at {@code targetServer}; {@code channel}: the way to that copy. */
+    /** Creates a consumer that delivers through {@code channel} to the stream leader on server {@code targetServer}. */
     public void create(int targetServer, ConsumerConfig config, SourceChannel channel) {
         SourceOutbox outbox = new SourceOutbox(targetServer, config.deliverSubject(), channel);
         ConsumerNode consumer = new ConsumerNode(
@@ -84,13 +84,13 @@ public final class DirectConsumerManager {
         }
     }
 
-    /** How many there are, with those that nobody uses any more. */
+    /** Returns the number of consumers, including recently released ones. */
     public int count() {
         expireReleased();
         return consumers.size() + releaseTimes.size();
     }
 
-    /** That server cannot be reached any more. */
+    /** Releases the consumers that deliver to a server that has become unreachable. */
     public void onServerLost(int targetServer) {
         for (Map.Entry<String, DirectConsumer> entry : new TreeMap<>(consumers).entrySet()) {
             if (entry.getValue().targetServer == targetServer) {
@@ -104,7 +104,7 @@ public final class DirectConsumerManager {
         consumers.clear();
     }
 
-    /** Something has happened to the stream that its consumers want to know. */
+    /** Runs the action on every consumer. */
     public void forEach(Consumer<ConsumerNode> action) {
         consumers.values().forEach(direct -> action.accept(direct.consumer));
     }

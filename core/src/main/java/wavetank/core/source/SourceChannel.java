@@ -1,11 +1,14 @@
 package wavetank.core.source;
 
-/** The way to other servers, and to oneself; what cannot be delivered is lost. */
+/**
+ * The transport for mirror and source messages between servers, including the local one. Undeliverable messages are
+ * dropped.
+ */
 public interface SourceChannel {
     void send(int server, SourceMessage message);
 
     void sendToAll(SourceMessage message);
 
-    /** Whether the account's stream of that name is told to be missing: only a server without a cluster says so. */
+    /** Returns whether the stream is known not to exist. Only a standalone server reports this. */
     boolean isStreamMissing(String stream);
 }

@@ -3,28 +3,37 @@ package wavetank.core.source;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.Delivery;
 
-/** What a copying stream's leader and the consumer that feeds it say to each other. The consumer's deliver subject tells attempts apart. */
+/**
+ * The protocol between the leader of a mirror or sourcing stream and its consumer on the origin. The deliver subject
+ * identifies the attempt.
+ */
 public sealed interface SourceMessage {
     /**
-     * To all servers: whoever leads the origin shall make that consumer for {@code targetStream}, a stream that the sender leads. Where messages go when they
-     * are acknowledged, the meta leader makes {@code durable} instead.
+     * A broadcast request that the origin's leader create {@code consumer} for the sender's stream. If the origin
+     * deletes acknowledged messages, the meta leader creates {@code durable} instead.
      */
     record CreateConsumer(String targetStream, ConsumerConfig consumer, ConsumerConfig durable)
             implements SourceMessage {}
 
-    /** The consumer is there; {@code startAfterSeq}: the last sequence that it passes over. */
+    /** The response to a create request. {@code startAfterSeq} is the last sequence that the consumer skips. */
     record ConsumerCreated(String deliverSubject, String consumer, long startAfterSeq) implements SourceMessage {}
 
-    /** The copy listens to its durable consumer, and wants what comes from {@code nextSeq} on; 0 = from where the consumer is. */
+    /**
+     * A subscription to the durable consumer, starting at {@code nextSeq}, or at the consumer's current position if it
+     * is 0.
+     */
     record Subscribe(String consumer, String deliverSubject, long nextSeq) implements SourceMessage {}
 
-    /** A message, a heartbeat, or the question whether the copy keeps up. */
+    /** A message, heartbeat or flow control request from the consumer. */
     record Deliver(String deliverSubject, Delivery delivery) implements SourceMessage {}
 
-    /** The copy keeps up: the answer to the question that came with that subject, if there was one; and the last message that it has, 0 = none. */
+    /**
+     * A flow control response. {@code subject} is the request's reply subject, or empty. {@code streamSeq} is the last
+     * origin sequence to acknowledge, or 0.
+     */
     record FlowControlResponse(String consumer, String subject, long streamSeq, long consumerSeq)
             implements SourceMessage {}
 
-    /** The consumer is needed no more. */
+    /** A notification that the consumer is no longer needed. */
     record ReleaseConsumer(String consumer) implements SourceMessage {}
 }

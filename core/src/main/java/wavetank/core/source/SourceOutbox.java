@@ -8,7 +8,9 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.Delivery;
 
-/** Where a consumer puts what a copy shall get: all goes to the one server that asked for it. */
+/**
+ * The outbox of a consumer that serves a mirror or source. It sends all deliveries to the server that requested them.
+ */
 public final class SourceOutbox implements Outbox {
     private int targetServer;
     private String deliverSubject;
@@ -24,12 +26,12 @@ public final class SourceOutbox implements Outbox {
         this.channel = channel;
     }
 
-    /** For a durable consumer, to which nobody listens yet. */
+    /** Creates the outbox of a durable consumer that has no subscriber yet. */
     public SourceOutbox(SourceChannel channel) {
         this(-1, "", channel);
     }
 
-    /** That server listens, at that subject, and gets nothing before the consumer has begun anew. */
+    /** Registers the subscribing server and subject. Delivery starts after the consumer has been reset. */
     public void awaitReset(int server, String subject) {
         targetServer = server;
         deliverSubject = subject;
@@ -38,7 +40,7 @@ public final class SourceOutbox implements Outbox {
         interestListener.run();
     }
 
-    /** The consumer has begun anew. */
+    /** Starts delivery if the subscriber was waiting for the reset. */
     public void onConsumerReset() {
         if (awaitsReset) {
             awaitsReset = false;
@@ -46,7 +48,7 @@ public final class SourceOutbox implements Outbox {
         }
     }
 
-    /** That server does not listen any more. */
+    /** Stops delivery if the given server is the subscriber. */
     public void close(int server) {
         if (server == targetServer) {
             awaitsReset = false;
@@ -55,7 +57,7 @@ public final class SourceOutbox implements Outbox {
         }
     }
 
-    /** The reader knows of the consumer: it listens from now on. */
+    /** Starts delivery. */
     void open() {
         isOpen = true;
         interestListener.run();

@@ -33,8 +33,9 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * Copies one origin into a stream as long as this server leads it (NATS {@code setupMirrorConsumer}, {@code setupSourceConsumer}). It goes on behind the
- * last message that the stream has of that origin, so that a new leader takes up where the old one was.
+ * Replicator that pulls messages from one origin stream into a mirror or sourcing stream while this server leads that
+ * stream (NATS {@code setupMirrorConsumer}, {@code setupSourceConsumer}). It starts after the last stored message from
+ * the origin, so a new leader resumes where the previous one stopped.
  */
 public final class SourceReplicator {
     private static final String EXPECTED_HEADER_PREFIX = "Nats-Expected-";
@@ -42,26 +43,29 @@ public final class SourceReplicator {
 
     private static final String LAST_CONSUMER_HEADER = "Nats-Last-Consumer";
 
-    /** Separates several filters in that header. */
+    /** Separator between multiple filters in the {@code Nats-Stream-Source} header. */
     private static final String FILTER_SEPARATOR = "\f";
 
-    /** From taking office to the first request [measured: 170 to 400 ms]. */
+    /** Minimum delay from becoming the leader to the first request (measured on nats-server: 170 to 400 ms). */
     private static final long START_DELAY = 150 * MILLISECOND;
 
     private static final int START_JITTER_MILLIS = 250;
 
-    /** NATS {@code sourceHealthCheckInterval}: how often it looks, and how long an origin may be silent. */
+    /**
+     * Interval of the health check, and the longest silence allowed from the origin (NATS
+     * {@code sourceHealthCheckInterval}).
+     */
     private static final long HEALTH_CHECK_INTERVAL = 10 * SECOND;
 
     private static final long HEARTBEAT_INTERVAL = SECOND;
 
-    /** Nobody answers for a stream that is not there. */
+    /** Timeout of a create request. A request for a missing stream gets no response. */
     private static final long RESPONSE_TIMEOUT = 30 * SECOND;
 
-    /** After each request in vain it waits so much longer [measured: asks after 0, 40 and 90 s]. */
+    /** Additional delay after each request that times out (measured on nats-server: requests at 0, 40 and 90 s). */
     private static final long BACKOFF_STEP = 10 * SECOND;
 
-    /** After a message that the stream did not take [measured]. */
+    /** Delay before retrying after the stream rejects a message (measured on nats-server). */
     private static final long RETRY_AFTER_REJECTION = 2 * SECOND;
 
     private static final long ACK_WAIT = 22 * 3_600 * SECOND;
@@ -75,7 +79,7 @@ public final class SourceReplicator {
     private final boolean isMirror;
     private final List<SubjectMapping> mappings;
 
-    /** The last sequence of the origin that the stream has or passes over. */
+    /** The last origin sequence that was stored or skipped. */
     private long lastOriginSeq;
 
     private String deliverSubject = "";
@@ -86,18 +90,21 @@ public final class SourceReplicator {
     private long lastActivityAt = -1;
     private int failedAttempts;
 
-    /** The question whether it keeps up that it has not answered yet, or empty. */
+    /** Reply subject of the outstanding flow control request, or empty. */
     private String flowControlReply = "";
 
-    /** Whether the durable consumer waits for an acknowledgment. */
+    /** Whether the durable consumer is waiting for an acknowledgment. */
     private boolean ackPending;
 
-    /** Whether it has once had all that its origin had. */
+    /** Whether the stream has caught up with the origin at least once. */
     private boolean caughtUp;
 
     private boolean stopped;
 
-    /** Of the durable consumer for this copy, whoever leads it [measured: a new leader takes up the old one's]. */
+    /**
+     * Name of the durable consumer. It does not depend on the server, because a new leader reuses its predecessor's
+     * consumer on nats-server.
+     */
     private final String durableName;
 
     public SourceReplicator(ServerContext env, StreamNode stream, StreamSource source, SourceChannel channel) {
@@ -111,7 +118,7 @@ public final class SourceReplicator {
         this.durableName = consumerNamePrefix() + NameHash.of(stream.account() + " " + identity());
     }
 
-    // ---- life
+    // ---- lifecycle
 
     public void start() {
         lastOriginSeq = isMirror ? stream.store().lastSeq() : findLastOriginSeq();
@@ -139,7 +146,7 @@ public final class SourceReplicator {
         return caughtUp;
     }
 
-    /** A mirror does not tell its filter before it has asked. */
+    /** Returns the status for stream info. A mirror reports its filter only after it has requested a consumer. */
     public StreamSourceInfo info() {
         return new StreamSourceInfo(
                 source.name(),
@@ -151,7 +158,7 @@ public final class SourceReplicator {
                 source.subjectTransforms());
     }
 
-    // ---- asking
+    // ---- consumer setup
 
     private void requestConsumer() {
         if (stopped || isExternal()) {
@@ -171,7 +178,10 @@ public final class SourceReplicator {
         });
     }
 
-    /** No other domain and no other account can be reached; nor is one's own by way of a prefix, even an empty one [measured]. */
+    /**
+     * Returns whether the origin has an external API prefix. Other domains and accounts are not simulated, and on
+     * nats-server even an empty prefix does not reach the local account.
+     */
     private boolean isExternal() {
         return source.external() != null;
     }
@@ -213,7 +223,10 @@ public final class SourceReplicator {
         return builder.build();
     }
 
-    /** Behind what it has copied; before the first message, where its configuration wants it to (NATS {@code trySetupSourceConsumer}). */
+    /**
+     * Starts after the last replicated message or, if there is none, at the configured position (NATS
+     * {@code trySetupSourceConsumer}).
+     */
     private void setStartPosition(ConsumerConfig.Builder builder) {
         if (lastOriginSeq > 0 || source.startSeq() > 0) {
             builder.deliverPolicy = DeliverPolicy.BY_START_SEQUENCE;
@@ -228,8 +241,9 @@ public final class SourceReplicator {
     }
 
     /**
-     * A stream that lacks its first message may have let go of what it had of this source. So as not to copy that again it takes nothing older than its
-     * own last message, even if it never had any; nor does one that has a start time. {@link ApiTime#ZERO}: takes everything.
+     * Returns the start time, or {@link ApiTime#ZERO} to start at the beginning. A sourcing stream whose first message
+     * is gone may already have deleted messages from this origin. To avoid sourcing them again, it starts no earlier
+     * than its own last message, as does a source with a configured start time.
      */
     private Instant startTime() {
         Instant configured = source.startTime();
@@ -247,7 +261,10 @@ public final class SourceReplicator {
         return isMirror ? "JS_MIRROR_" : "JS_SRC_";
     }
 
-    /** Where messages go when they are acknowledged, the copy must have them first [measured]. */
+    /**
+     * Returns the consumer configuration for an origin that deletes acknowledged messages. Messages are acknowledged
+     * only after they are stored here, as on nats-server.
+     */
     private ConsumerConfig durableConsumerConfig() {
         ConsumerConfig.Builder builder = directConsumerConfig(durableName).toBuilder();
         builder.durableName = builder.name;
@@ -274,9 +291,9 @@ public final class SourceReplicator {
         }
     }
 
-    // ---- what comes
+    // ---- deliveries
 
-    /** Whether that consumer delivers to it. */
+    /** Returns whether the subject is the deliver subject of the current consumer. */
     public boolean hasDeliverSubject(String subject) {
         return deliverSubject.equals(subject);
     }
@@ -318,7 +335,7 @@ public final class SourceReplicator {
         onStored();
     }
 
-    /** The stream has stored something: has it kept up? */
+    /** Responds to an outstanding flow control request once all proposed messages are stored. */
     public void onStored() {
         caughtUp |= consumerSeq > 0 && lag == 0 && stream.hasAppliedAllProposals();
         if ((ackPending || !flowControlReply.isEmpty()) && stream.hasAppliedAllProposals()) {
@@ -343,7 +360,7 @@ public final class SourceReplicator {
         String[] ackTokens = delivery.reply().split("\\.");
         lag = Math.max(0, Long.parseLong(ackTokens[ackTokens.length - 1]) - 1);
         if (isDurable() && delivery.streamSeq() <= lastOriginSeq) {
-            return; // it waits for the acknowledgment only
+            return; // already stored; only its acknowledgment is outstanding
         }
         if (isMirror ? !storeMirrored(delivery, ackTokens[ackTokens.length - 2]) : !storeSourced(delivery)) {
             retryAfter(RETRY_AFTER_REJECTION);
@@ -352,7 +369,7 @@ public final class SourceReplicator {
         lastOriginSeq = delivery.streamSeq();
     }
 
-    /** {@code time}: when the origin stored it, ns since 1970. */
+    /** Stores a mirrored message. {@code time} is the origin's timestamp in Unix nanoseconds. */
     private boolean storeMirrored(Delivery delivery, String time) {
         return stream.appendMirrored(new StoredMessage(
                 delivery.streamSeq(),
@@ -368,7 +385,7 @@ public final class SourceReplicator {
         return error == null;
     }
 
-    /** What publishers expected of the origin, and which batch it came in, is left out. */
+    /** Returns the headers without the expectation and batch headers, which applied only to the origin. */
     private static List<Headers.Header> retainedHeaders(Delivery delivery) {
         return delivery.headers().fields().stream()
                 .filter(field -> !field.name().startsWith(EXPECTED_HEADER_PREFIX)
@@ -385,9 +402,9 @@ public final class SourceReplicator {
         return subject;
     }
 
-    // ---- where a sourced message comes from
+    // ---- the Nats-Stream-Source header
 
-    /** Where the origin had the message from is left out, too. */
+    /** Returns the retained headers with a new source header, which replaces any that the origin had. */
     private Headers sourcedHeaders(Delivery delivery) {
         List<Headers.Header> retained = retainedHeaders(delivery);
         retained.removeIf(field -> field.name().equals(PublishRequest.STREAM_SOURCE_HEADER));
@@ -396,12 +413,12 @@ public final class SourceReplicator {
         return new Headers(retained).with(PublishRequest.STREAM_SOURCE_HEADER, sourceHeader);
     }
 
-    /** No other copier of the account has the same. */
+    /** Returns a key that is unique among the account's replicators. */
     private String identity() {
         return stream.name() + " " + source.name() + " " + filterLabel();
     }
 
-    /** Tells sources of one origin apart: their filters, and what becomes of these subjects. */
+    /** Returns the filters and transforms, which distinguish several sources with the same origin. */
     private String filterLabel() {
         if (source.subjectTransforms().isEmpty()) {
             return (source.filterSubject().isEmpty() ? ">" : source.filterSubject()) + " >";
@@ -415,7 +432,10 @@ public final class SourceReplicator {
         return String.join(FILTER_SEPARATOR, from) + " " + String.join(FILTER_SEPARATOR, to);
     }
 
-    /** The last sequence of this source among the stream's messages, or 0 (NATS {@code startingSequenceForSources}). */
+    /**
+     * Returns the origin sequence of the last stored message from this source, or 0 (NATS
+     * {@code startingSequenceForSources}).
+     */
     private long findLastOriginSeq() {
         for (long seq = stream.store().lastSeq();
                 seq >= Math.max(1, stream.store().firstSeq());

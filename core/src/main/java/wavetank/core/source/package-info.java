@@ -1,7 +1,7 @@
 /**
- * How mirrors and sources copy messages of other streams. Where the copy is led, a {@link wavetank.core.source.SourceReplicator} for each origin asks for a
- * consumer; the origin's leader makes it, one of its {@link wavetank.core.source.DirectConsumerManager}, and it sends message by message. Both speak in {@link
- * wavetank.core.source.SourceMessage}s; who brings these from server to server is the business of the package above.
+ * Replication for mirrors and sources. On the leader of the target stream, one {@link wavetank.core.source.SourceReplicator} per
+ * origin requests a consumer. The origin's leader creates it in its {@link wavetank.core.source.DirectConsumerManager}. The two sides
+ * exchange {@link wavetank.core.source.SourceMessage}s over a transport that the server provides.
  */
 @NullMarked
 package wavetank.core.source;

@@ -16,15 +16,15 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.stream.store.StoredMessage;
 
 /**
- * Messages that a stream stores all together or not at all: its leader keeps them until the last one comes (NATS
- * {@code processJetStreamAtomicBatchMsg}).
+ * Handler for atomic batch publishes. The leader stages the messages of a batch until the commit message arrives, then
+ * proposes them as one operation (NATS {@code processJetStreamAtomicBatchMsg}).
  */
 final class AtomicBatchHandler {
     private static final String ID = "Nats-Batch-Id";
     private static final String SEQUENCE = "Nats-Batch-Sequence";
     private static final String COMMIT = "Nats-Batch-Commit";
 
-    /** The value of {@link #COMMIT} on a message that only ends the batch and is not stored. */
+    /** The {@link #COMMIT} value of a message that ends the batch without being stored itself. */
     private static final String END_OF_BATCH = "eob";
 
     private static final int MAX_MESSAGES = 1_000;
@@ -36,7 +36,7 @@ final class AtomicBatchHandler {
         long lastMessageAt;
     }
 
-    /** Is told why a batch is given up. */
+    /** Listener for abandoned batches. */
     interface AbandonListener {
         void onAbandoned(String id, String reason);
     }
@@ -59,7 +59,7 @@ final class AtomicBatchHandler {
         return !publish.headers().get(ID).isEmpty();
     }
 
-    /** What the last message of a batch is answered, and any message that is none of a batch. */
+    /** Builds the acknowledgment of a stored message, with the batch id and size if the message commits a batch. */
     static ApiResponse.PubAck acknowledgment(StreamConfig config, StreamOp.Message op, long seq) {
         String id = op.headers().get(COMMIT).isEmpty() ? "" : op.headers().get(ID);
         boolean isBatch = !id.isEmpty();
@@ -68,17 +68,17 @@ final class AtomicBatchHandler {
                 config.name(), "", seq, false, id, count, isBatch ? "" : CounterHandler.formatTotal(config, op));
     }
 
-    /** Those that are under way are lost: another server leads. */
+    /** Discards all staged batches after a leader change. */
     void discardAll() {
         staged.clear();
     }
 
     /**
-     * Takes a message, and answers it unless it completes its batch.
+     * Stages a message and responds to it, unless it commits its batch.
      *
-     * @param nextSeq the sequence of the first message that is proposed now
-     * @param lseq last sequence before it, failed operations counted
-     * @return the whole batch, to be proposed; null: not yet, or never
+     * @param nextSeq the sequence that the next proposed message receives
+     * @param lseq the preceding sequence, including failed operations
+     * @return the complete batch to propose, or null if the batch is unfinished or rejected
      */
     StreamOp.@Nullable Batch stage(StreamConfig config, PublishRequest publish, Inbox reply, long nextSeq, long lseq) {
         String id = publish.headers().get(ID);
@@ -112,7 +112,7 @@ final class AtomicBatchHandler {
         return batch;
     }
 
-    /** Gives a batch up that has heard nothing for too long. */
+    /** Abandons the batch if it has been idle for too long, and otherwise re-arms the timer. */
     private void checkTimeout(String id, Batch batch) {
         long remaining = batch.lastMessageAt + BatchPublishHandler.IDLE_TIMEOUT - env.now();
         if (staged.get(id) != batch) {
@@ -126,13 +126,13 @@ final class AtomicBatchHandler {
         }
     }
 
-    /** There is nothing to be proposed. */
+    /** Sends the error to the client and returns null, since there is nothing to propose. */
     private StreamOp.@Nullable Batch reject(StreamConfig config, Inbox reply, ApiError error) {
         env.outbox().reply(reply, new ApiResponse.PubFailed(config.name(), error));
         return null;
     }
 
-    /** Why a message is not even taken for its batch, which stays as it is; or null. */
+    /** Returns the error that rejects a message without affecting its batch, or null. */
     private @Nullable ApiError validate(StreamConfig config, PublishRequest publish) {
         ApiError sizeError = PublishValidator.checkSealedAndSize(config, publish);
         String id = publish.headers().get(ID);
@@ -158,7 +158,7 @@ final class AtomicBatchHandler {
         return staged.size() == MAX_BATCHES ? ApiErrors.ATOMIC_PUBLISH_TOO_MANY : null;
     }
 
-    /** Why its message ends the batch, or null. */
+    /** Returns the error with which a message aborts its batch, or null. */
     private static @Nullable ApiError validate(Headers headers, Batch batch) {
         String commit = headers.get(COMMIT);
         int sequence = sequence(headers);
@@ -171,12 +171,12 @@ final class AtomicBatchHandler {
         return isTooLarge(headers) ? TOO_LARGE : null;
     }
 
-    /** What only ends the batch does not count. */
+    /** Returns whether the batch exceeds the size limit. An end-of-batch marker does not count. */
     private static boolean isTooLarge(Headers headers) {
         return sequence(headers) - (headers.get(COMMIT).equals(END_OF_BATCH) ? 1 : 0) > MAX_MESSAGES;
     }
 
-    /** Without the last message, which only ends the batch: the one before it does so now. */
+    /** Drops the end-of-batch marker and turns the preceding message into the commit message. */
     private static List<PublishRequest> withoutEndMarker(List<PublishRequest> messages) {
         List<PublishRequest> result = new ArrayList<>(messages.subList(0, messages.size() - 1));
         int last = result.size() - 1;
@@ -204,7 +204,7 @@ final class AtomicBatchHandler {
         return new StreamOp.Batch(result);
     }
 
-    /** −1: there is none. */
+    /** Returns the message's sequence within its batch, or −1 if the header is missing or invalid. */
     private static int sequence(Headers headers) {
         return (int) DigitParser.parse(headers.get(SEQUENCE), DigitParser.MAX_INT_DIGITS, -1);
     }

@@ -7,14 +7,14 @@ import wavetank.core.api.ServerContext;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.kernel.Micros;
 
-/** Messages that clients send as parts of a batch, of either kind. */
+/** Entry point for batch publishes, which dispatches to the atomic or the fast batch handler. */
 final class BatchPublishHandler {
     static final int MAX_ID_LENGTH = 64;
 
-    /** A batch that hears nothing for so long is given up, µs. */
+    /** Idle time after which a batch is abandoned, in µs. */
     static final long IDLE_TIMEOUT = 10 * Micros.SECOND;
 
-    /** Who puts into the log what is to be stored. */
+    /** Receiver of the validated messages and batches to propose. */
     interface Proposer {
         void proposeAccepted(PublishRequest publish, Inbox reply);
 
@@ -27,7 +27,7 @@ final class BatchPublishHandler {
     private final CounterHandler counters;
     private final AtomicBatchHandler.AbandonListener abandonListener;
 
-    // Most streams have neither.
+    // Created on first use, because most streams receive no batches.
     private @Nullable AtomicBatchHandler atomic;
     private @Nullable FastBatchHandler fast;
 
@@ -62,10 +62,10 @@ final class BatchPublishHandler {
     }
 
     /**
-     * Takes a part of a batch, and proposes what is to be stored now.
+     * Handles one message of a batch and proposes whatever is ready to be stored.
      *
-     * @param nextSeq the sequence of the first message that is proposed now
-     * @param lseq last sequence before it, failed operations counted
+     * @param nextSeq the sequence that the next proposed message receives
+     * @param lseq the preceding sequence, including failed operations
      */
     void onPublish(StreamConfig config, PublishRequest publish, Inbox reply, long nextSeq, long lseq) {
         if (!FastBatchReply.isFastBatch(publish.reply())) {
@@ -79,10 +79,10 @@ final class BatchPublishHandler {
     }
 
     /**
-     * A message is stored, or counts as such: whoever waits for it hears of it.
+     * Acknowledges a message that was stored or skipped.
      *
-     * @param isLeader whether this replica is announced as the leader
-     * @param isResponder whether it answers for the group
+     * @param isLeader whether this replica has been announced as the leader
+     * @param isResponder whether this replica responds to clients
      */
     void onStored(StreamConfig config, StreamOp.Message op, long seq, boolean isLeader, boolean isResponder) {
         if (FastBatchReply.isFastBatch(op.reply())) {
@@ -93,14 +93,14 @@ final class BatchPublishHandler {
         }
     }
 
-    /** Another configuration is in force. */
+    /** Applies a configuration update. */
     void update(StreamConfig config) {
         if (!config.allowBatched()) {
             fast = null;
         }
     }
 
-    /** Another replica leads, or this one: atomic batches that are under way are lost, fast ones go on. */
+    /** Handles a leader change: staged atomic batches are discarded and fast batches are resumed. */
     void onLeadershipChange(boolean isLeader) {
         if (atomic != null) {
             atomic.discardAll();

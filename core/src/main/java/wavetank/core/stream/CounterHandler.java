@@ -16,8 +16,8 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * Streams that count ({@code allow_msg_counter}; new in NATS 2.12): each message says by how much, and its leader stores it with the sum of its subject. Nobody can store a
- * sum of his own, so that any number of clients may count at once.
+ * Handler for counter streams ({@code allow_msg_counter}, NATS 2.12). Each message carries an increment, and the leader
+ * stores it with the subject's new total. Clients cannot set a total, so any number of them can increment concurrently.
  */
 final class CounterHandler {
     private static final String INCREMENT = "Nats-Incr";
@@ -26,7 +26,7 @@ final class CounterHandler {
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]+");
     private static final Pattern VALUE = Pattern.compile("\\{\"val\":\"(-?[0-9]+)\"}");
 
-    /** What speaks of the messages before this one, whose number nobody knows who counts at the same time as others. */
+    /** Headers that depend on or replace earlier messages and therefore cannot be combined with an increment. */
     private static final List<String> INCOMPATIBLE_HEADERS = List.of(
             PublishValidator.ROLLUP,
             PublishValidator.EXPECTED_STREAM,
@@ -35,21 +35,21 @@ final class CounterHandler {
             PublishValidator.EXPECTED_LAST_SUBJECT_SEQUENCE,
             PublishValidator.EXPECTED_LAST_SUBJECT_SEQUENCE_SUBJECT);
 
-    /** What a subject has come to, with so many messages that are not stored yet. */
+    /** The total of a subject, including the given number of proposed messages that are not yet stored. */
     private record Total(BigInteger value, CounterSources sources, int inflight) {
         static final Total ZERO = new Total(BigInteger.ZERO, CounterSources.NONE, 0);
     }
 
     private final StreamStore store;
 
-    /** By subject, where something is under way. */
+    /** Totals of the subjects that have messages in flight. */
     private final Map<String, Total> inflight = new HashMap<>();
 
     CounterHandler(StreamStore store) {
         this.store = store;
     }
 
-    /** What is wrong with a client's message as such, or null. */
+    /** Validates the counter headers of a client's message. Returns the error, or null if they are valid. */
     static @Nullable ApiError validateHeaders(StreamConfig config, PublishRequest publish) {
         String increment = publish.headers().get(INCREMENT);
         if (increment.isEmpty()) {
@@ -69,7 +69,7 @@ final class CounterHandler {
         return hasIncompatibleHeader ? ApiErrors.COUNTER_INCREMENT_INVALID : null;
     }
 
-    /** Why a message cannot be added to what its subject has come to, or null. */
+    /** Returns the error if the message cannot be added to its subject's total, or null. */
     @Nullable
     ApiError validateTotal(StreamConfig config, PublishRequest publish) {
         if (!config.allowMsgCounter()) {
@@ -83,7 +83,10 @@ final class CounterHandler {
         return isValid ? null : ApiErrors.COUNTER_BROKEN;
     }
 
-    /** The message as it is stored: with the sum, which is remembered until {@link #onApplied}. Only for one that is not refused. */
+    /**
+     * Returns the message to store, with the new total as its payload. The total is tracked until {@link #onApplied}. The
+     * message must have passed validation.
+     */
     PublishRequest applyIncrement(StreamConfig config, PublishRequest publish) {
         Total before = config.allowMsgCounter() ? currentTotal(publish.subject()) : null;
         if (before == null) {
@@ -111,7 +114,7 @@ final class CounterHandler {
         return publish.withContent(headers, payload);
     }
 
-    /** A message on that subject is stored now, or never will be. */
+    /** Releases one in-flight message on the subject after it was stored or rejected. */
     void onApplied(String subject) {
         inflight.computeIfPresent(
                 subject,
@@ -123,7 +126,9 @@ final class CounterHandler {
         inflight.clear();
     }
 
-    /** What a counter has come to with that message, for its acknowledgment; empty if the stream does not count. */
+    /**
+     * Returns the total to report in the message's acknowledgment, or an empty string if this is not a counter stream.
+     */
     static String formatTotal(StreamConfig config, StreamOp.Message op) {
         BigInteger value = config.allowMsgCounter() ? parseValue(op.payload()) : null;
         return value == null ? "" : value.toString();
@@ -138,7 +143,7 @@ final class CounterHandler {
         return matcher.matches() ? new BigInteger(matcher.group(1)) : null;
     }
 
-    /** Null: the last message of the subject is no sum. */
+    /** Returns the subject's latest total, or null if its last message is not a valid counter message. */
     private @Nullable Total currentTotal(String subject) {
         Total newest = inflight.get(subject);
         StoredMessage last = newest == null ? store.get(store.lastSeqOf(subject)) : null;

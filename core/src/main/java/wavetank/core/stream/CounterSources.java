@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much of a sum has come from other streams: stream → subject there → its sum there, as the header {@code Nats-Counter-Sources} has it, for example
- * <code>{"EAST":{"hits.a":"5"}}</code>.
+ * The contributions of source streams to a counter, as a map from stream to subject to total. This is the content of
+ * the {@code Nats-Counter-Sources} header, for example <code>{"EAST":{"hits.a":"5"}}</code>.
  */
 record CounterSources(SortedMap<String, SortedMap<String, BigInteger>> sums) {
     static final CounterSources NONE = new CounterSources(new TreeMap<>());
@@ -19,7 +19,7 @@ record CounterSources(SortedMap<String, SortedMap<String, BigInteger>> sums) {
     private static final Pattern STREAM = Pattern.compile(JSON_STRING + ":\\{");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))");
 
-    /** What a header says, or null if that is no such thing; nothing if there is none. */
+    /** Parses a header value. Returns {@link #NONE} if it is empty and null if it is malformed. */
     static @Nullable CounterSources parse(String header) {
         if (header.isEmpty()) {
             return NONE;
@@ -41,7 +41,7 @@ record CounterSources(SortedMap<String, SortedMap<String, BigInteger>> sums) {
         return position == header.length() - 1 && header.endsWith("}}") ? new CounterSources(sums) : null;
     }
 
-    /** What that subject of that stream had come to. */
+    /** Returns the last known total of a subject in a source stream, or zero. */
     BigInteger sum(String stream, String subject) {
         SortedMap<String, BigInteger> subjectSums = sums.get(stream);
         return subjectSums == null ? BigInteger.ZERO : subjectSums.getOrDefault(subject, BigInteger.ZERO);
@@ -55,7 +55,7 @@ record CounterSources(SortedMap<String, SortedMap<String, BigInteger>> sums) {
         return new CounterSources(updated);
     }
 
-    /** As the header has it. */
+    /** Returns the header value. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("{");
@@ -70,7 +70,7 @@ record CounterSources(SortedMap<String, SortedMap<String, BigInteger>> sums) {
         return text.append('}').toString();
     }
 
-    /** A name as Go's JSON writes it, and a colon. Names of streams and subjects have no control characters. */
+    /** Appends a JSON key and a colon, escaped as Go does. Stream names and subjects contain no control characters. */
     private static StringBuilder appendKey(StringBuilder text, String name) {
         text.append('"');
         for (int i = 0; i < name.length(); i++) {

@@ -14,14 +14,14 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * Answers requests for messages with the messages themselves, from any replica (NATS {@code getDirectRequest}, {@code getDirectMulti}; section 13.5
- * of the spec).
+ * Handler for direct get requests, which any replica serves with the raw message instead of a JSON response (NATS
+ * {@code getDirectRequest}, {@code getDirectMulti}).
  */
 public final class DirectGetHandler {
     /** NATS {@code maxAllowedResponses}. */
     private static final int MAX_SUBJECTS = 1_024;
 
-    /** NATS {@code MAX_PENDING_SIZE}, for those who set no limit. */
+    /** Byte limit of a request that sets none (NATS {@code MAX_PENDING_SIZE}). */
     private static final int DEFAULT_MAX_BYTES = 64 << 20;
 
     private static final int BAD_REQUEST = 408;
@@ -29,7 +29,7 @@ public final class DirectGetHandler {
     private static final int TOO_MANY_RESULTS = 413;
     private static final int END_OF_BATCH = 204;
 
-    /** Where the answer's messages go. */
+    /** The destination of the response messages. */
     public interface ResponseSink {
         void send(Delivery message);
     }
@@ -48,7 +48,7 @@ public final class DirectGetHandler {
         this.sink = sink;
     }
 
-    /** A request with a body. */
+    /** Handles a request whose body selects the messages. */
     public void handle(ApiRequest request) {
         if (request instanceof ApiRequest.Malformed) {
             sendStatus(BAD_REQUEST, "Malformed Request");
@@ -65,7 +65,7 @@ public final class DirectGetHandler {
         }
     }
 
-    /** A request for the last message of the subject that it names. */
+    /** Handles a request for the last message on the subject embedded in the request subject. */
     public void handle(String subject, ApiRequest request) {
         if (request instanceof ApiRequest.Malformed) {
             sendStatus(BAD_REQUEST, "Malformed Request");
@@ -96,7 +96,7 @@ public final class DirectGetHandler {
                 || multi.upToSeq() > 0 && multi.upToTime() != null;
     }
 
-    // ---- the three kinds of answers
+    // ---- request types
 
     private void sendSingle(ApiRequest.MessageGet get) {
         StoredMessage message = search.find(get);
@@ -107,7 +107,10 @@ public final class DirectGetHandler {
         }
     }
 
-    /** Who asks for less than none hears only how many there are; without headers nobody counts what is sent. */
+    /**
+     * Sends a batch. A negative batch size returns only the pending count. Without headers, sent messages are not
+     * subtracted from that count.
+     */
     private void sendBatch(ApiRequest.MessageGet get) {
         List<String> filters = get.nextBySubject().isEmpty() ? List.of() : List.of(get.nextBySubject());
         long seq = search.startSeq(get);
@@ -179,7 +182,7 @@ public final class DirectGetHandler {
                 + message.payload().size();
     }
 
-    // ---- what is sent
+    // ---- responses
 
     private Headers headersWithMetadata(StoredMessage message) {
         return message.headers()

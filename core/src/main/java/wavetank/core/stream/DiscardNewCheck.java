@@ -6,7 +6,10 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
-/** Whether a stream that refuses what it has no room for (discard new) has room for one more message. */
+/**
+ * The limit check for streams with the discard-new policy. Its methods return the NATS error text, or an empty string
+ * if the message fits.
+ */
 final class DiscardNewCheck {
     private static final String MAX_MESSAGES_ERROR = "maximum messages exceeded";
     private static final String MAX_BYTES_ERROR = "maximum bytes exceeded";
@@ -18,7 +21,7 @@ final class DiscardNewCheck {
         this.store = store;
     }
 
-    /** With replicas: why not, or empty. Those {@code proposed} it count, as do those of its own {@code batch}. */
+    /** Checks a message on a replicated stream, counting proposed messages and earlier messages of its batch. */
     String check(StreamConfig config, PublishRequest publish, InflightMessages proposed, InflightMessages batch) {
         if (config.discard() != Discard.NEW) {
             return "";
@@ -38,7 +41,7 @@ final class DiscardNewCheck {
                 : "";
     }
 
-    /** Alone: why not, or empty. A message may take the place of an older one of its subject. */
+    /** Checks a message on an unreplicated stream, where it may replace an older message on its subject. */
     String checkUnreplicated(StreamConfig config, PublishRequest publish) {
         if (config.discard() != Discard.NEW) {
             return "";
@@ -55,7 +58,7 @@ final class DiscardNewCheck {
         return fits || (replaces && store.firstMessageSize(publish.subject()) >= size) ? "" : MAX_BYTES_ERROR;
     }
 
-    /** What rolls its subject up makes room for itself. */
+    /** Returns whether the per-subject limit is reached. A rollup is exempt because it frees its own space. */
     private boolean isSubjectFull(StreamConfig config, String subject, Headers headers, int inflight) {
         return config.maxMsgsPerSubject() > 0
                 && PublishValidator.rollup(headers).isEmpty()

@@ -8,22 +8,25 @@ import wavetank.core.kernel.Micros;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
-/** The message ids of the duplicate window. */
+/** The message ids seen within a stream's duplicate window. */
 final class DuplicateWindow {
     private record SeenId(long seq, long timeMicros) {}
 
     private final Map<String, SeenId> seenIds = new LinkedHashMap<>();
     private String lastId = "";
 
-    /** How long an id is remembered, µs; 0: not at all. */
+    /** Length of the window in µs; 0 disables deduplication. */
     private long window;
 
-    /** Takes a changed configuration. */
+    /** Applies a configuration update. */
     void update(StreamConfig config) {
         window = config.duplicateWindowNanos() / Micros.NANOS_PER_MICRO;
     }
 
-    /** What a stream that begins with messages knows (NATS {@code rebuildDedupe}): those of the window, and the last id only if it is among them. */
+    /**
+     * Rebuilds the state from the stored messages that are within the window (NATS {@code rebuildDedupe}). The last
+     * message id is restored only if that message is within the window.
+     */
     void rebuild(StreamStore store, long nowMicros) {
         long from = store.lastSeq() + 1;
         for (long seq = store.lastSeq(); window > 0 && seq >= store.firstSeq(); seq--) {
@@ -41,24 +44,27 @@ final class DuplicateWindow {
         }
     }
 
-    /** The sequence under which that id was stored within the window, or 0. */
+    /** Returns the sequence of the message stored with this id within the window, or 0. */
     long findSequence(String id, long nowMicros) {
         evictBefore(nowMicros - window);
         SeenId found = seenIds.get(id);
         return found == null ? 0 : found.seq;
     }
 
-    /** A message has been stored; {@code id}: empty if it has none. Whoever follows forgets here what only a leader is asked for. */
+    /**
+     * Records a stored message, whose {@code id} may be empty. Also evicts expired ids, because followers never perform
+     * lookups.
+     */
     void record(String id, long seq, long timeMicros) {
         lastId = id;
         if (!id.isEmpty()) {
             evictBefore(timeMicros - window);
-            seenIds.remove(id); // its place is the last one now
+            seenIds.remove(id); // so that it moves to the end of the eviction order
             seenIds.put(id, new SeenId(seq, timeMicros));
         }
     }
 
-    /** The id of the last message, or empty: it has none, or there is none. */
+    /** Returns the id of the last message, or an empty string if it has none or there is no message. */
     String lastMessageId() {
         return lastId;
     }

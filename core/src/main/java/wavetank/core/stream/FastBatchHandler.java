@@ -12,40 +12,41 @@ import wavetank.core.api.common.ApiError;
 import wavetank.core.api.stream.StreamConfig;
 
 /**
- * Messages that clients send without waiting for each one's acknowledgment: now and then the leader says how far it has come, and at the end it acknowledges all (NATS
- * {@code processJetStreamFastBatchMsg}). Each replica knows how far batches have come, so that the next leader can go on.
+ * Handler for fast batch publishes, in which the client does not wait for each acknowledgment. The leader sends
+ * periodic flow control acknowledgments and a final PubAck (NATS {@code processJetStreamFastBatchMsg}). Every replica
+ * tracks the progress of each batch so that a new leader can continue it.
  */
 final class FastBatchHandler {
     private static final int MAX_BATCHES = 1_000;
 
-    /** All clients together hear of each so many messages. */
+    /** The largest acknowledgment interval in messages, shared among all open batches. */
     private static final int MAX_UNACKED_MESSAGES = 500;
 
     private static final class Batch {
         final FastBatchReply start;
         Inbox reply = Inbox.NONE;
 
-        /** Number of the last message that came, of the last one that is stored, and of the last one that the client was told of. */
+        /** Batch sequence of the last message received. */
         long lastReceived;
 
         long lastStored;
         long lastAcked;
 
-        /** The sequence of the last one that is stored. */
+        /** Stream sequence of the last stored message. */
         long lastStreamSeq;
 
-        /** How many are under way into the store. */
+        /** Number of messages proposed but not yet stored. */
         int pending;
 
-        /** The client hears of each so many. */
+        /** Number of messages between flow control acknowledgments. */
         int ackInterval;
 
-        /** Nothing more is taken: it is acknowledged when all is stored. */
+        /** Whether the batch accepts no more messages. It is acknowledged once all of them are stored. */
         boolean committing;
 
         long lastActivityAt;
 
-        /** Whether somebody looks after it, should its client fall silent. */
+        /** Whether the idle timer is armed. */
         boolean timerArmed;
 
         Batch(FastBatchReply start) {
@@ -62,13 +63,13 @@ final class FastBatchHandler {
         this.validator = validator;
     }
 
-    // ---- at the leader
+    // ---- leader only
 
     /**
-     * Takes a message.
+     * Handles one message of a fast batch.
      *
-     * @param lastSeq the sequence before the one that it would get
-     * @return whether it is to be proposed
+     * @param lastSeq the stream sequence before the one that the message would receive
+     * @return whether to propose the message
      */
     boolean accept(StreamConfig config, PublishRequest publish, Inbox reply, long lastSeq) {
         FastBatchReply batchReply = FastBatchReply.parse(publish.reply());
@@ -141,12 +142,12 @@ final class FastBatchHandler {
         }
     }
 
-    /** Beside others, a client begins slowly. */
+    /** Returns the initial acknowledgment interval, which is 1 if other batches are open. */
     private static int initialAckInterval(FastBatchReply batchReply, int batchCount) {
         return batchCount > 1 ? 1 : Math.min(MAX_UNACKED_MESSAGES, batchReply.flow());
     }
 
-    /** Forgets a batch that has heard nothing for too long; one that ends waits for what is under way. */
+    /** Drops a batch that has been idle for too long. A committing batch is kept until its messages are stored. */
     private void checkTimeout(Batch batch) {
         long remaining = batch.lastActivityAt + BatchPublishHandler.IDLE_TIMEOUT - env.now();
         batch.timerArmed = remaining > 0 && batches.get(batch.start.id()) == batch;
@@ -157,7 +158,7 @@ final class FastBatchHandler {
         }
     }
 
-    /** The client has heard nothing, or wants to know whether all has come. */
+    /** Responds to a ping with the batch's progress, and reports a gap if messages are missing. */
     private void handlePing(StreamConfig config, Batch batch, FastBatchReply batchReply, Inbox reply) {
         boolean responded = false;
         if (batchReply.seq() > batch.lastReceived) {
@@ -175,7 +176,7 @@ final class FastBatchHandler {
         }
     }
 
-    /** Whether nothing is missing before a message, or that does not matter; if it does, the batch ends. */
+    /** Returns whether the message is next in sequence or follows an allowed gap. Otherwise ends the batch. */
     private boolean checkSequence(StreamConfig config, Batch batch, FastBatchReply batchReply, Inbox reply) {
         long expected = batch.lastReceived + 1;
         if (batchReply.seq() > expected) {
@@ -194,14 +195,14 @@ final class FastBatchHandler {
         advanceIfIdle(batch);
     }
 
-    /** With nothing under way, all that came is stored, or never will be. */
+    /** Marks all received messages as processed if none is in flight. */
     private static void advanceIfIdle(Batch batch) {
         if (batch.pending == 0) {
             batch.lastStored = batch.lastReceived;
         }
     }
 
-    /** Takes nothing more; acknowledges the batch at once if all is stored, and says whether it is. */
+    /** Closes the batch to new messages. If all messages are stored, acknowledges the batch and returns true. */
     private boolean finish(StreamConfig config, Batch batch, Inbox reply) {
         batch.committing = true;
         if (batch.lastReceived != batch.lastStored) {
@@ -217,7 +218,7 @@ final class FastBatchHandler {
         return new ApiResponse.PubAck(config.name(), "", seq, duplicate, batch.start.id(), (int) count, "");
     }
 
-    /** A message is refused, or is there already. */
+    /** Handles a message that was rejected or is a duplicate. */
     private void handleNotStored(
             StreamConfig config, Batch batch, FastBatchReply batchReply, Inbox reply, ApiResponse response) {
         boolean isDuplicate = response instanceof ApiResponse.PubAck;
@@ -252,7 +253,10 @@ final class FastBatchHandler {
         finish(config, batch, reply);
     }
 
-    /** Tells the client how far its batch has come if it was told long enough ago, and adapts its pace to how many others there are. */
+    /**
+     * Sends a flow control acknowledgment if one is due and adapts the interval to the number of open batches. Returns
+     * whether it sent one.
+     */
     private boolean sendFlowAckIfDue(Batch batch, Inbox reply) {
         if (batch.lastStored < batch.lastAcked + batch.ackInterval) {
             return false;
@@ -266,13 +270,13 @@ final class FastBatchHandler {
         return true;
     }
 
-    // ---- at every replica
+    // ---- all replicas
 
     /**
-     * A message that is part of a batch is stored, or counts as such.
+     * Records that a message of a batch was stored or skipped.
      *
-     * @param reply where its sender hears something
-     * @param isLeader whether this replica answers
+     * @param reply the message's reply subject, which identifies the batch
+     * @param isLeader whether this replica responds to the client
      */
     void onStored(StreamConfig config, Inbox reply, long seq, boolean isLeader) {
         FastBatchReply batchReply = FastBatchReply.parse(reply);
@@ -292,7 +296,7 @@ final class FastBatchHandler {
         }
     }
 
-    /** Keeps up with what the leader does. */
+    /** Tracks the batch's progress without responding. */
     private void trackAsFollower(FastBatchReply batchReply, Inbox reply, long seq) {
         if (batchReply.isLast()) {
             batches.remove(batchReply.id());
@@ -306,7 +310,7 @@ final class FastBatchHandler {
         batch.lastReceived = batchReply.seq();
     }
 
-    /** This replica leads now: clients go on from what is stored. */
+    /** Resumes all batches after this replica becomes the leader. Clients continue from the last stored message. */
     void resume() {
         for (Batch batch : List.copyOf(batches.values())) {
             batch.ackInterval = initialAckInterval(batch.start, batches.size());

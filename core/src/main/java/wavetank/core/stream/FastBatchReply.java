@@ -5,26 +5,26 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.common.DigitParser;
 
 /**
- * What a message's reply subject says of the fast batch that it is part of: {@code <prefix>.<id>.<flow>.<gap mode>.<sequence>.<operation>.$FI}.
+ * The parsed reply subject of a fast batch message: {@code <prefix>.<id>.<flow>.<gap mode>.<sequence>.<operation>.$FI}.
  *
- * @param flow after how many messages the client wants to hear something, at most
- * @param gapOk whether the batch goes on when messages are missing
- * @param seq the message's number in the batch, from 1
+ * @param flow the largest number of messages that the client allows between acknowledgments
+ * @param gapOk whether the batch continues after a gap
+ * @param seq the message's sequence within the batch, starting at 1
  */
 record FastBatchReply(String id, int flow, boolean gapOk, long seq, BatchOp op) {
-    /** In the order of their numbers. */
+    /** The operations, in the order of their wire codes. */
     enum BatchOp {
         START,
         APPEND,
-        /** The last message. */
+        /** Stores the message and ends the batch. */
         COMMIT,
-        /** The end, without a message. */
+        /** Ends the batch without storing a message. */
         END,
-        /** Asks how far the batch has come. */
+        /** Requests the batch's progress. */
         PING
     }
 
-    /** What a reply subject says that has the suffix of a fast batch, but another form. */
+    /** The result of parsing a malformed reply subject that has the fast batch suffix. */
     static final FastBatchReply INVALID = new FastBatchReply("", 0, false, 0, BatchOp.PING);
 
     private static final String SUFFIX = ".$FI";
@@ -32,12 +32,12 @@ record FastBatchReply(String id, int flow, boolean gapOk, long seq, BatchOp op) 
     private static final int DEFAULT_FLOW = 10;
     private static final int MAX_FLOW = 0xFFFF;
 
-    /** Whether a message with that reply subject is part of a fast batch. */
+    /** Returns whether the reply subject belongs to a fast batch. */
     static boolean isFastBatch(Inbox reply) {
         return reply.subject().endsWith(SUFFIX);
     }
 
-    /** What such a reply subject says, or {@link #INVALID}. */
+    /** Parses a reply subject, or returns {@link #INVALID} if it is malformed. */
     static FastBatchReply parse(Inbox to) {
         String reply = to.subject();
         List<String> tokens = List.of(reply.split("\\.", -1));

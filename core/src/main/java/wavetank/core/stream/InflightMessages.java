@@ -6,18 +6,19 @@ import java.util.Set;
 import wavetank.core.api.common.Headers;
 
 /**
- * Messages on their way into a store: those that a leader has proposed and not applied yet (NATS {@code mset.inflight}), or those of a batch that is being looked at. What
- * comes after them must not rely on what the store says of their subjects.
+ * A summary of messages that are not yet stored: those that the leader has proposed but not applied (NATS
+ * {@code mset.inflight}), or the earlier messages of a batch being validated. The store's state for their subjects is
+ * out of date.
  */
 final class InflightMessages {
     private final Object2IntOpenHashMap<String> subjects = new Object2IntOpenHashMap<>(1);
 
-    /** Subjects that one of them expects to have a certain last sequence. */
+    /** Subjects for which an in-flight message expects a particular last sequence. */
     private final Set<String> expectedSubjects = new HashSet<>();
 
     private final Set<String> ids = new HashSet<>();
 
-    /** Subjects of which the newest one waits to be published under another. */
+    /** Subjects whose newest in-flight message is a schedule. */
     private final Set<String> scheduledSubjects = new HashSet<>();
 
     private long messages;
@@ -38,7 +39,7 @@ final class InflightMessages {
         }
     }
 
-    /** One of them is applied, or another one like it. */
+    /** Removes an applied message. Does nothing if no message on its subject is in flight. */
     void remove(String subject, Headers headers, int size) {
         int count = subjects.getInt(subject);
         if (count == 0) {
@@ -70,7 +71,7 @@ final class InflightMessages {
         return subjects.getInt(subject);
     }
 
-    /** Whether one of them expects that subject to have a certain last sequence. */
+    /** Returns whether an in-flight message expects a particular last sequence on the subject. */
     boolean hasExpectationOn(String subject) {
         return expectedSubjects.contains(subject);
     }

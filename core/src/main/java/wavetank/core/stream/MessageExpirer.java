@@ -14,11 +14,12 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * Lets go of messages that are older than their stream keeps them, or than they say themselves; each replica does that by its own clock. Where a subject
- * shall not end without a word, its last message waits for the marker that the leader puts in its place.
+ * The timer that deletes messages older than the stream's maximum age or their own TTL. Each replica expires messages
+ * by its own clock. If subject delete markers are enabled, the last message of a subject remains until the leader
+ * replaces it with a marker.
  */
 final class MessageExpirer {
-    /** The end that a message has of its own. */
+    /** The expiry time of a message with its own TTL. */
     private record TtlDeadline(long timeMicros, long seq) implements Comparable<TtlDeadline> {
         @Override
         public int compareTo(TtlDeadline that) {
@@ -29,7 +30,7 @@ final class MessageExpirer {
 
     private static final String MARKER_REASON = "Nats-Marker-Reason";
 
-    /** Until a marker that was lost on its way is asked for again. */
+    /** Delay before a delete marker that has not been applied is requested again. */
     private static final long MARKER_RETRY_INTERVAL = Micros.SECOND;
 
     private final ServerContext env;
@@ -38,14 +39,16 @@ final class MessageExpirer {
     private final Consumer<String> onMarkerNeeded;
     private final TreeSet<TtlDeadline> deadlines = new TreeSet<>();
     private long armedFor = Micros.NEVER;
-    /** Below that sequence there are only messages that do not end by age, if any. */
+    /** All messages below this sequence are exempt from the maximum age. */
     private long ageScanStart = 1;
 
     private boolean stopped;
 
     /**
-     * @param onRemoved is told when messages have gone
-     * @param onMarkerNeeded is told of a subject whose last message would go
+     * Creates the expirer and tracks the TTLs of the messages already stored.
+     *
+     * @param onRemoved runs after messages have expired
+     * @param onMarkerNeeded receives each subject whose last message needs a delete marker
      */
     MessageExpirer(ServerContext env, StreamStore store, Runnable onRemoved, Consumer<String> onMarkerNeeded) {
         this.env = env;
@@ -57,7 +60,7 @@ final class MessageExpirer {
         }
     }
 
-    /** A message has been stored. */
+    /** Tracks a newly stored message. */
     void onStored(StoredMessage message) {
         if (allowsMessageTtl()) {
             trackTtl(message);
@@ -78,7 +81,7 @@ final class MessageExpirer {
         }
     }
 
-    /** Waits for the next message's end, if there is one that ends. */
+    /** Arms the timer for the next expiry, if any message can expire. */
     void arm() {
         long due = deadlines.isEmpty() ? Micros.NEVER : deadlines.first().timeMicros;
         StoredMessage oldest = maxAge() > 0 ? oldest() : null;
@@ -95,7 +98,7 @@ final class MessageExpirer {
         }
     }
 
-    /** The first message that ends when the stream's messages do. */
+    /** Returns the oldest message that is subject to the maximum age, or null. */
     private @Nullable StoredMessage oldest() {
         if (!allowsMessageTtl()) {
             return store.messages() == 0 ? null : store.get(store.firstSeq());
@@ -122,7 +125,7 @@ final class MessageExpirer {
         stopped = true;
     }
 
-    /** Whether messages have outlived their time, and are about to go. */
+    /** Returns whether messages have expired but are not yet deleted. */
     boolean isDue() {
         return !stopped && armedFor <= env.wallMicros();
     }
@@ -174,7 +177,7 @@ final class MessageExpirer {
         return awaitsMarker;
     }
 
-    /** Whether it has gone; otherwise a marker will take its place. */
+    /** Deletes the message and returns true, or requests a delete marker for it and returns false. */
     private boolean expire(StoredMessage message) {
         boolean needsMarker = store.config().subjectDeleteMarkerTtlNanos() > 0
                 && store.lastSeqOf(message.subject()) == message.seq()
@@ -191,7 +194,7 @@ final class MessageExpirer {
         return store.config().maxAgeNanos() / Micros.NANOS_PER_MICRO;
     }
 
-    /** What a subject ends with when its last message has expired. */
+    /** Builds the delete marker that replaces the expired last message of a subject. */
     static PublishRequest deleteMarker(StreamConfig config, String subject) {
         Headers headers = Headers.of(MARKER_REASON, "MaxAge")
                 .with(MessageTtl.HEADER, DurationStrings.format(config.subjectDeleteMarkerTtlNanos()))

@@ -23,8 +23,8 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * Messages that wait in a stream to be published under another subject (NATS {@code MsgScheduling}). Every replica knows when; what a leader publishes
- * tells all of them the next time.
+ * Scheduler for stored messages that are published later on another subject (NATS {@code MsgScheduling}). Every replica
+ * tracks the due times. The leader publishes, and each published message carries the next due time to all replicas.
  */
 final class MessageScheduler {
     static final String PATTERN = "Nats-Schedule";
@@ -34,7 +34,7 @@ final class MessageScheduler {
     private static final String TTL = "Nats-Schedule-TTL";
     private static final String ROLL_UP = "Nats-Schedule-Rollup";
 
-    /** On what is published: the subject of the message that waited, and when it is published again. */
+    /** Header of a published message that names the subject of its schedule. */
     private static final String SCHEDULER = "Nats-Scheduler";
 
     private static final String NEXT = "Nats-Schedule-Next";
@@ -46,16 +46,19 @@ final class MessageScheduler {
     private final StreamStore store;
     private final Consumer<PublishRequest> publisher;
 
-    /** Virtual time by subject, µs. */
+    /** Due time by schedule subject, in virtual µs. */
     private final SortedMap<String, Long> due = new TreeMap<>();
 
-    /** Of these, what this replica has published in vain or without having heard of it yet; the next leader tries again (NATS {@code clearInflight}). */
+    /**
+     * Schedules that have fired but whose message is not yet stored. They fire again after a leader change (NATS
+     * {@code clearInflight}).
+     */
     private final SortedSet<String> inflight = new TreeSet<>();
 
-    /** When the alarm comes that counts, or never. */
+    /** Time of the current timer, or {@link Micros#NEVER}. Other timers are stale. */
     private long timerAt = Micros.NEVER;
 
-    /** {@code publisher} publishes if this is the leader. */
+    /** Creates the scheduler and loads the stored schedules. {@code publisher} has an effect only on the leader. */
     MessageScheduler(ServerContext env, StreamStore store, Consumer<PublishRequest> publisher) {
         this.env = env;
         this.store = store;
@@ -76,7 +79,7 @@ final class MessageScheduler {
         due.clear();
     }
 
-    // ---- what may wait
+    // ---- validation
 
     static @Nullable ApiError validate(StreamConfig config, PublishRequest publish) {
         Headers headers = publish.headers();
@@ -118,7 +121,10 @@ final class MessageScheduler {
         return rollup.isEmpty() || rollup.equals("sub");
     }
 
-    /** Clients may speak in a scheduler's name only to end what waits: in the store, under way to it, or in the same batch. */
+    /**
+     * Validates the scheduler headers of a client's message. A client may set them only to cancel a schedule that is
+     * stored, in flight or in the same batch.
+     */
     static @Nullable ApiError validateCancellation(
             StreamConfig config,
             PublishRequest publish,
@@ -148,7 +154,7 @@ final class MessageScheduler {
         return isScheduled ? null : ApiErrors.MESSAGE_SCHEDULES_SCHEDULER_INVALID;
     }
 
-    /** Whether a message waits to be published under another subject. */
+    /** Returns whether the headers define a schedule. */
     static boolean hasSchedule(Headers headers) {
         return !headers.get(PATTERN).isEmpty();
     }
@@ -157,14 +163,14 @@ final class MessageScheduler {
         return SchedulePattern.next(scheduleHeaders.get(PATTERN), scheduleHeaders.get(TIME_ZONE), from);
     }
 
-    /** Whether it is another subject of the stream. */
+    /** Returns whether the subject is a literal subject of the stream other than the schedule's own. */
     private static boolean isOtherStreamSubject(StreamConfig config, String subject, String ownSubject) {
         return !subject.equals(ownSubject)
                 && Subjects.isLiteral(subject)
                 && Subjects.matchesAny(config.subjects(), subject);
     }
 
-    /** One that waits takes the place of others of its subject. */
+    /** Adds a subject rollup to a schedule so that it replaces earlier messages on its subject. */
     static PublishRequest withImplicitRollup(PublishRequest publish) {
         Headers headers = publish.headers();
         boolean isScheduled = !headers.get(PATTERN).isEmpty()
@@ -174,9 +180,12 @@ final class MessageScheduler {
                 : publish;
     }
 
-    // ---- what waits
+    // ---- active schedules
 
-    /** Gives the subject of another message that is to go with it, one that waited, and is done; empty: there is none. */
+    /**
+     * Updates the schedules for a stored message. Returns the subject of a finished schedule that must now be purged,
+     * or an empty string.
+     */
     String onStored(StoredMessage message) {
         if (!isEnabled()) {
             return "";
@@ -206,7 +215,7 @@ final class MessageScheduler {
         return due.remove(subject) != null;
     }
 
-    /** The stream has another leader, or none. */
+    /** Makes in-flight schedules eligible again after a leader change. */
     void onLeadershipChange() {
         inflight.clear();
         arm();
@@ -222,7 +231,8 @@ final class MessageScheduler {
             first = inflight.contains(entry.getKey()) ? first : Math.min(first, entry.getValue());
         }
         long delay = Math.max(MIN_DELAY, first - env.now());
-        if (first < Micros.NEVER && env.now() + delay < timerAt) { // what comes later puts nothing off
+        // Only an earlier due time replaces the current timer.
+        if (first < Micros.NEVER && env.now() + delay < timerAt) {
             long at = env.now() + delay;
             timerAt = at;
             env.scheduler().schedule(delay, () -> onTimer(at));
@@ -245,7 +255,7 @@ final class MessageScheduler {
         arm();
     }
 
-    /** The next time after the one that is due; what was missed meanwhile is not made up for. */
+    /** Returns the occurrence after the one that is due. Missed occurrences are skipped. */
     private Optional<Instant> nextOccurrence(StoredMessage scheduled) {
         Instant now = env.clock().at(env.now());
         Instant last = env.clock().at(due.getOrDefault(scheduled.subject(), env.now()));
@@ -254,7 +264,10 @@ final class MessageScheduler {
                 .or(() -> next(scheduled.headers(), now));
     }
 
-    /** The content may be another message's: the last one of {@link #SOURCE}. */
+    /**
+     * Builds the message to publish. Its content comes from the last message on the {@link #SOURCE} subject, if there
+     * is one, and otherwise from the schedule.
+     */
     private PublishRequest buildPublish(StoredMessage scheduled) {
         Headers scheduleHeaders = scheduled.headers();
         String pattern = scheduleHeaders.get(PATTERN);

@@ -9,11 +9,14 @@ import wavetank.core.kernel.DurationStrings;
 import wavetank.core.kernel.Micros;
 import wavetank.core.stream.store.StoredMessage;
 
-/** How long a single message may stay, as its publisher says: seconds, a duration, or {@code never} (NATS {@code parseMessageTTL}). */
+/**
+ * Parser for the per-message TTL header, whose value is a number of seconds, a duration or {@code never} (NATS
+ * {@code parseMessageTTL}).
+ */
 final class MessageTtl {
     static final String HEADER = "Nats-TTL";
 
-    /** It says nothing: the stream's own age counts. */
+    /** No TTL is set, so the stream's maximum age applies. */
     static final long UNSET = 0;
 
     static final long INVALID = -1;
@@ -23,12 +26,15 @@ final class MessageTtl {
 
     private MessageTtl() {}
 
-    /** Microseconds, {@link Micros#NEVER}, {@link #UNSET} or {@link #INVALID}; less than a second is invalid. */
+    /**
+     * Returns the TTL in µs, {@link Micros#NEVER}, {@link #UNSET} or {@link #INVALID}. A TTL below one second is
+     * invalid.
+     */
     static long parse(Headers headers) {
         return parse(headers, HEADER);
     }
 
-    /** The same of another header. */
+    /** Parses a TTL from the named header. */
     static long parse(Headers headers, String name) {
         String text = headers.get(name).trim();
         if (text.isEmpty()) {
@@ -42,8 +48,8 @@ final class MessageTtl {
     }
 
     /**
-     * The message as a stream keeps it: where the end of a subject is marked, none ends before a marker would, or the marker of an older message might be missed. Where each
-     * subject has one message only, there is none.
+     * Raises the message's TTL to the stream's delete marker TTL, so that clients cannot miss the marker of an older
+     * message. Streams that keep one message per subject are exempt.
      */
     static StoredMessage withMinimumTtl(StreamConfig config, StoredMessage message) {
         long minSeconds = config.subjectDeleteMarkerTtlNanos() / Micros.NANOS_PER_MICRO / SECOND;

@@ -6,26 +6,26 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 
 /**
- * A message on its way into a stream.
+ * A message published to a stream.
  *
- * @param reply who waits for the acknowledgment
- * @param trace who follows it, or null
+ * @param reply the destination of the acknowledgment
+ * @param trace the message trace, or null if the message is not traced
  */
 public record PublishRequest(
         String subject, Headers headers, Payload payload, Inbox reply, @Nullable PublishTrace trace) {
-    /** Header of a message that was taken over from another stream: that stream, the sequence, filter, transformation and subject there. */
+    /** Header of a sourced message. Its value lists the origin stream, sequence, filter, transform and subject. */
     public static final String STREAM_SOURCE_HEADER = "Nats-Stream-Source";
 
     public PublishRequest(String subject, Headers headers, Payload payload, Inbox reply) {
         this(subject, headers, payload, reply, null);
     }
 
-    /** Whether the stream shall only say what it would do with it. */
+    /** Returns whether the message is only traced and must not be stored. */
     boolean isTraceOnly() {
         return trace != null && trace.isTraceOnly();
     }
 
-    /** Bytes on the wire, about. */
+    /** Returns the approximate wire size in bytes. */
     public int size() {
         return subject.length() + headers.size() + payload.size();
     }

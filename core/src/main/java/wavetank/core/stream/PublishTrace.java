@@ -1,16 +1,16 @@
 package wavetank.core.stream;
 
-/** Somebody follows a message and wants to know what its stream makes of it (NATS {@code msgTrace}). */
+/** A message trace that receives the stream's decision about a published message (NATS {@code msgTrace}). */
 public interface PublishTrace {
-    /** Whether the stream shall only say what it would do. */
+    /** Returns whether the message is only traced and must not be stored. */
     boolean isTraceOnly();
 
     /**
-     * The stream has decided, and is done with the message.
+     * Reports the final outcome for the message.
      *
-     * @param subject under which it is kept; empty when it was refused before that counted
-     * @param isRetained whether any consumer wants it, where that matters
-     * @param error why it is refused, or empty
+     * @param subject the subject under which it is stored; empty if it was rejected before reaching the store
+     * @param isRetained false if an interest stream has no consumer for it
+     * @param error the reason for rejection, or empty
      */
     void onResult(String stream, String subject, boolean isRetained, String error);
 }

@@ -10,9 +10,12 @@ import wavetank.core.api.ServerContext;
 import wavetank.core.api.common.ApiError;
 import wavetank.core.api.stream.StreamConfig;
 
-/** Tells those who follow a message what the stream makes of it: the leader that has taken it does, when it is applied (NATS {@code mset.mt}). */
+/**
+ * Reporter of the outcome of traced messages. The leader that proposed a message reports its outcome when it is applied
+ * (NATS {@code mset.mt}).
+ */
 final class PublishTracer {
-    // Errors by their numbers.
+    // NATS error codes.
     private static final int TOO_LARGE = 10054;
     private static final int NOT_MATCH = 10060;
     private static final int WRONG_ID = 10070;
@@ -31,7 +34,7 @@ final class PublishTracer {
     private final String account;
     private final PublishValidator validator;
 
-    /** Taken, and not applied yet, by the sequence before them. */
+    /** Traces of proposed messages that are not yet applied, by preceding sequence. */
     private final SortedMap<Long, PublishTrace> inflight = new TreeMap<>();
 
     PublishTracer(ServerContext env, String account, PublishValidator validator) {
@@ -40,7 +43,10 @@ final class PublishTracer {
         this.validator = validator;
     }
 
-    /** A message that is only traced gets as far as the store, and is looked at as if there were no replicas; it is answered only if it is not taken. */
+    /**
+     * Validates a trace-only message as an unreplicated stream would, without storing it. The publisher receives a
+     * response only if the message would be rejected or is a duplicate.
+     */
     void traceOnly(StreamConfig config, PublishRequest publish, Inbox reply, long lastSeq, boolean isRetained) {
         ApiResponse response = validator.validateUnreplicated(config, publish, lastSeq, false);
         PublishTrace trace = publish.trace();
@@ -59,7 +65,7 @@ final class PublishTracer {
         }
     }
 
-    /** Another leads, or nobody: whoever follows a message that is still under way hears no more of it. */
+    /** Drops the traces of in-flight messages after a leader change, without reporting them. */
     void clear() {
         inflight.clear();
     }
@@ -71,7 +77,7 @@ final class PublishTracer {
         }
     }
 
-    /** Refused when it was applied: the last message has another id. */
+    /** Reports a message that was rejected at apply time because the last message id did not match. */
     void onRejectedAtApply(StreamConfig config, StreamOp.Message op, String lastId) {
         PublishTrace trace = inflight.isEmpty() ? null : inflight.remove(op.lseq());
         if (trace != null) {
@@ -83,7 +89,7 @@ final class PublishTracer {
         }
     }
 
-    /** Answered instead of being taken. {@code isUnreplicated}: as a stream without replicas does it. */
+    /** Reports a rejected or duplicate message. {@code isUnreplicated} selects the wording of an unreplicated stream. */
     void onNotProposed(StreamConfig config, PublishRequest publish, ApiResponse response, boolean isUnreplicated) {
         PublishTrace trace = publish.trace();
         if (trace != null) {
@@ -101,7 +107,10 @@ final class PublishTracer {
         return error.errCode() == STORE_FAILED || error.equals(ApiErrors.MESSAGE_TTL_INVALID);
     }
 
-    /** Servers have other words for those who follow a message than for its publisher; {@code null}: it is stored already. */
+    /**
+     * Returns the error text for the trace, which differs from the text sent to the publisher. A null error means a
+     * duplicate.
+     */
     private String errorText(
             StreamConfig config, PublishRequest publish, @Nullable ApiError error, boolean isUnreplicated) {
         if (error == null) {
@@ -123,7 +132,7 @@ final class PublishTracer {
         };
     }
 
-    /** What a description ends with: {@code wrong last sequence: 7}. */
+    /** Returns the part of the description after the colon, as in {@code wrong last sequence: 7}. */
     private static String errorDetail(ApiError error) {
         return error.description().substring(error.description().indexOf(": ") + 2);
     }

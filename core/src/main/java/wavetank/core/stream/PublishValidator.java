@@ -16,8 +16,12 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * What a leader looks at before it takes a message, in the real server's order. That is another one where there are replicas (NATS {@code processClusteredInboundMsg},
- * {@code checkMsgHeadersPreClusteredProposal}), for what is under way counts there, than where there are none ({@code processJetStreamMsg}).
+ * The checks that a leader runs before it proposes a message, in the same order as nats-server. Replicated streams take
+ * in-flight messages into account (NATS {@code processClusteredInboundMsg},
+ * {@code checkMsgHeadersPreClusteredProposal}) and use a different order than unreplicated streams
+ * ({@code processJetStreamMsg}).
+ *
+ * <p>Each individual check returns the error, or null if it passes.
  */
 final class PublishValidator {
     static final String MSG_ID = "Nats-Msg-Id";
@@ -30,7 +34,7 @@ final class PublishValidator {
 
     private static final int MAX_HEADERS = 64 << 10;
 
-    /** Nothing is under way, or no batch. Never changed. */
+    /** Shared empty instance; never modified. */
     private static final InflightMessages NO_INFLIGHT = new InflightMessages();
 
     private final ServerContext env;
@@ -39,7 +43,7 @@ final class PublishValidator {
     private final CounterHandler counters;
     private final DiscardNewCheck discardNew;
 
-    /** Proposed and not yet applied. */
+    /** Messages proposed but not yet applied. */
     private InflightMessages inflight = NO_INFLIGHT;
 
     PublishValidator(ServerContext env, StreamStore store, DuplicateWindow duplicates, CounterHandler counters) {
@@ -50,12 +54,13 @@ final class PublishValidator {
         this.discardNew = new DiscardNewCheck(store);
     }
 
-    // ---- the order
+    // ---- check order
 
     /**
-     * What a client's message is answered instead of being taken, or null: it is refused, or stored already.
+     * Validates a client's message on a replicated stream. Returns the response to a rejected or duplicate message, or
+     * null if it is accepted.
      *
-     * @param lastSeq the sequence before the one that it would get
+     * @param lastSeq the sequence before the one that the message would receive
      */
     @Nullable
     ApiResponse validate(StreamConfig config, PublishRequest publish, long lastSeq) {
@@ -67,7 +72,10 @@ final class PublishValidator {
         return validate(config, error, duplicateSeq);
     }
 
-    /** As {@link #validate}, of a stream without replicas. {@code isRetained}: whether the message would be, or only take a sequence. */
+    /**
+     * Validates a client's message on an unreplicated stream. {@code isRetained} is false if the message would only consume
+     * a sequence.
+     */
     @Nullable
     ApiResponse validateUnreplicated(StreamConfig config, PublishRequest publish, long lastSeq, boolean isRetained) {
         ApiError error = checkBeforeDedupe(config, publish, lastSeq);
@@ -88,7 +96,7 @@ final class PublishValidator {
         return duplicateSeq > 0 ? new ApiResponse.PubAck(config.name(), "", duplicateSeq, true) : null;
     }
 
-    /** Why a batch is refused, or null: what any of its messages is refused for, all are. */
+    /** Returns the first error of any message in an atomic batch, which rejects the whole batch, or null. */
     @Nullable
     ApiError validateBatch(StreamConfig config, List<PublishRequest> messages, long lastSeq) {
         InflightMessages batch = new InflightMessages();
@@ -110,7 +118,10 @@ final class PublishValidator {
         return null;
     }
 
-    /** Why a source's message is refused, or null: what its publisher expected was of the source. */
+    /**
+     * Returns the error for a sourced message, or null. Expectation headers are ignored because they applied to the
+     * origin.
+     */
     @Nullable
     ApiError validateSourced(StreamConfig config, PublishRequest publish) {
         ApiError error = checkSealedAndSize(config, publish);
@@ -118,7 +129,9 @@ final class PublishValidator {
         return error == null ? checkDiscardNew(config, publish, NO_INFLIGHT) : error;
     }
 
-    /** Whether a mirror without replicas has no room for a message; one with replicas takes them all. */
+    /**
+     * Returns whether a message exceeds the limits of an unreplicated mirror. Replicated mirrors accept every message.
+     */
     boolean exceedsLimits(StreamConfig config, StoredMessage message) {
         PublishRequest publish =
                 new PublishRequest(message.subject(), message.headers(), message.payload(), Inbox.NONE);
@@ -126,7 +139,7 @@ final class PublishValidator {
                 || !discardNew.checkUnreplicated(config, publish).isEmpty();
     }
 
-    /** What is wrong with a message as such. */
+    /** Runs the checks that depend only on the message and the configuration. */
     private static @Nullable ApiError checkMessage(StreamConfig config, PublishRequest publish) {
         ApiError error = checkSealedAndSize(config, publish);
         error = error == null ? CounterHandler.validateHeaders(config, publish) : error;
@@ -134,7 +147,7 @@ final class PublishValidator {
         return error == null ? checkTtl(config, publish) : error;
     }
 
-    /** What speaks against it after all that is stored and under way. */
+    /** Runs the checks that depend on stored and in-flight messages. */
     private @Nullable ApiError checkAgainstState(
             StreamConfig config, PublishRequest publish, long lastSeq, InflightMessages batch) {
         ApiError error =
@@ -165,22 +178,24 @@ final class PublishValidator {
         return error == null ? checkSealedAndSize(config, publish) : error;
     }
 
-    /** What only a message that is kept is refused for. */
+    /** Runs the checks that apply only to a message that will be retained. */
     private @Nullable ApiError checkStorable(StreamConfig config, PublishRequest publish) {
         return MessageTtl.parse(publish.headers()) == MessageTtl.INVALID
                 ? ApiErrors.MESSAGE_TTL_INVALID
                 : storeFailed(discardNew.checkUnreplicated(config, publish));
     }
 
-    // ---- one thing after the other
+    // ---- individual checks
 
-    /** The sequence under which a message of its id was stored within the window, or 0. */
+    /** Returns the sequence of the message with the same id in the duplicate window, or 0. */
     long findDuplicate(PublishRequest publish) {
         String id = publish.headers().get(MSG_ID);
         return id.isEmpty() ? 0 : duplicates.findSequence(id, env.wallMicros());
     }
 
-    /** What is wrong with a message of any batch as soon as it comes, too. */
+    /**
+     * Checks that the stream is not sealed and the message is not too large. Batch messages get this check on arrival.
+     */
     static @Nullable ApiError checkSealedAndSize(StreamConfig config, PublishRequest publish) {
         if (config.sealed()) {
             return ApiErrors.STREAM_SEALED;
@@ -208,7 +223,7 @@ final class PublishValidator {
         return ttl == MessageTtl.INVALID ? ApiErrors.MESSAGE_TTL_INVALID : null;
     }
 
-    /** Of a batch, only the first message may say where it begins. */
+    /** Checks the expected last sequence, which only the first message of a batch may set. */
     private static @Nullable ApiError checkExpectedSequence(
             PublishRequest publish, long lastSeq, InflightMessages batch) {
         String expected = publish.headers().get(EXPECTED_LAST_SEQUENCE);
@@ -237,7 +252,9 @@ final class PublishValidator {
         return parse(expected) == last ? null : ApiErrors.wrongLastSequence(last);
     }
 
-    /** The subject whose last sequence a message relies on; empty: it does not. */
+    /**
+     * Returns the subject whose last sequence the message expects, or an empty string if it has no such expectation.
+     */
     static String expectedSubject(String subject, Headers headers) {
         String headerSubject = headers.get(EXPECTED_LAST_SUBJECT_SEQUENCE_SUBJECT);
         String effectiveSubject = headerSubject.isEmpty() ? subject : headerSubject;
@@ -249,7 +266,7 @@ final class PublishValidator {
         return error == null ? MessageScheduler.validateCancellation(config, publish, store, inflight, batch) : error;
     }
 
-    /** Within a batch, what came before would go at once. */
+    /** Checks the rollup header. A rollup may not remove earlier messages of its own batch. */
     private static @Nullable ApiError checkRollup(StreamConfig config, PublishRequest publish, InflightMessages batch) {
         String rollup = rollup(publish.headers());
         if (rollup.isEmpty()) {
@@ -266,7 +283,10 @@ final class PublishValidator {
         };
     }
 
-    /** {@code sub}, {@code all}, or what it says instead; empty: nothing. */
+    /**
+     * Returns the rollup header in lower case ({@code sub} and {@code all} are valid), or an empty string if it is
+     * absent.
+     */
     static String rollup(Headers headers) {
         return headers.get(ROLLUP).toLowerCase(Locale.ROOT);
     }
@@ -279,7 +299,10 @@ final class PublishValidator {
         return reason.isEmpty() ? null : ApiErrors.storeFailed(reason);
     }
 
-    /** Where there are replicas, each looks for itself when the message is committed: nobody knows the last id before. */
+    /**
+     * Checks the expected last message id. On a replicated stream, every replica runs this check at apply time because
+     * the last id is unknown before then.
+     */
     @Nullable
     ApiError checkExpectedLastId(Headers headers) {
         String expected = headers.get(EXPECTED_LAST_MSG_ID);
@@ -288,7 +311,10 @@ final class PublishValidator {
                 : ApiErrors.wrongLastMsgId(duplicates.lastMessageId());
     }
 
-    /** A store in memory just finds nothing; one of files also says on which side of the stream it has looked. */
+    /**
+     * Returns the error for deleting a missing message. Only file stores distinguish sequences before and after the
+     * stored range.
+     */
     ApiError missingMessageError(StreamConfig config, long seq) {
         if (config.storage() == Storage.FILE && seq > store.lastSeq()) {
             return ApiErrors.messageDeleteFailed("stream store EOF");
@@ -307,7 +333,7 @@ final class PublishValidator {
         }
     }
 
-    // ---- what is under way
+    // ---- in-flight tracking
 
     void onProposed(StreamConfig config, StreamOp.Message op) {
         inflight = inflight == NO_INFLIGHT ? new InflightMessages() : inflight;

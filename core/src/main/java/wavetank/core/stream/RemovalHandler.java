@@ -5,7 +5,7 @@ import wavetank.core.api.ServerContext;
 import wavetank.core.stream.store.PurgeResult;
 import wavetank.core.stream.store.StreamStore;
 
-/** What takes messages out of a replica's store because its group has decided so: purges, deletions, roll-ups. */
+/** Handler that applies committed purges, deletes and rollups to a replica's store. */
 final class RemovalHandler {
     private static final String DELETE_RESPONSE_TYPE = "stream_msg_delete_response";
 
@@ -30,7 +30,7 @@ final class RemovalHandler {
         if (!isUnfiltered) {
             purged = store.purge(op.filter(), below, op.keep());
         } else if (below > 1 || stream.memberOrNull() == null && op.seq() == 0) {
-            // replicas take all there is of nothing for all below 1: they do nothing
+            // On an empty replicated stream, a full purge means "below sequence 1" and has no effect.
             purged = new PurgeResult(store.compact(below), null);
         }
         notifyPurged(op.filter(), purged);
@@ -50,12 +50,12 @@ final class RemovalHandler {
         }
     }
 
-    /** What is said of a message that there is not. */
+    /** Returns the response for deleting a message that does not exist. */
     ApiResponse deleteFailure(long seq) {
         return new ApiResponse.Failed(DELETE_RESPONSE_TYPE, validator.missingMessageError(stream.config(), seq), null);
     }
 
-    /** The message of that sequence may take the place of all before it, or of those of its subject. */
+    /** Applies the message's rollup header, if any, by purging all earlier messages or those on its subject. */
     void rollUp(StreamOp.Message op, long seq) {
         boolean isAllowed = stream.config().allowRollup() && stream.config().mirror() == null;
         String mode = isAllowed ? PublishValidator.rollup(op.headers()) : "";
@@ -65,7 +65,7 @@ final class RemovalHandler {
         }
     }
 
-    /** Of that subject, nothing before {@code seq} is needed any more. */
+    /** Purges the subject's messages below {@code seq}. */
     void purgeSubject(String subject, long seq) {
         PurgeResult purged = store.purge(subject, seq, 0);
         if (purged.count() > 0) {

@@ -13,13 +13,16 @@ import wavetank.core.kernel.WallClock;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
-/** Publishes what is stored once more, for clients that just listen, with a word on where it is (NATS {@code RePublish}). */
+/**
+ * Publisher that forwards stored messages to core NATS subscribers, with headers that give their stream position (NATS
+ * {@code RePublish}).
+ */
 final class Republisher {
     private final Outbox outbox;
     private final String account;
     private final StreamStore store;
 
-    /** Of the configuration that was in force last. */
+    /** The configuration from which the cached mapping was compiled. */
     private @Nullable Republish cachedConfig;
 
     private @Nullable SubjectMapping mapping;
@@ -30,7 +33,10 @@ final class Republisher {
         this.store = store;
     }
 
-    /** {@code previousSubjectSeq}: the sequence before it under its subject, or 0. */
+    /**
+     * Republishes a stored message if it matches the configuration. {@code previousSubjectSeq} is the previous sequence on
+     * its subject, or 0.
+     */
     void onStored(StoredMessage message, long previousSubjectSeq, WallClock clock) {
         Republish republish = store.config().republish();
         if (republish == null || !Subjects.matches(republish.src(), message.subject())) {

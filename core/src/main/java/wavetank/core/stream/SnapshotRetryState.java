@@ -5,41 +5,43 @@ import static wavetank.core.kernel.Micros.SECOND;
 import wavetank.core.raft.SnapshotResult;
 
 /**
- * What failed snapshots do to the next ones (NATS {@code monitorStream}, {@code doSnapshot}). After a failure the size of the log asks for none any more: only the timer does,
- * which then goes every 15 s, until one is taken. The sixth attempt in a row no longer minds catch-ups that run. A log grows meanwhile, and a follower that
- * comes back is sent all of it.
+ * The retry state after failed stream snapshots (NATS {@code monitorStream}, {@code doSnapshot}).
+ *
+ * <p>After a failure, log size no longer triggers snapshots and the timer retries every 15 s until one succeeds. The
+ * sixth consecutive attempt is forced even if catch-ups are running. The log keeps growing until then, and a returning
+ * follower receives all of it.
  */
 final class SnapshotRetryState {
     /** NATS {@code compactMinInterval}. */
     private static final long RETRY_PERIOD = 15 * SECOND;
 
-    /** NATS: more failures than that. */
+    /** A snapshot is forced after more than this many consecutive failures. */
     private static final int FAILURES_BEFORE_FORCE = 4;
 
     private final long normalPeriod;
     private int failures;
 
-    /** {@code normalPeriod}: of the timer while nothing has failed, µs. */
+    /** Creates the state with the timer period (µs) that applies while there are no failures. */
     SnapshotRetryState(long normalPeriod) {
         this.normalPeriod = normalPeriod;
     }
 
-    /** Whether the timer alone asks for snapshots. */
+    /** Returns whether only the timer may trigger snapshots. */
     boolean isTimerOnly() {
         return failures > 0;
     }
 
-    /** Whether the next attempt is to be made in spite of catch-ups. */
+    /** Returns whether the next attempt must proceed even if catch-ups are running. */
     boolean mustForce() {
         return failures > FAILURES_BEFORE_FORCE;
     }
 
-    /** The period of the timer, µs. */
+    /** Returns the current timer period in µs. */
     long period() {
         return failures > 0 ? RETRY_PERIOD : normalPeriod;
     }
 
-    /** Notes an attempt; true when the timer has to begin anew, with another period. */
+    /** Records the result of an attempt. Returns whether the period changed and the timer must be restarted. */
     boolean onResult(SnapshotResult result) {
         if (result == SnapshotResult.DONE) {
             boolean hadFailed = failures > 0;

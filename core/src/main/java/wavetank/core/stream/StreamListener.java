@@ -3,47 +3,58 @@ package wavetank.core.stream;
 import wavetank.core.stream.store.PurgeResult;
 import wavetank.core.stream.store.StoredMessage;
 
-/** Who is told what happens in a replica. */
+/** Callbacks from a stream replica to the server that hosts it. */
 public interface StreamListener {
-    /** Whether this server may store more. If not, it says so, and if this replica leads, it hands over. */
+    /**
+     * Returns whether the server may store more data. If not, the server reports that it is out of storage and the
+     * replica steps down if it is the leader.
+     */
     boolean checkStorageAvailable(StreamNode stream);
 
-    /** Whether the stream's account has no room for so many bytes more. */
+    /** Returns whether storing the given number of bytes would exceed the account's limit. */
     boolean exceedsAccountLimit(StreamNode stream, long bytes);
 
-    /** This replica leads its stream from now on, or does not (any more). */
+    /** Called when the replica gains or loses leadership, or observes a leader change as a follower. */
     void onLeaderChanged(StreamNode stream, boolean leader);
 
-    /** Whether a consumer would get a message of that subject: an interest stream keeps no other. */
+    /** Returns whether any consumer matches the subject. An interest stream retains only such messages. */
     boolean hasInterest(StreamNode stream, String subject);
 
-    /** A message has been stored here. */
+    /** Called after a message is stored. */
     void onStored(StreamNode stream, StoredMessage message);
 
-    /** Messages have gone: below {@link wavetank.core.stream.store.StreamStore#firstSeq()} there are none any more. */
+    /** Called after messages may have been removed. None remain below {@link wavetank.core.stream.store.StreamStore#firstSeq()}. */
     void onRemoved(StreamNode stream);
 
-    /** One message has gone by itself: deleted, or let go of by a limit. */
+    /** Called after a single message is deleted explicitly or by a limit. */
     void onRemoved(StreamNode stream, StoredMessage message);
 
-    /** Its messages of these subjects, empty = all, have been purged, so far as that was asked for. */
+    /** Called after a purge of the subjects that match {@code filter}; an empty filter means all subjects. */
     void onPurged(StreamNode stream, String filter, PurgeResult purged);
 
-    /** What was on disk has been applied again. */
+    /** Called after the persisted log has been replayed at startup. */
     void onRecovered(StreamNode stream);
 
-    /** The replica can go on only from nothing (NATS {@code resetClusteredState}). {@code dropMessages}: its store is wrong too. */
+    /**
+     * Called when the replica must discard its Raft state to continue (NATS {@code resetClusteredState}). If
+     * {@code dropMessages} is set, it must also discard its messages.
+     */
     void onResetNeeded(StreamNode stream, String reason, boolean dropMessages);
 
-    /** An atomic batch will never be stored; see {@link wavetank.core.api.Advisory.BatchAbandoned}. */
+    /** Called when an atomic batch is abandoned; see {@link wavetank.core.api.Advisory.BatchAbandoned}. */
     void onBatchAbandoned(StreamNode stream, String batch, String reason);
 
-    /** The replica has met something committed that it cannot apply, and goes no further (NATS {@code setWriteErr}). */
+    /**
+     * Called when the replica stops permanently because it cannot apply a committed entry (NATS {@code setWriteErr}).
+     */
     void onHalted(StreamNode stream, String reason);
 
-    /** The RAFT node has closed itself for good. */
+    /** Called when the Raft node has shut down permanently. */
     void onClosed(StreamNode stream);
 
-    /** Whether the store of a stream without replicas takes a message; once it could not, it takes none (NATS {@code setWriteErr}). */
+    /**
+     * Returns whether an unreplicated stream can write a message. After one failed write, all later writes fail (NATS
+     * {@code setWriteErr}).
+     */
     boolean isWritable(StreamNode stream);
 }

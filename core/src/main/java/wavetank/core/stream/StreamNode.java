@@ -27,9 +27,11 @@ import wavetank.core.stream.store.StreamSnapshot;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * One replica of a stream (NATS {@code stream}, {@code monitorStream}). With a RAFT node: follower until told to lead, then takes what is
- * published, proposes it, and stores and acknowledges it when it is committed. Without one (R1): leads from the start and stores
- * at once.
+ * One replica of a stream (NATS {@code stream}, {@code monitorStream}).
+ *
+ * <p>The leader of a replicated stream validates each published message and proposes it to Raft. Once the entry
+ * commits, every replica stores the message and the leader acknowledges it. An unreplicated (R1) stream has no Raft
+ * node: it is always the leader and stores messages immediately.
  */
 public final class StreamNode implements StateMachine, StreamCatchupReceiver.Replica, BatchPublishHandler.Proposer {
     private final ServerContext env;
@@ -55,18 +57,21 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     private boolean leader;
     private long term;
 
-    /** Failed operations: entries that took no sequence (NATS {@code clfs}). */
+    /** Number of committed messages that were rejected and consumed no sequence (NATS {@code clfs}). */
     private long clfs;
 
-    /** The sequence that the next proposal is stamped with; 0 = to be found out (NATS {@code clseq}). */
+    /** The sequence stamped on the next proposal, or 0 if it must be recomputed from the store (NATS {@code clseq}). */
     private long clseq;
 
     private boolean stopped;
 
-    /** Out of step with its group: it applies nothing more and waits to be replaced (NATS {@code monitorStream} has returned). */
+    /**
+     * Whether the replica has diverged from its group. It applies no more entries and waits to be reset (NATS
+     * {@code monitorStream} has returned).
+     */
     private boolean outOfSync;
 
-    /** It is {@link #outOfSync} for good. */
+    /** Whether the replica is permanently {@link #outOfSync}. */
     private boolean halted;
 
     public StreamNode(
@@ -100,23 +105,23 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         expirer.arm();
     }
 
-    // ---- life
+    // ---- lifecycle
 
-    /** Gives it a RAFT node: its group has more than one member. */
+    /** Attaches the Raft node of a replicated stream. The replica starts as a follower. */
     public void attach(RaftMember newMember) {
         member = newMember;
         leader = false;
         snapshots.start(newMember);
     }
 
-    /** It is alone: leads without asking anybody. */
+    /** Detaches any Raft node and becomes the leader of an unreplicated stream. */
     public void leadUnreplicated() {
         member = null;
         validator.clearInflight();
         becomeLeader(0);
     }
 
-    /** Takes a changed configuration. */
+    /** Applies a configuration update. */
     public void update(StreamConfig newConfig) {
         config = newConfig;
         mapping = SubjectMapping.of(newConfig.subjectTransform());
@@ -127,7 +132,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         listener.onRemoved(this);
     }
 
-    /** Ends this replica's work; the store stays as it is. */
+    /** Stops the replica and leaves its store unchanged. */
     public void stop() {
         stopped = true;
         leader = false;
@@ -137,7 +142,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         messageScheduler.stop();
     }
 
-    // ---- what there is to see
+    // ---- accessors
 
     public String account() {
         return account;
@@ -151,12 +156,12 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         return config;
     }
 
-    /** Whether it takes what is published (NATS {@code IsLeader}). */
+    /** Returns whether this replica accepts published messages (NATS {@code IsLeader}). */
     public boolean isLeader() {
         return leader;
     }
 
-    /** Its RAFT node, or null when it is alone. */
+    /** Returns the Raft node, or null if the stream is unreplicated. */
     public @Nullable RaftMember memberOrNull() {
         return member;
     }
@@ -176,27 +181,27 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         return clfs;
     }
 
-    /** Whether messages here are about to go because of their age. */
+    /** Returns whether messages have expired but are not yet deleted. */
     public boolean isExpiring() {
         return expirer.isDue();
     }
 
-    /** Whether it applies nothing any more, whatever is committed. */
+    /** Returns whether the replica has permanently stopped applying entries. */
     public boolean isHalted() {
         return halted;
     }
 
-    /** Whether it still applies what that group commits. */
+    /** Returns whether the replica still applies the entries of the given Raft node. */
     boolean isApplyingFor(RaftMember raft) {
         return !stopped && !outOfSync && member == raft;
     }
 
-    /** Whether messages of a snapshot are still missing here. */
+    /** Returns whether the replica is fetching the messages covered by a snapshot. */
     public boolean isCatchingUp() {
         return catchupReceiver.isActive();
     }
 
-    /** Messages that the leader's catch-up of that peer has still to send; 0 when there is none. */
+    /** Returns the number of messages that a peer's catch-up still lacks, or 0 if it has no catch-up. */
     public long catchupLag(int peer) {
         return catchupSender.lag(peer);
     }
@@ -207,7 +212,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
 
     // ---- publishing
 
-    /** A message has arrived. Anybody but the leader drops it without a word. */
+    /** Handles a published message. A replica that is not the leader drops it silently. */
     public void onPublish(PublishRequest request) {
         if (!leader || stopped || outOfSync) {
             return;
@@ -239,7 +244,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
                 : validator.validate(config, publish, nextSeq() - 1);
     }
 
-    /** The sequence that the next message gets, if none that is under way fails. */
+    /** Returns the sequence that the next message receives if no in-flight message fails. */
     private long nextSeq() {
         clseq = Math.max(clseq, store.lastSeq() + clfs);
         return clseq - clfs + 1;
@@ -284,9 +289,11 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         return isProposed;
     }
 
-    // ---- copying
+    // ---- mirrors and sources
 
-    /** Takes over a message of a source; why it cannot, or null. */
+    /**
+     * Proposes a message from a source. Returns the error if it is rejected, and null if it is proposed or a duplicate.
+     */
     public @Nullable ApiError appendSourced(PublishRequest sourced) {
         PublishRequest publish = sourced.withSubject(mapping.map(sourced.subject()));
         if (validator.findDuplicate(publish) > 0) {
@@ -300,7 +307,10 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         return error;
     }
 
-    /** Takes over a message of the stream that it mirrors, with its sequence and time; false if it has no room for it. */
+    /**
+     * Proposes a message from the mirrored stream, keeping its sequence and timestamp. Returns false if it cannot be
+     * stored.
+     */
     public boolean appendMirrored(StoredMessage message) {
         skipTo(message.seq() - 1);
         if (message.seq() != nextSeq()) {
@@ -311,7 +321,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
                 && propose(new StreamOp.Message(mapped, Inbox.NONE, clseq));
     }
 
-    /** Goes on behind that sequence: the stream that it mirrors has nothing up to there. */
+    /** Advances a mirror to {@code seq}, because the origin has no further messages up to that sequence. */
     public void skipTo(long seq) {
         if (seq >= nextSeq()) {
             submit(new StreamOp.Skip(seq));
@@ -319,12 +329,14 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         }
     }
 
-    /** Whether all that it has taken is stored. */
+    /** Returns whether every proposed message has been stored. */
     public boolean hasAppliedAllProposals() {
         return nextSeq() == store.lastSeq() + 1;
     }
 
-    /** A sealed stream says first that it is sealed. */
+    /**
+     * Checks the server's and the account's storage limits. Skips a sealed stream, whose own error takes precedence.
+     */
     private @Nullable ApiError checkResourceLimits(PublishRequest publish) {
         if (config.sealed()) {
             return null;
@@ -336,19 +348,19 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         return listener.exceedsAccountLimit(this, size) ? ApiErrors.ACCOUNT_RESOURCES_EXCEEDED : null;
     }
 
-    /** Nothing is left of a subject but the word that it has ended. */
+    /** Proposes a delete marker for the subject if this replica is the leader. */
     private void proposeDeleteMarker(String subject) {
         if (leader) {
             propose(MessageExpirer.deleteMarker(config, subject), Inbox.NONE);
         }
     }
 
-    /** Purges what is asked; answers when it has been applied. */
+    /** Proposes a purge. The response is sent when it is applied. */
     public void purge(String filter, long seq, long keep, Inbox reply) {
         submit(new StreamOp.Purge(store.lastSeq(), filter, seq, keep, reply));
     }
 
-    /** Deletes one message; answers when it has been applied. */
+    /** Proposes the deletion of one message. The response is sent when it is applied. */
     public void deleteMessage(long seq, boolean noErase, Inbox reply) {
         RaftMember raft = member;
         if (raft != null && seq > store.lastSeq() && raft.view().profile().rejectsNoOpDeletes()) {
@@ -367,7 +379,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         return true;
     }
 
-    /** Looks something up for others: at once, or as soon as it may. */
+    /** Runs a read immediately or, if the profile requires it, after leadership is confirmed. */
     public void read(Runnable callback) {
         reads.read(member, leader, term, callback);
     }
@@ -418,7 +430,10 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         }
     }
 
-    /** NATS {@code applyStreamMsgOp}, {@code processJetStreamMsg}: stored already, out of step, refused, or stored. */
+    /**
+     * Applies a committed message: ignores it if it is already stored, requests a reset on a sequence mismatch, and
+     * otherwise stores or rejects it (NATS {@code applyStreamMsgOp}, {@code processJetStreamMsg}).
+     */
     private void applyMessage(StreamOp.Message op) {
         validator.onApplied(config, op);
         long last = store.lastSeq();
@@ -468,7 +483,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         expirer.onStored(message);
     }
 
-    /** NATS {@code setWriteErr}: this replica applies nothing any more, and does not know whether it leads. */
+    /** Permanently stops applying entries and ignores later leader changes (NATS {@code setWriteErr}). */
     @Override
     public void halt(String reason) {
         outOfSync = true;
@@ -487,7 +502,10 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         }
     }
 
-    /** Whether a message of that subject stays, if only for a while; of others an interest stream keeps nothing but the sequence. */
+    /**
+     * Returns whether a message on the subject is retained. An interest stream without a matching consumer only
+     * advances its sequence.
+     */
     private boolean isRetained(String subject) {
         return config.retention() != Retention.INTEREST || listener.hasInterest(this, subject);
     }
@@ -498,7 +516,10 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         }
     }
 
-    /** A RAFT leader answers also before it is announced, for entries of its predecessor. */
+    /**
+     * Returns whether this replica responds to clients. A Raft leader responds for its predecessor's entries even
+     * before its own leadership is announced.
+     */
     boolean isResponder() {
         RaftMember raft = member;
         return raft == null || raft.view().role() == Role.LEADER;
@@ -506,7 +527,10 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
 
     // ---- snapshots and catch-up
 
-    /** NATS {@code processSnapshot}: takes over deletions and the count of failures; fetches from the leader what is missing. */
+    /**
+     * Applies the snapshot's deletions and failure count, then fetches missing messages from the leader (NATS
+     * {@code processSnapshot}).
+     */
     private void restore(StreamSnapshot snapshot, long index) {
         clfs = snapshot.clfs();
         if (snapshot.firstSeq() > store.firstSeq()) {
@@ -548,7 +572,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         }
     }
 
-    /** Something about copying messages has come from another member. */
+    /** Handles a catch-up message from another replica. */
     public void onSync(int peer, StreamSync message) {
         if (!stopped && member != null) {
             catchupSender.onSync(peer, message, leader ? member : null);
@@ -556,7 +580,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         }
     }
 
-    /** Sends the state to new members: the group has just grown from one. */
+    /** Sends a snapshot to the new members after an unreplicated stream is scaled up. */
     public void sendSnapshot() {
         member().sendSnapshot(store.snapshot(clfs));
     }

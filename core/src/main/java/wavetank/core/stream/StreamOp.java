@@ -7,13 +7,13 @@ import wavetank.core.api.common.Payload;
 import wavetank.core.raft.log.Operation;
 import wavetank.core.stream.store.StoredMessage;
 
-/** An operation of a stream group's log; sizes as the real server encodes them. */
+/** An operation in a stream's Raft log. Sizes are the byte counts of the nats-server encoding. */
 public sealed interface StreamOp extends Operation {
     /**
-     * A message.
+     * A message to store.
      *
-     * @param message under the sequence that it gets if no operation before it fails
-     * @param lseq last sequence before it, failed operations counted, as the leader sees it
+     * @param message the message, with the sequence that it receives if no earlier operation fails
+     * @param lseq the leader's preceding sequence, including failed operations
      */
     record Message(StoredMessage message, Inbox reply, long lseq) implements StreamOp {
         private static final int FIXED_BYTES = 28;
@@ -31,12 +31,12 @@ public sealed interface StreamOp extends Operation {
             return message.payload();
         }
 
-        /** The leader's wall time, µs since the epoch of the run. */
+        /** Returns the leader's wall-clock time in µs since the start of the run. */
         public long timeMicros() {
             return message.timeMicros();
         }
 
-        /** What a replica stores under that sequence: mostly one object for all of them. */
+        /** Returns the message with the given sequence. Usually this is the same instance on all replicas. */
         StoredMessage withSequence(long seq) {
             return message.seq() == seq
                     ? message
@@ -53,7 +53,7 @@ public sealed interface StreamOp extends Operation {
         }
     }
 
-    /** Messages that are stored together. */
+    /** Messages that are stored atomically. */
     record Batch(List<Message> messages) implements StreamOp {
         public Batch {
             messages = List.copyOf(messages);
@@ -69,7 +69,10 @@ public sealed interface StreamOp extends Operation {
         }
     }
 
-    /** {@code upTo}: last sequence of the leader when it was asked; {@code seq}, {@code keep}: as asked, 0 = not. */
+    /**
+     * A purge. {@code upTo} is the leader's last sequence when the request arrived. {@code seq} and {@code keep} come
+     * from the request and are 0 if unset.
+     */
     record Purge(long upTo, String filter, long seq, long keep, Inbox reply) implements StreamOp {
         @Override
         public int size() {
@@ -84,7 +87,7 @@ public sealed interface StreamOp extends Operation {
         }
     }
 
-    /** A leader asks whether it leads still, before it looks something up for others: yes, if it is committed. It changes nothing. */
+    /** A no-op whose commit confirms that the proposer is still the leader, so that it can serve a read. */
     record ReadBarrier(long term, long readId) implements StreamOp {
         @Override
         public int size() {
@@ -92,7 +95,10 @@ public sealed interface StreamOp extends Operation {
         }
     }
 
-    /** A mirror goes on behind {@code to}: the stream that it mirrors has nothing more up to there. */
+    /**
+     * An advance of a mirror's last sequence to {@code to}, because the origin has no further messages up to that
+     * sequence.
+     */
     record Skip(long to) implements StreamOp {
         @Override
         public int size() {

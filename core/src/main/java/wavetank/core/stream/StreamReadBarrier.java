@@ -5,18 +5,22 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.RaftMember;
 
 /**
- * What one replica looks up for others. Real servers do so at once; in the textbook only a leader does, when its log has confirmed that it leads still (Raft §8).
+ * The gate for reads from a stream replica. nats-server serves reads immediately. In the {@code textbook} profile, only
+ * the leader serves them, after a committed log entry confirms its leadership (Raft §8).
  */
 final class StreamReadBarrier {
-    /** By number of the {@link StreamOp.ReadBarrier} in the log; looked up only. */
+    /** Pending reads by the id in their {@link StreamOp.ReadBarrier}; never iterated. */
     private final Long2ObjectOpenHashMap<Runnable> pendingReads = new Long2ObjectOpenHashMap<>(1);
 
-    /** In which the numbers were given. */
+    /** The term in which the pending reads were proposed. */
     private long term;
 
     private long lastReadId;
 
-    /** {@code raft}: null when the replica is alone; {@code leaderTerm}: in which it leads, if it does. */
+    /**
+     * Runs the read now or once leadership is confirmed. A follower that needs confirmation drops it. {@code raft} is
+     * null for an unreplicated stream.
+     */
     void read(@Nullable RaftMember raft, boolean isLeader, long leaderTerm, Runnable callback) {
         if (raft == null || !raft.view().profile().confirmsReads()) {
             callback.run();
@@ -30,7 +34,7 @@ final class StreamReadBarrier {
         }
     }
 
-    /** That is committed, and all that was committed before the question is applied. */
+    /** Runs the read for a committed barrier. Every entry committed before the read arrived has now been applied. */
     void onConfirmed(StreamOp.ReadBarrier confirm) {
         @Nullable Runnable callback = confirm.term() == term ? pendingReads.remove(confirm.readId()) : null;
         if (callback != null) {

@@ -9,7 +9,10 @@ import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.SnapshotResult;
 import wavetank.core.stream.store.StreamSnapshot;
 
-/** When a replica gives its group a snapshot: now and then, when the log is large, and when a new leader needs one (section 13.4 of the spec). */
+/**
+ * The policy that decides when a stream replica takes a Raft snapshot: periodically, when the log is large, and when a
+ * new leader needs one (NATS {@code monitorStream}).
+ */
 final class StreamSnapshotPolicy {
     private static final long PERIOD = 2 * MINUTE;
     private static final long JITTER = MINUTE;
@@ -21,7 +24,7 @@ final class StreamSnapshotPolicy {
     private @Nullable StreamSnapshot lastSnapshot;
     private SnapshotRetryState retries = new SnapshotRetryState(PERIOD);
 
-    /** The one tick that counts; others have been replaced. */
+    /** Generation of the current timer; timers of earlier generations are ignored. */
     private long timerGeneration;
 
     StreamSnapshotPolicy(ServerContext env, StreamNode stream) {
@@ -29,7 +32,7 @@ final class StreamSnapshotPolicy {
         this.stream = stream;
     }
 
-    /** The stream has become part of that group. */
+    /** Starts the periodic timer when the replica joins a Raft group. */
     void start(RaftMember raft) {
         long phase = env.random()
                 .below(JITTER, RandomStream.TICKER, env.server(), raft.group().hashCode(), env.now());
@@ -37,7 +40,7 @@ final class StreamSnapshotPolicy {
         arm(raft);
     }
 
-    /** After a failure only the timer asks again. */
+    /** Takes a snapshot if the log is large, unless the last attempt failed. Only the timer retries after a failure. */
     void takeIfLarge(RaftMember raft) {
         long entries = raft.view().applied() - raft.view().snapshotIndex();
         boolean isLarge = entries >= MAX_ENTRIES || raft.view().logBytes() > MAX_LOG_BYTES;

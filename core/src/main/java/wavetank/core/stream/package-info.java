@@ -1,7 +1,8 @@
 /**
- * One replica of a stream. {@link wavetank.core.stream.StreamNode} is the replica: it drives its RAFT node, takes what is published while it leads,
- * and applies what is committed to a {@link wavetank.core.stream.store.StreamStore}. {@link wavetank.core.stream.DirectGetHandler} answers from a single
- * replica. Who holds the stream, and who asked for it, is the business of the packages above.
+ * Stream replicas. {@link wavetank.core.stream.StreamNode} is the state machine of a stream's Raft group: it validates
+ * and proposes published messages while it is the leader, and applies committed entries to a
+ * {@link wavetank.core.stream.store.StreamStore}. {@link wavetank.core.stream.DirectGetHandler} serves reads from a single replica.
+ * Placement and API handling belong to higher packages.
  */
 @NullMarked
 package wavetank.core.stream;

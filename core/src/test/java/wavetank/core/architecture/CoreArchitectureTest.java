@@ -80,7 +80,7 @@ final class CoreArchitectureTest {
                 Arguments.of(PackageRules.layers(layersWithViolators()), CoreRuleViolators.UsesHigherLayer.class));
     }
 
-    /** As if the offenders were the kernel, which may know nobody. */
+    /** Returns the layers with the violators' package added as a layer that may depend on nothing. */
     private static SortedMap<String, List<String>> layersWithViolators() {
         SortedMap<String, List<String>> layers = new TreeMap<>(LAYERS);
         layers.put("wavetank.core.architecture", List.of());

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import wavetank.core.raft.Role;
 
-/** Classes that break the rules, one each; nobody runs them. */
+/** Classes that each violate an architecture rule. They are analyzed but never run. */
 @SuppressWarnings("all")
 final class CoreRuleViolators {
     private CoreRuleViolators() {}
@@ -83,7 +83,7 @@ final class CoreRuleViolators {
         }
     }
 
-    /** Its table looks like any map. */
+    /** Declares its hash table as a plain {@code Map}. */
     static final class IteratesHashMapAsMap {
         private final Map<String, Integer> table = new HashMap<>();
 
@@ -134,7 +134,7 @@ final class CoreRuleViolators {
         }
     }
 
-    /** Breaks nothing. */
+    /** Violates no rule. */
     static final class IteratesOrderedMaps {
         private final Map<String, Integer> linked = new LinkedHashMap<>();
         private final Map<String, Integer> sorted = new TreeMap<>();

@@ -13,9 +13,12 @@ import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.raft.storage.FileCorruption;
 
-/** What a server makes of a consumer's state when its file is damaged: most of it is believed. */
+/** Tests recovery from a corrupt consumer state file, in which most corruption goes undetected. */
 final class ConsumerStateFileTest {
-    /** Written by a real server: 40 of 45 messages acknowledged, each of them open since the same second. */
+    /**
+     * A file written by nats-server: 40 of 45 messages are acknowledged, and the rest were delivered in the same
+     * second.
+     */
     private static final String REAL_SERVER_FILE = "160228282d2d05d0b2bdb20d01016002026003036004046005056000";
 
     private static ConsumerState partlyAcknowledgedState() {
@@ -37,7 +40,7 @@ final class ConsumerStateFileTest {
         return ConsumerStateFile.corrupt(state, corruption, () -> randomValue).read(state);
     }
 
-    /** Chance that hits that bit of the file. */
+    /** Returns the random value that selects the given bit of the file. */
     private static double randomValueForBit(int byteIndex, int bit) {
         return (byteIndex + (bit + 0.5) / Byte.SIZE)
                 / ConsumerStateFile.encode(partlyAcknowledgedState().snapshot()).length;
@@ -59,7 +62,7 @@ final class ConsumerStateFileTest {
         assertThat(ConsumerStateFile.decode(ConsumerStateFile.encode(written))).isEqualTo(written);
     }
 
-    /** As real servers did with these bits. */
+    /** The expected values match what nats-server recovered. */
     @Test
     void acceptsCorruptNumbersButRejectsCorruptHeader() {
         assertThat(readAfterCorruption(new FileCorruption.BitFlips(1, 0), randomValueForBit(3, 4))
@@ -81,7 +84,7 @@ final class ConsumerStateFileTest {
         assertThat(file.read(state)).isSameAs(state);
     }
 
-    /** Whatever has become of a file, it is read to its end or refused. */
+    /** Decoding always terminates with either a state or a rejection. */
     @Property
     void anyCorruptFileIsDecodedOrRejected(@ForAll long seed, @ForAll @IntRange(min = 1, max = 40) int bits) {
         Random random = new Random(seed);

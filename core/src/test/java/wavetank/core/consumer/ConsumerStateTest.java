@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
 
-/** Which messages a consumer still needs (NATS {@code needAck}), by what it has given out and what came back. */
+/** Tests which messages a consumer still needs after deliveries and acknowledgments (NATS {@code needAck}). */
 final class ConsumerStateTest {
     private static final int NO_LIMIT = -1;
 
@@ -112,7 +112,10 @@ final class ConsumerStateTest {
         assertThat(state.deliveredStream()).isEqualTo(delivered);
     }
 
-    /** As a server does it whose stream has lost its end (NATS {@code reconcileStateWithStream}); five are given out, two acknowledged. */
+    /**
+     * Five messages are delivered and two acknowledged before the stream loses its tail (NATS
+     * {@code reconcileStateWithStream}).
+     */
     @ParameterizedTest
     @CsvSource({"5, 5, 5, 2, 3", "4, 4, 4, 2, 2", "2, 2, 2, 2, 0", "1, 1, 5, 1, 0", "0, 0, 5, 0, 0"})
     void truncatesToEndOfStream(long end, long stream, long consumer, long floor, int pendingCount) {

@@ -6,7 +6,7 @@ import static wavetank.core.kernel.Micros.SECOND;
 
 import org.junit.jupiter.api.Test;
 
-/** What slows a consumer down, and what ends it. */
+/** Tests flow control, rate limiting, replay pacing and the inactivity timer. */
 final class DeliveryPacingTest {
     private static final int MEBIBYTE = 1 << 20;
 

@@ -17,7 +17,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
-/** What a leader gives out next, after what clients said and did not say. */
+/** Tests the order of deliveries and redeliveries after acknowledgments and timeouts. */
 final class PendingMessagesTest implements PendingMessages.ChangeListener {
     private final ConsumerConfig.Builder config = ConsumerConfig.builder();
     private final StreamStore store = new StreamStore(StreamConfig.builder().build());
@@ -40,7 +40,7 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
         pending.restore(new ConsumerState(), now);
     }
 
-    /** Gives out all that may be; {@code 2×3} is message 3 for the second time. */
+    /** Delivers all available messages and lists them. {@code 2×3} is the second delivery of message 3. */
     private String deliverAll() {
         StringBuilder delivered = new StringBuilder();
         for (PendingMessages.NextMessage next = pending.next(); next != null; next = pending.next()) {
@@ -212,7 +212,7 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
         assertThat(pending.size()).isEqualTo(4);
     }
 
-    // ---- what follows
+    // ---- listener
 
     @Override
     public void onDelivered(long consumerSeq, long streamSeq, int count, long timeMicros) {

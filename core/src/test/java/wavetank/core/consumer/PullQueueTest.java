@@ -12,7 +12,7 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.Delivery;
 
-/** Who gets the next message, and what those are told who get none. */
+/** Tests which pull request receives each message and which status the others receive. */
 final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Position {
     private static final int BYTES = 10;
 
@@ -172,7 +172,7 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
         assertThat(pin).isEmpty();
     }
 
-    // ---- the queue's world
+    // ---- queue callbacks
 
     @Override
     public boolean hasInterest(PullRequest request) {

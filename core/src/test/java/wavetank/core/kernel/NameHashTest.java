@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Peer ids as real servers of these names have them; §3.1. */
+/** Compares peer ids with those of real servers that have the same names. */
 class NameHashTest {
     @ParameterizedTest
     @CsvSource({

@@ -11,7 +11,7 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
 
-/** What is counted along the way is what there is. */
+/** Tests that the incrementally maintained counts match the stored assignments. */
 class MetaStateTest {
     private static final GroupAssignment GROUP = new GroupAssignment("S", List.of(0, 1, 2), Storage.FILE, "C1");
 

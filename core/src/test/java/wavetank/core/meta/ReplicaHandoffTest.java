@@ -10,7 +10,7 @@ import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
 
-/** In the textbook no replica is given up before the log of its group has let it go. */
+/** Tests that the {@code textbook} profile keeps a replica until the group's log has removed its peer. */
 class ReplicaHandoffTest {
     private static final ClientInfo CLIENT = new ClientInfo("APP", "app", "C1", List.of());
 
@@ -26,7 +26,7 @@ class ReplicaHandoffTest {
         return new StreamAssignment(CLIENT, Instant.EPOCH, config.build(), group, "$JSC.SYNC.x", Inbox.NONE);
     }
 
-    /** That group is what the next entry makes of the stream's; returns what comes of it. */
+    /** Applies an update that assigns the stream to a group, and returns the resulting group. */
     private GroupAssignment assign(GroupAssignment next) {
         return apply(new MetaEntry.UpdateStream(stream(next)));
     }
@@ -79,7 +79,7 @@ class ReplicaHandoffTest {
         assertThat(apply(completeHandoff(last)).isReplicated()).isFalse();
     }
 
-    /** Two new peers with nothing could else elect each other. */
+    /** Otherwise the two empty new peers could elect one of themselves. */
     @Test
     void soleReplicaBootstrapsScaledUpGroup() {
         assign(group("S-R1F-a", 2));

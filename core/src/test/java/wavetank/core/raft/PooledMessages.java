@@ -2,7 +2,7 @@ package wavetank.core.raft;
 
 import wavetank.core.raft.log.EntryBatch;
 
-/** From the printable form of a message to a cell. */
+/** Converts an immutable {@link RaftMessage} to the mutable {@link Message} that nodes consume. */
 public final class PooledMessages {
     private PooledMessages() {}
 

@@ -4,7 +4,7 @@ import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.Operation;
 
-/** An operation that is no more than its name. */
+/** A test operation that has only a name and a size. */
 public record TestOperation(String name, int size) implements Operation {
     public TestOperation(String name) {
         this(name, name.length());

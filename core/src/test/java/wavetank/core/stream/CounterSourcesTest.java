@@ -13,7 +13,7 @@ import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The header that says what a counter has taken over from where. */
+/** Tests the formatting and parsing of the {@code Nats-Counter-Sources} header. */
 final class CounterSourcesTest {
     @Property(tries = 200)
     void roundTripsThroughHeaderText(

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import wavetank.core.api.stream.StreamConfig;
 
-/** How long message ids are remembered: two minutes here. */
+/** Tests the eviction of message ids from a two-minute duplicate window. */
 final class DuplicateWindowTest {
     private final DuplicateWindow duplicates = new DuplicateWindow();
 
@@ -25,7 +25,7 @@ final class DuplicateWindowTest {
         assertThat(duplicates.findSequence("a", 121 * SECOND)).isZero();
     }
 
-    /** Followers are asked nothing: an id may come again there before anybody has looked for old ones. */
+    /** Followers perform no lookups, so an id can be recorded again before older ids have been evicted. */
     @Test
     void repeatedIdDoesNotBlockEvictionOfOlderIds() {
         duplicates.record("a", 1, 0);

@@ -1,4 +1,4 @@
-/** Time, chance, I/O and people: everything that makes what {@code wavetank.core} decides happen. */
+/** The simulator around {@code wavetank.core}: virtual time, randomness, I/O and user interfaces. */
 @NullMarked
 package wavetank.sim;
 

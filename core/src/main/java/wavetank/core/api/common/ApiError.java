@@ -1,14 +1,14 @@
 package wavetank.core.api.common;
 
 /**
- * An error as the JetStream API answers it.
+ * An error returned by the JetStream API.
  *
- * @param code HTTP-like class, 400, 404, 500, 503 …
- * @param errCode NATS's own number, 10000 and up
- * @param description the text, with its values filled in
+ * @param code HTTP-style status, such as 400, 404, 500 or 503
+ * @param errCode NATS error code, 10000 or higher
+ * @param description error text with its placeholders filled in
  */
 public record ApiError(int code, int errCode, String description) {
-    /** What the {@code nats} tool prints of it: {@code stream not found (10059)}. */
+    /** Formats the error as the {@code nats} CLI prints it, for example {@code stream not found (10059)}. */
     @Override
     public String toString() {
         return description + " (" + errCode + ")";

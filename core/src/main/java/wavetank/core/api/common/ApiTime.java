@@ -6,9 +6,9 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 
-/** Times as the API prints them: RFC 3339 with up to nine digits. */
+/** Helpers for API timestamps, which use RFC 3339 with up to nine fractional digits. */
 public final class ApiTime {
-    /** Go's zero time, which the API prints where there is none: 0001-01-01T00:00:00Z. */
+    /** Go's zero time, 0001-01-01T00:00:00Z, which the API uses for an unset timestamp. */
     public static final Instant ZERO =
             LocalDate.of(1, 1, 1).atStartOfDay(ZoneOffset.UTC).toInstant();
 
@@ -20,13 +20,16 @@ public final class ApiTime {
         return time.equals(ZERO);
     }
 
-    /** Time until then, ns; 292 years at most (Go {@code Time.Sub}). */
+    /**
+     * Returns the time from {@code now} to {@code target} in nanoseconds, saturating at about 292 years (Go
+     * {@code Time.Sub}).
+     */
     public static long nanosBetween(Instant now, Instant target) {
         Duration remaining = Duration.between(now, target);
         return remaining.compareTo(MAX_DURATION) > 0 ? Long.MAX_VALUE : remaining.toNanos();
     }
 
-    /** RFC 3339, in UTC, with as many of nine digits as are needed (Go {@code RFC3339Nano}). */
+    /** Formats a time as RFC 3339 in UTC without trailing fractional zeros (Go {@code RFC3339Nano}). */
     public static String format(Instant time) {
         OffsetDateTime utc = time.atOffset(ZoneOffset.UTC);
         StringBuilder text = new StringBuilder(30);
@@ -40,7 +43,7 @@ public final class ApiTime {
         return text.append('Z').toString();
     }
 
-    /** The last {@code width} digits, zeros in front where there are fewer. */
+    /** Appends the last {@code width} digits of the value, padded with leading zeros. */
     private static void appendPadded(StringBuilder text, int value, int width) {
         int end = text.length() + width;
         text.setLength(end);

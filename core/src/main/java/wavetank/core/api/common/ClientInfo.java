@@ -4,12 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks: what the header {@code Nats-Request-Info} carries.
+ * The client behind a request, as carried in the {@code Nats-Request-Info} header.
  *
- * @param account the account that owns what is asked for
+ * @param account the account that owns the requested stream or consumer
  * @param cluster the cluster of the server that the client is connected to
- * @param alternates other clusters, the nearest first
- * @param session the connection, or null where it does not matter
+ * @param alternates other clusters, nearest first
+ * @param session the client's connection, or null if not needed
  */
 public record ClientInfo(
         String account, String user, String cluster, List<String> alternates, @Nullable ClientSession session) {

@@ -3,13 +3,13 @@ package wavetank.core.api.common;
 import java.time.Instant;
 
 /**
- * One connection of a client, as its server tells others of it.
+ * A client connection, as its server reports it to other servers.
  *
- * @param id number of the connection
- * @param start when it was made
- * @param name what the client calls itself, {@code language} and {@code version} those of its library
- * @param rttNanos round trip between client and server
- * @param server name of the server that it is connected to
+ * @param id connection id
+ * @param start time at which the client connected
+ * @param name name that the client gave; {@code language} and {@code version} describe its client library
+ * @param rttNanos round-trip time between client and server
+ * @param server name of the server that the client is connected to
  */
 public record ClientSession(
         long id,

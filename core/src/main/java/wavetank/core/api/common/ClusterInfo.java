@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Who leads and who follows in an asset's group (NATS {@code ClusterInfo}).
+ * The leader and replicas of a stream's or consumer's Raft group (NATS {@code ClusterInfo}).
  *
- * @param leader server name, empty when there is none
- * @param leaderSince {@link ApiTime#ZERO} unless the leader itself answers
- * @param replicas sorted by name, without the leader that answers
+ * @param leader server name, or empty if there is no leader
+ * @param leaderSince {@link ApiTime#ZERO} unless the responding server is the leader
+ * @param replicas sorted by name; excludes the leader if it is the responding server
  */
 public record ClusterInfo(
         String name,

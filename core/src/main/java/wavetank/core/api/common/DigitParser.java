@@ -1,16 +1,16 @@
 package wavetank.core.api.common;
 
-/** Numbers that others have written into texts. */
+/** A strict, non-throwing parser for unsigned decimal numbers in subjects and headers. */
 public final class DigitParser {
-    /** As many fit into a long, whatever they are. */
+    /** The largest number of digits that always fits in a {@code long}. */
     public static final int MAX_LONG_DIGITS = 18;
 
-    /** As many fit into an int. */
+    /** The largest number of digits that always fits in an {@code int}. */
     public static final int MAX_INT_DIGITS = 9;
 
     private DigitParser() {}
 
-    /** What a text says that has one to {@code maxDigits} digits and nothing else; {@code fallback} for any other. */
+    /** Parses a string of 1 to {@code maxDigits} ASCII digits. Returns {@code fallback} for any other string. */
     public static long parse(String text, int maxDigits, long fallback) {
         if (text.isEmpty() || text.length() > maxDigits) {
             return fallback;

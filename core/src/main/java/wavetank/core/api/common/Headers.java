@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The headers of a message, in order.
+ * The ordered, immutable headers of a message.
  *
- * @param size bytes of the header block on the wire; 0 when there are none
+ * @param size wire size of the header block in bytes; 0 if there are no headers
  */
 public record Headers(List<Header> fields, int size) {
     /** One line of a header block. */
@@ -46,13 +46,13 @@ public record Headers(List<Header> fields, int size) {
         return new Headers(extended);
     }
 
-    /** Without the headers of that name. */
+    /** Returns a copy without any header of the given name. */
     public Headers without(String name) {
         return new Headers(
                 fields.stream().filter(field -> !field.name().equals(name)).toList());
     }
 
-    /** With that value in place of the one that the name has, or besides the others. */
+    /** Returns a copy in which the named header has the given value, appending the header if it has no value yet. */
     public Headers withReplaced(String name, String value) {
         if (get(name).isEmpty()) {
             return with(name, value);
@@ -62,7 +62,7 @@ public record Headers(List<Header> fields, int size) {
         return new Headers(updated);
     }
 
-    /** The value of the first header of that name, or empty. */
+    /** Returns the value of the first header with the given name, or an empty string if there is none. */
     public String get(String name) {
         for (Header field : fields) {
             if (field.name().equals(name)) {
@@ -72,7 +72,7 @@ public record Headers(List<Header> fields, int size) {
         return "";
     }
 
-    /** Whether there is a header of that name, be it empty. */
+    /** Returns whether a header with the given name is present, even with an empty value. */
     public boolean has(String name) {
         for (Header field : fields) {
             if (field.name().equals(name)) {

@@ -9,31 +9,31 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Things by name. To add, find or remove one takes as long however many there are: a {@link LinkedHashMap} keeps the hashes of its keys, so that it looks at no other thing on its
- * way, as a tree does. Only who walks over them needs their order.
+ * A map of named items with constant-time insertion, lookup and removal. The items are sorted by name only when a
+ * caller iterates over them.
  */
 public final class NameIndex<V extends NameIndex.Item> {
-    /** Something with a name, which never changes. */
+    /** An item with an immutable name. */
     public interface Item {
         String name();
     }
 
     private final Map<String, V> byName = new LinkedHashMap<>();
 
-    /** All in the order of their names; null: has to be made again. */
+    /** Cached list of the items in name order; null if it must be rebuilt. */
     private @Nullable List<V> sorted;
 
     public @Nullable V get(String name) {
         return byName.get(name);
     }
 
-    /** Adds one, in the place of another of its name if there is one. */
+    /** Adds an item, replacing any item with the same name. */
     public void put(V item) {
         byName.put(item.name(), item);
         sorted = null;
     }
 
-    /** Returns what it was, or null. */
+    /** Removes and returns the named item, or returns null if it is absent. */
     public @Nullable V remove(String name) {
         V removed = byName.remove(name);
         sorted = removed == null ? sorted : null;
@@ -50,7 +50,7 @@ public final class NameIndex<V extends NameIndex.Item> {
         byName.clear();
     }
 
-    /** All there are now, in the order of their names. */
+    /** Returns an unmodifiable snapshot of the items in name order. */
     public List<V> sorted() {
         List<V> items = sorted;
         if (items == null) {

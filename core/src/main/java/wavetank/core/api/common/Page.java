@@ -2,22 +2,22 @@ package wavetank.core.api.common;
 
 import java.util.List;
 
-/** Where an answer stands in a longer list: counts of items; {@code limit} is the page size. */
+/** The paging fields of a list response, in items. {@code limit} is the page size. */
 public record Page(int total, int offset, int limit) {
-    /** Of a list that nobody has made. */
+    /** Paging fields of a response that has no list. */
     public static final Page NONE = new Page(0, 0, 0);
 
-    /** The page that begins at {@code requestedOffset}, or where the list begins or ends. */
+    /** Returns the page at the requested offset, clamped to the bounds of the list. */
     public static Page at(int requestedOffset, int total, int limit) {
         return new Page(total, Math.min(Math.max(0, requestedOffset), total), limit);
     }
 
-    /** What is on this page of the whole list. */
+    /** Returns the items of the full list that are on this page. */
     public <T> List<T> slice(List<T> items) {
         return List.copyOf(items.subList(offset, offset + Math.min(total - offset, limit)));
     }
 
-    /** How lists with details say that there is nothing on this page: as if there were nothing at all. */
+    /** Returns this page with a total of 0 if it is empty, which is how NATS reports empty pages of detailed lists. */
     public Page withZeroTotalIfEmpty() {
         return offset == total ? new Page(0, offset, limit) : this;
     }

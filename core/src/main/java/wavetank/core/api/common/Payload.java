@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a message: immutable and passed by reference. Either real bytes, or a beginning and a size whose rest is
- * zeros and exists only when somebody asks for it, so that a gigabyte in a stream costs nothing.
+ * An immutable message body, shared by reference. It is stored as a prefix and a size. The bytes after the prefix are
+ * zeros and are materialized only on demand, so large simulated messages use little memory.
  */
 public final class Payload {
     public static final Payload EMPTY = new Payload(new byte[0], 0);
@@ -19,7 +19,7 @@ public final class Payload {
         this.size = size;
     }
 
-    /** The bytes are copied. */
+    /** Creates a payload from a copy of the bytes. */
     public static Payload of(byte[] bytes) {
         return new Payload(bytes.clone(), bytes.length);
     }
@@ -29,13 +29,13 @@ public final class Payload {
         return new Payload(bytes, bytes.length);
     }
 
-    /** A body of {@code size} bytes that begins with {@code prefix}, cut to the size where it is longer. */
+    /** Creates a payload of {@code size} bytes that starts with the given string, truncated if it is longer. */
     public static Payload sized(String prefix, int size) {
         byte[] bytes = prefix.getBytes(StandardCharsets.UTF_8);
         return new Payload(bytes.length > size ? Arrays.copyOf(bytes, size) : bytes, size);
     }
 
-    /** Bytes on the wire. */
+    /** Returns the wire size in bytes. */
     public int size() {
         return size;
     }
@@ -44,7 +44,7 @@ public final class Payload {
         return Arrays.copyOf(prefix, size);
     }
 
-    /** The whole body as text, UTF-8. */
+    /** Decodes the whole body as UTF-8. */
     public String text() {
         return new String(prefix.length == size ? prefix : toBytes(), StandardCharsets.UTF_8);
     }

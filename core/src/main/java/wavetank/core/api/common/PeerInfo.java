@@ -1,15 +1,15 @@
 package wavetank.core.api.common;
 
 /**
- * A replica as the answering server sees it (NATS {@code PeerInfo}).
+ * The responding server's view of a replica (NATS {@code PeerInfo}).
  *
- * @param current up to date, heard from lately
- * @param activeNanos time since it was last heard from; 0 = never
- * @param lag RAFT entries (or messages of a stream catch-up) it is behind
- * @param peer the 8-character id made from the server's name
+ * @param current whether the replica is up to date and was recently active
+ * @param activeNanos time since the last message from the replica; 0 if there was none
+ * @param lag number of Raft entries, or messages during a stream catch-up, by which the replica is behind
+ * @param peer the 8-character peer id derived from the server name
  */
 public record PeerInfo(String name, boolean current, boolean offline, long activeNanos, long lag, String peer) {
-    /** The order in which lists of replicas come. */
+    /** Compares peers by name, the order in which NATS lists replicas. */
     public static int compareByName(PeerInfo a, PeerInfo b) {
         return a.name.compareTo(b.name);
     }

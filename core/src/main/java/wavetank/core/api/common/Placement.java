@@ -3,11 +3,11 @@ package wavetank.core.api.common;
 import java.util.List;
 
 /**
- * Where an asset, or a leader, is wanted.
+ * Placement constraints for a stream or a leader.
  *
- * @param cluster name of a cluster, or empty
- * @param tags tags a server must have; one that begins with {@code !} it must not have
- * @param preferred name of a server, or empty; step-downs only
+ * @param cluster required cluster, or empty
+ * @param tags required server tags; a tag prefixed with {@code !} must be absent
+ * @param preferred preferred server, or empty; used only for step-downs
  */
 public record Placement(String cluster, List<String> tags, String preferred) {
     public static final Placement NONE = new Placement("", List.of(), "");

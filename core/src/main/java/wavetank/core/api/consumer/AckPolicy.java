@@ -1,13 +1,13 @@
 package wavetank.core.api.consumer;
 
-/** What a consumer expects to be acknowledged. */
+/** The acknowledgment policy of a consumer. */
 public enum AckPolicy {
     NONE,
     ALL,
     EXPLICIT,
     FLOW_CONTROL;
 
-    /** Whether an acknowledgment counts for all messages before it too. */
+    /** Returns whether acknowledging a message also acknowledges all earlier messages. */
     public boolean isCumulative() {
         return this == ALL || this == FLOW_CONTROL;
     }

@@ -10,13 +10,14 @@ import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.common.DigitParser;
 
 /**
- * A consumer's configuration; durations in nanoseconds, limits −1 for unlimited.
+ * The configuration of a consumer. Durations are in nanoseconds; a limit of −1 means unlimited.
  *
  * @param durableName empty for an ephemeral consumer
  * @param deliverSubject empty for a pull consumer
  * @param optStartTime null unless {@code deliverPolicy} is {@link DeliverPolicy#BY_START_TIME}
- * @param numReplicas 0 = as the stream
- * @param pauseUntil {@link ApiTime#ZERO} when not paused; null where the JSON has no such field
+ * @param numReplicas 0 inherits the stream's replica count
+ * @param sourcing whether the consumer delivers to a mirror or source
+ * @param pauseUntil {@link ApiTime#ZERO} if not paused; null if the JSON field is absent
  */
 public record ConsumerConfig(
         String durableName,
@@ -55,7 +56,7 @@ public record ConsumerConfig(
         String priorityPolicy,
         long priorityTimeoutNanos) {
 
-    /** Not told: a JSZ answer without the option config lists consumers without their configuration. */
+    /** Placeholder for an omitted configuration, as in a JSZ response without the {@code config} option. */
     public static final ConsumerConfig NONE = builder().build();
 
     public ConsumerConfig {
@@ -65,7 +66,7 @@ public record ConsumerConfig(
         metadata = Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
     }
 
-    /** Its name, by whichever member it is given. */
+    /** Returns {@code name}, or {@code durableName} if {@code name} is empty. */
     public String effectiveName() {
         return name.isEmpty() ? durableName : name;
     }
@@ -78,7 +79,7 @@ public record ConsumerConfig(
         return deliverSubject.isEmpty();
     }
 
-    /** The subjects that it is for, by whichever member they are given; none = all. */
+    /** Returns the filter subjects from whichever field is set. An empty list matches all subjects. */
     public List<String> filters() {
         if (!filterSubjects.isEmpty()) {
             return filterSubjects;
@@ -86,13 +87,13 @@ public record ConsumerConfig(
         return filterSubject.isEmpty() ? List.of() : List.of(filterSubject);
     }
 
-    /** Until when it gives out nothing; {@link ApiTime#ZERO}: it has never been paused. */
+    /** Returns the pause deadline, or {@link ApiTime#ZERO} if the consumer has never been paused. */
     public Instant pauseEnd() {
         Instant until = pauseUntil;
         return until == null ? ApiTime.ZERO : until;
     }
 
-    /** The share of acknowledgments that is told of, in percent; what cannot be read is 0. */
+    /** Returns the percentage of acknowledgments to sample, or 0 if the sample frequency cannot be parsed. */
     public int samplePercent() {
         String digits = sampleFrequency.endsWith("%")
                 ? sampleFrequency.substring(0, sampleFrequency.length() - 1)
@@ -108,7 +109,7 @@ public record ConsumerConfig(
         return new Builder(this);
     }
 
-    /** A mutable draft of a {@link ConsumerConfig}; starts with Go's zero values. */
+    /** A mutable builder for {@link ConsumerConfig}, initialized with Go's zero values. */
     public static final class Builder {
         public String durableName = "";
         public String name = "";
@@ -140,7 +141,7 @@ public record ConsumerConfig(
         public boolean memStorage;
         public boolean direct;
 
-        /** It feeds a copy of its stream. */
+        /** Whether the consumer delivers to a mirror or source. */
         public boolean sourcing;
 
         public SortedMap<String, String> metadata = Collections.emptySortedMap();

@@ -6,10 +6,10 @@ import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.common.ClusterInfo;
 
 /**
- * Everything that {@code CONSUMER.INFO} tells.
+ * The consumer state reported by {@code CONSUMER.INFO}.
  *
- * @param config {@link ConsumerConfig#NONE} where the answer leaves it out
- * @param ts the answering server's clock
+ * @param config {@link ConsumerConfig#NONE} if the response omits it
+ * @param ts wall-clock time of the responding server
  */
 public record ConsumerInfo(
         String streamName,
@@ -28,11 +28,11 @@ public record ConsumerInfo(
         long pauseRemainingNanos,
         Pinned pinned,
         Instant ts) {
-    /** The client that has the consumer for itself, by the id that it was given. */
+    /** The pin id of the pinned client and the time at which it was pinned. */
     public record Pinned(String client, Instant since) {
         public static final Pinned NONE = new Pinned("", ApiTime.ZERO);
 
-        /** An answer has priority groups, but does not tell of their clients. */
+        /** Placeholder for a response that lists priority groups but not their pinned clients. */
         public static final Pinned UNREPORTED = new Pinned("", Instant.EPOCH);
     }
 

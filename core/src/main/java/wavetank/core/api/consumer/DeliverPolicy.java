@@ -1,6 +1,6 @@
 package wavetank.core.api.consumer;
 
-/** Where in the stream a consumer starts. */
+/** The position in the stream at which a new consumer starts. */
 public enum DeliverPolicy {
     ALL,
     LAST,

@@ -5,15 +5,16 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 
 /**
- * What a consumer sends to a client: a message, or a status (then {@code streamSeq} is 0 and the headers say which).
+ * A message or status that a consumer sends to a client. A status has a {@code streamSeq} of 0 and carries its code in
+ * the headers.
  *
- * @param stream name of the stream
- * @param consumer name of the consumer
- * @param subject the one that the message was stored under; empty for a status
- * @param reply where the client says something about it; empty when nothing is expected
- * @param streamSeq its sequence in the stream
- * @param consumerSeq its sequence in the consumer
- * @param delivered how often it has been delivered, this time included
+ * @param stream stream name
+ * @param consumer consumer name
+ * @param subject subject of the stored message; empty for a status
+ * @param reply subject for the acknowledgment or response; empty if none is expected
+ * @param streamSeq stream sequence
+ * @param consumerSeq consumer sequence
+ * @param delivered delivery count, including this delivery
  */
 public record Delivery(
         String stream,
@@ -27,7 +28,7 @@ public record Delivery(
         int delivered) {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    /** A status message, such as {@code 404 No Messages} or {@code 409 Leadership Change}. */
+    /** Creates a status message, such as {@code 404 No Messages} or {@code 409 Leadership Change}. */
     public static Delivery status(String stream, String consumer, int code, String text) {
         return new Delivery(
                 stream,
@@ -41,7 +42,11 @@ public record Delivery(
                 0);
     }
 
-    /** Where a message is acknowledged that was stored then; {@code pending}: messages still to come (NATS {@code ackReply}). */
+    /**
+     * Builds the acknowledgment subject of a delivery (NATS {@code ackReply}).
+     *
+     * @param pending number of messages not yet delivered
+     */
     public static String ackSubject(
             String stream,
             String consumer,
@@ -59,12 +64,12 @@ public record Delivery(
         return with(headers.with(name, value), payload, reply);
     }
 
-    /** The same, answered at that subject. */
+    /** Returns a copy with the given reply subject. */
     public Delivery withReply(String subject) {
         return with(headers, payload, subject);
     }
 
-    /** Its headers only, with the size of what is left out. */
+    /** Returns a headers-only copy that reports the payload size in {@code Nats-Msg-Size}. */
     public Delivery withoutPayload() {
         return with(headers.with("Nats-Msg-Size", Integer.toString(payload.size())), Payload.EMPTY, reply);
     }
@@ -78,7 +83,10 @@ public record Delivery(
         return streamSeq == 0;
     }
 
-    /** What it counts for in limits of clients: all that is sent but the subject that it is sent to. */
+    /**
+     * Returns the bytes counted against client limits: subject, reply, headers and payload, but not the deliver
+     * subject.
+     */
     public int size() {
         return subject.length() + reply.length() + headers.size() + payload.size();
     }

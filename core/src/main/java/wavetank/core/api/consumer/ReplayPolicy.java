@@ -1,6 +1,6 @@
 package wavetank.core.api.consumer;
 
-/** How fast a consumer gets old messages. */
+/** The pace at which a consumer delivers existing messages. */
 public enum ReplayPolicy {
     INSTANT,
     ORIGINAL

@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** ACCOUNTZ: the names of all accounts, or one in detail. */
+/** ACCOUNTZ response: either the names of all accounts or the details of one. */
 public record AccountReport(
         String serverId, Instant now, String systemAccount, List<String> accounts, @Nullable Detail detail)
         implements MonitorData {
-    /** An account. */
+    /** Details of one account. */
     public record Detail(
             String name,
             Instant updated,
@@ -25,10 +25,10 @@ public record AccountReport(
             SublistStats sublist)
             implements MonitorData {}
 
-    /** A service that the account offers to others. */
+    /** A service that the account exports. */
     public record Export(String subject, String type, String responseType) {}
 
-    /** A service of another account. */
+    /** A service that the account imports from another account. */
     public record Import(
             String subject,
             String account,

@@ -1,4 +1,7 @@
 package wavetank.core.api.monitor;
 
-/** JetStream API calls answered by a server or for an account; {@code level}: API level, 4 for 2.14. */
+/**
+ * Counts of the JetStream API requests handled by a server or for an account. {@code level} is the API level (4 for
+ * NATS 2.14).
+ */
 public record ApiStats(int level, long total, long errors, long inflight) {}

@@ -4,19 +4,19 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** CONNZ. {@code limit} as it was applied. */
+/** CONNZ response. {@code limit} is the effective page size. */
 public record ConnectionList(
         String serverId, Instant now, int connections, int total, int offset, int limit, List<Entry> entries)
         implements MonitorData {
     /**
-     * One connection of a client or, in GATEWAYZ, of a gateway.
+     * A client connection or, in GATEWAYZ, a gateway connection.
      *
-     * @param cid number of the connection on its server
-     * @param type {@code nats}; empty for a gateway
-     * @param stop null while it is open
-     * @param rttNanos −1: not measured
-     * @param user empty unless asked for; so are {@code account} and {@code nameTag}
-     * @param details null unless asked for
+     * @param cid connection id, unique per server
+     * @param type {@code nats}, or empty for a gateway
+     * @param stop null while the connection is open
+     * @param rttNanos round-trip time, or −1 if not measured
+     * @param user empty unless requested, as are {@code account} and {@code nameTag}
+     * @param details null unless requested
      */
     public record Entry(
             long cid,
@@ -44,7 +44,10 @@ public record ConnectionList(
             List<Subscription> details,
             String nameTag) {}
 
-    /** One subscription; {@code max} 0: without end. In SUBSZ and of a closed connection with its account. */
+    /**
+     * One subscription. A {@code max} of 0 means no auto-unsubscribe limit. The account is set only in SUBSZ and for
+     * closed connections.
+     */
     public record Subscription(
             String account,
             String accountTag,

@@ -1,4 +1,4 @@
 package wavetank.core.api.monitor;
 
-/** Name of a consumer and of its RAFT group. */
+/** The names of a consumer and of its Raft group. */
 public record ConsumerRaftGroup(String name, String raftGroup) {}

@@ -1,6 +1,6 @@
 package wavetank.core.api.monitor;
 
-/** Messages and their bytes. */
+/** A message count and the corresponding byte count. */
 public record DataStats(long msgs, long bytes) {
     public static final DataStats NONE = new DataStats(0, 0);
 

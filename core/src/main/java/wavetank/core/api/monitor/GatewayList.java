@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 
-/** GATEWAYZ: one outgoing connection to each other cluster, and those that come from its servers. */
+/** GATEWAYZ response: the outbound connection to each remote cluster and the inbound connections from its servers. */
 public record GatewayList(
         String serverId,
         Instant now,
@@ -16,7 +16,7 @@ public record GatewayList(
         implements MonitorData {
     public record Remote(boolean configured, ConnectionList.Entry connection, List<Account> accounts) {}
 
-    /** An account's interest at the other side. */
+    /** An account's interest state on the remote side. */
     public record Account(
             String name,
             String interestMode,

@@ -3,15 +3,15 @@ package wavetank.core.api.monitor;
 import java.util.List;
 
 /**
- * HEALTHZ.
+ * HEALTHZ response.
  *
  * @param status {@code ok}, {@code unavailable} or {@code error}
- * @param statusCode as HTTP would have it; 0 = left out, as over HTTP
- * @param error the first problem, when details were not asked for; else empty
- * @param errors all problems, when details were asked for
+ * @param statusCode HTTP status code; 0 omits the field, as the HTTP endpoint does
+ * @param error the first problem if details were not requested, otherwise empty
+ * @param errors all problems if details were requested
  */
 public record HealthStatus(String status, int statusCode, String error, List<Problem> errors) implements MonitorData {
-    /** Kinds of problems, in NATS's words. */
+    /** The problem categories that NATS defines. */
     public enum Type {
         CONNECTION,
         BAD_REQUEST,
@@ -21,14 +21,14 @@ public record HealthStatus(String status, int statusCode, String error, List<Pro
         CONSUMER
     }
 
-    /** One problem; the names that it does not concern are empty. */
+    /** One problem. Names that do not apply are empty. */
     public record Problem(Type type, String account, String stream, String consumer, String error) {}
 
     public HealthStatus {
         errors = List.copyOf(errors);
     }
 
-    /** The same as the monitoring port shows it: there the code is that of the page. */
+    /** Returns a copy without the status code, which the HTTP endpoint sends in the status line instead. */
     public HealthStatus withoutCode() {
         return new HealthStatus(status, 0, error, errors);
     }

@@ -1,6 +1,6 @@
 package wavetank.core.api.monitor;
 
-/** A server's JetStream configuration: bytes, nanoseconds. {@code storeDir} empty in STATSZ. */
+/** The JetStream configuration of a server. Sizes are in bytes. {@code storeDir} is empty in STATSZ. */
 public record JetStreamConfig(
         long maxMemory,
         long maxStorage,

@@ -5,10 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's JetStream in numbers (NATS {@code JSInfo}, the data of JSZ).
+ * JSZ response: the JetStream statistics of one server (NATS {@code JSInfo}).
  *
- * @param streamsLeader local streams led here or without replicas; only with option raft
- * @param total JetStream accounts
+ * @param streamsLeader number of local streams that this server leads or that are unreplicated; set only with the
+ *     {@code raft} option
+ * @param total number of JetStream accounts
  */
 public record JetStreamInfo(
         JetStreamUsage usage,

@@ -1,6 +1,9 @@
 package wavetank.core.api.monitor;
 
-/** What JetStream uses (NATS {@code JetStreamStats}): bytes, counts. {@code reserved…} −1 = no limit (printed unsigned). */
+/**
+ * JetStream resource usage in bytes and counts (NATS {@code JetStreamStats}). A reserved size of −1 means unlimited and
+ * is printed as an unsigned number.
+ */
 public record JetStreamUsage(
         long memory,
         long storage,

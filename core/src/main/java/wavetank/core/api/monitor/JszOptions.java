@@ -1,6 +1,6 @@
 package wavetank.core.api.monitor;
 
-/** What a JSZ answer shall contain; the names are those of the options of {@code /jsz}. */
+/** Options of a JSZ request, named after the query parameters of {@code /jsz}. */
 public record JszOptions(
         String account,
         boolean accounts,

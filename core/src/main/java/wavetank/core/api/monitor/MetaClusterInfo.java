@@ -5,13 +5,13 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.PeerInfo;
 
 /**
- * The meta group as one server sees it (NATS {@code MetaClusterInfo}).
+ * One server's view of the meta group (NATS {@code MetaClusterInfo}).
  *
- * @param name cluster of the answering server
- * @param leader server name, empty when unknown
- * @param peer id of the leader
- * @param replicas the other members; only the leader tells them, null elsewhere
- * @param clusterSize members that the group counts with
+ * @param name cluster of the responding server
+ * @param leader server name, or empty if unknown
+ * @param peer peer id of the leader
+ * @param replicas the other members; null unless the responding server is the leader
+ * @param clusterSize the member count from which the quorum is computed
  */
 public record MetaClusterInfo(
         String name,

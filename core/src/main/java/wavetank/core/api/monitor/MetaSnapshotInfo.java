@@ -2,5 +2,8 @@ package wavetank.core.api.monitor;
 
 import java.time.Instant;
 
-/** State of the meta group's snapshots: entries and bytes since the last, when and how long it took. */
+/**
+ * Snapshot statistics of the meta group: entries and bytes since the last snapshot, and that snapshot's time and
+ * duration.
+ */
 public record MetaSnapshotInfo(long pendingEntries, long pendingSize, Instant lastTime, long lastDurationNanos) {}

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 
-/** What a monitoring service answers, the part inside the envelope; the same over NATS and HTTP. */
+/** The data part of a monitoring response, which is the same over NATS and HTTP. */
 public sealed interface MonitorData
         permits HealthStatus,
                 RaftGroups,
@@ -21,32 +21,32 @@ public sealed interface MonitorData
                 MonitorData.JetStreamAccount,
                 MonitorData.Queues,
                 MonitorData.NoData {
-    /** IDZ. */
+    /** IDZ response. */
     record Identity(String name, String host, String id) implements MonitorData {}
 
-    /** LEAFZ: the simulator has no leaf nodes. */
+    /** LEAFZ response. Leaf nodes are not simulated, so the list is always empty. */
     record LeafNodes(String serverId, Instant now) implements MonitorData {}
 
-    /** ACCSTATZ. */
+    /** ACCSTATZ response. */
     record AccountStats(String serverId, Instant now, List<AccountStat> accounts) implements MonitorData {}
 
-    /** IPQUEUESZ: how many wait in each queue, and how many are being handled. */
+    /** IPQUEUESZ response: the pending and in-progress counts of each internal queue. */
     record Queues(SortedMap<String, Queue> queues) implements MonitorData {}
 
     record Queue(int pending, int inProgress) {}
 
-    /** One account's part of JSZ. */
+    /** JSZ response for a single account. */
     record JetStreamAccount(AccountDetail detail) implements MonitorData {}
 
-    /** An answer of which only the envelope counts: a client was kicked. */
+    /** A response that consists of the envelope only, such as the response to a kick request. */
     record NoData() implements MonitorData {}
 
-    /** Messages in one direction, in all and by the kind of connection; what is left came from clients. */
+    /** Traffic in one direction, in total and by connection type. The remainder is client traffic. */
     record Traffic(DataStats all, DataStats gateways, DataStats routes, DataStats leafNodes) {
         public static final Traffic NONE = new Traffic(DataStats.NONE, DataStats.NONE, DataStats.NONE, DataStats.NONE);
     }
 
-    /** An account as its connections see it (NATS {@code AccountStat}). */
+    /** Connection statistics of one account (NATS {@code AccountStat}). */
     record AccountStat(
             String account,
             String name,

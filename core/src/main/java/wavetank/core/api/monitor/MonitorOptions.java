@@ -2,14 +2,17 @@ package wavetank.core.api.monitor;
 
 import java.util.List;
 
-/** What a monitoring service is asked, apart from who shall answer; the names are those of nats-server's own options. */
+/** The options of a monitoring request, excluding the server filter. Names follow the option structs of nats-server. */
 public sealed interface MonitorOptions {
-    /** Who a server is; the answer comes without an envelope. */
+    /** A request for the server's identity. The response has no envelope. */
     record Idz() implements MonitorOptions {}
 
     record Varz() implements MonitorOptions {}
 
-    /** Parts that are empty or false are not asked for; {@code jsEnabled} is the old name of {@code jsEnabledOnly}. */
+    /**
+     * HEALTHZ options. Empty or false components are unset. {@code jsEnabled} is the deprecated name of
+     * {@code jsEnabledOnly}.
+     */
     record Healthz(
             boolean jsEnabled,
             boolean jsEnabledOnly,
@@ -23,17 +26,20 @@ public sealed interface MonitorOptions {
         public static final Healthz ALL = new Healthz(false, false, false, false, "", "", "", false);
     }
 
-    /** {@code account} empty: the system account, in which only the meta group is; {@code group} empty: all. */
+    /**
+     * RAFTZ options. An empty {@code account} selects the system account, which holds only the meta group. An empty
+     * {@code group} selects all groups.
+     */
     record Raftz(String account, String group) implements MonitorOptions {}
 
     /**
-     * Connections of clients.
+     * CONNZ options.
      *
-     * @param sort one of NATS's {@code SortOpt}, empty: by number
-     * @param auth whether the answer names users and accounts; filters by them need it
-     * @param limit 0: 1,024
-     * @param cid 0: all
-     * @param state 0 open, 1 closed, 2 all
+     * @param sort a NATS {@code SortOpt}; empty sorts by connection id
+     * @param auth whether to include users and accounts; required for filtering by them
+     * @param limit page size; 0 means 1,024
+     * @param cid connection id; 0 selects all
+     * @param state 0 for open connections, 1 for closed ones, 2 for all
      */
     record Connz(
             String sort,
@@ -51,7 +57,7 @@ public sealed interface MonitorOptions {
             implements MonitorOptions {
         public static final Connz ALL = new Connz("", false, false, false, 0, 0, 0, "", 0, "", "", "");
 
-        /** The same, of one account. */
+        /** Returns a copy restricted to one account. */
         public Connz forAccount(String accountName) {
             return new Connz(
                     sort,
@@ -71,7 +77,7 @@ public sealed interface MonitorOptions {
 
     record Routez(boolean subscriptions, boolean subscriptionsDetail) implements MonitorOptions {}
 
-    /** {@code name} empty: all gateways. */
+    /** GATEWAYZ options. An empty {@code name} selects all gateways. */
     record Gatewayz(
             String name,
             boolean accounts,
@@ -82,40 +88,43 @@ public sealed interface MonitorOptions {
 
     record Leafz(boolean subscriptions, String account) implements MonitorOptions {}
 
-    /** {@code account} empty: the names of all. */
+    /** ACCOUNTZ options. An empty {@code account} requests the names of all accounts. */
     record Accountz(String account) implements MonitorOptions {}
 
     /**
-     * Subscriptions.
+     * SUBSZ options.
      *
-     * @param account empty: all
-     * @param test a subject that listed subscriptions must match, empty: all
+     * @param account empty selects all accounts
+     * @param test a subject that the listed subscriptions must match; empty selects all
      */
     record Subsz(int offset, int limit, boolean subscriptions, String account, String test) implements MonitorOptions {
-        /** The same, of one account: with its subscriptions. */
+        /** Returns a copy restricted to one account that also lists its subscriptions. */
         public Subsz forAccount(String accountName) {
             return new Subsz(offset, limit, true, accountName, test);
         }
     }
 
-    /** What a server knows of one account. */
+    /** A request for the details of one account. */
     record AccountInfo() implements MonitorOptions {}
 
-    /** {@code accounts} empty: all that have connections, or all there are with {@code unused}. */
+    /**
+     * ACCSTATZ options. An empty {@code accounts} list selects all accounts with connections, or all accounts if
+     * {@code unused} is set.
+     */
     record Accstatz(List<String> accounts, boolean unused) implements MonitorOptions {
-        /** The same, of one account. */
+        /** Returns a copy restricted to one account. */
         public Accstatz forAccount(String accountName) {
             return new Accstatz(List.of(accountName), unused);
         }
     }
 
-    /** {@code all}: empty queues too; {@code filter}: a part of the name. */
+    /** IPQUEUESZ options. {@code all} includes empty queues; {@code filter} is a substring of the queue name. */
     record Ipqueuesz(boolean all, String filter) implements MonitorOptions {}
 
     record Profilez(String name, int debug) implements MonitorOptions {}
 
     record Expvarz() implements MonitorOptions {}
 
-    /** Breaks the connection of that client. */
+    /** A request to disconnect a client. */
     record Kick(long cid) implements MonitorOptions {}
 }

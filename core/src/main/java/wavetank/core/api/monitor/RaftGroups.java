@@ -5,19 +5,19 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.stream.StreamState;
 
-/** RAFTZ: the RAFT nodes of a server, by account and group. */
+/** RAFTZ response: the Raft nodes of a server, by account and group. */
 public record RaftGroups(SortedMap<String, SortedMap<String, Group>> accounts) implements MonitorData {
     /**
-     * One node. Indices and terms are RAFT's; {@code ipq…} are lengths of the queues in front of it.
+     * The state of one Raft node, including the lengths of its input queues.
      *
-     * @param id the node's own peer id
+     * @param id the node's peer id
      * @param state {@code FOLLOWER}, {@code CANDIDATE}, {@code LEADER} or {@code CLOSED}
-     * @param leader peer id, empty: none known
-     * @param leaderSince null unless it leads
-     * @param vote peer id, empty: has not voted
-     * @param pterm term of its last entry
-     * @param pindex index of its last entry
-     * @param peers the others, by peer id
+     * @param leader peer id, or empty if unknown
+     * @param leaderSince null unless the node is the leader
+     * @param vote peer id, or empty if the node has not voted
+     * @param pterm term of the last log entry
+     * @param pindex index of the last log entry
+     * @param peers the other members, by peer id
      */
     public record Group(
             String id,
@@ -48,11 +48,11 @@ public record RaftGroups(SortedMap<String, SortedMap<String, Group>> accounts) i
             SortedMap<String, Peer> peers) {}
 
     /**
-     * Another member.
+     * Another member of the group.
      *
-     * @param known false while its joining or leaving is not committed
-     * @param replicated the last index that it acknowledged, 0 = none
-     * @param lastSeenNanos time since it was heard, −1 = never
+     * @param known false while its addition or removal is uncommitted
+     * @param replicated the last index that it acknowledged, or 0
+     * @param lastSeenNanos time since its last message, or −1 if there was none
      */
     public record Peer(String name, boolean known, long replicated, long lastSeenNanos) {}
 }

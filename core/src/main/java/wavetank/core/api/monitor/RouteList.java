@@ -3,13 +3,13 @@ package wavetank.core.api.monitor;
 import java.time.Instant;
 import java.util.List;
 
-/** ROUTEZ. */
+/** ROUTEZ response. */
 public record RouteList(String serverId, String serverName, Instant now, List<Route> routes) implements MonitorData {
     /**
-     * One connection of a route's pool.
+     * One connection of a route pool.
      *
-     * @param rttNanos −1: not measured
-     * @param account whose only it is, empty: shared
+     * @param rttNanos round-trip time, or −1 if not measured
+     * @param account the account to which the route is dedicated; empty if it is shared
      */
     public record Route(
             long rid,

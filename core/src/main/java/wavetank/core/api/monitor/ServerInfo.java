@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Who sends a system message.
+ * The sender of a system message.
  *
- * @param id the server's nkey, new at each start: 56 characters, the first an {@code N}
- * @param flags 1 JetStream, 2 binary snapshots, 4 account NRG
- * @param seq number of this server's system messages so far
+ * @param id the server's nkey, regenerated at each start: 56 characters starting with {@code N}
+ * @param flags capability bits: 1 for JetStream, 2 for binary snapshots, 4 for account NRG
+ * @param seq number of system messages that the server has sent
  */
 public record ServerInfo(
         String name,

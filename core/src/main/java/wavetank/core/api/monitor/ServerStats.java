@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server reports about itself in STATSZ.
+ * STATSZ response: the statistics of one server.
  *
- * @param activeServers servers known, itself included
+ * @param activeServers number of known servers, including this one
  */
 public record ServerStats(
         Instant start,

@@ -6,9 +6,10 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * VARZ: a server's configuration and counters.
+ * VARZ response: the configuration and counters of one server.
  *
- * @param jetStreamConfig null with {@code jetStreamStats}, {@code meta} and {@code limits}, when JetStream is off
+ * @param jetStreamConfig null if JetStream is disabled, as are {@code jetStreamStats}, {@code meta} and
+ *     {@code jetStreamLimits}
  */
 public record ServerVariables(
         String serverId,
@@ -39,7 +40,7 @@ public record ServerVariables(
         List<String> tags,
         String systemAccount)
         implements MonitorData {
-    /** Bounds on connections. Intervals in nanoseconds, timeouts in seconds, sizes in bytes. */
+    /** Connection limits. Timeouts are in seconds and sizes in bytes. */
     public record Limits(
             int maxConnections,
             long pingIntervalNanos,
@@ -51,10 +52,10 @@ public record ServerVariables(
             double tlsTimeout,
             long writeDeadlineNanos) {}
 
-    /** The monitoring port. {@code requests}: by path. */
+    /** The HTTP monitoring port. {@code requests} holds the request count per path. */
     public record Http(String host, int port, SortedMap<String, Long> requests) {}
 
-    /** Routes; timeouts in seconds; {@code name} empty: there are none. */
+    /** Route configuration, with timeouts in seconds. {@code name} is empty if the server is not clustered. */
     public record Cluster(
             String name,
             String host,
@@ -66,7 +67,7 @@ public record ServerVariables(
         public static final Cluster NONE = new Cluster("", "", 0, 0, List.of(), 0, 0);
     }
 
-    /** Gateways; {@code name} empty: there are none. */
+    /** Gateway configuration. {@code name} is empty if there are no gateways. */
     public record Gateway(
             String name, String host, int port, double authTimeout, double tlsTimeout, List<RemoteGateway> gateways) {
         public static final Gateway NONE = new Gateway("", "", 0, 0, 0, List.of());
@@ -74,10 +75,13 @@ public record ServerVariables(
 
     public record RemoteGateway(String name, double tlsTimeout, List<String> urls) {}
 
-    /** The process: memory in bytes, cpu in percent. */
+    /** Process statistics: memory in bytes and CPU usage in percent. */
     public record ProcessStats(long mem, int cores, int maxProcs, double cpu) {}
 
-    /** {@code in}, {@code out}: with other servers and clients; the client's share is told apart. */
+    /**
+     * Connection and traffic counters. {@code in} and {@code out} cover all connections; {@code inClients} and
+     * {@code outClients} cover clients only.
+     */
     public record Counters(
             int connections,
             long totalConnections,

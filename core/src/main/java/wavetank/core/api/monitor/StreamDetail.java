@@ -9,7 +9,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.stream.StreamSourceInfo;
 import wavetank.core.api.stream.StreamState;
 
-/** One local stream replica in a JSZ answer. Null where it was not asked for. */
+/** One local stream replica in a JSZ response. Components that were not requested are null. */
 public record StreamDetail(
         String name,
         Instant created,

@@ -1,6 +1,6 @@
 package wavetank.core.api.monitor;
 
-/** A table of subscriptions and the use of its cache. */
+/** Statistics of a subscription list and its match cache. */
 public record SublistStats(
         int subscriptions,
         int cached,

@@ -3,7 +3,7 @@ package wavetank.core.api.monitor;
 import java.time.Instant;
 import java.util.List;
 
-/** SUBSZ; the list only when asked for. */
+/** SUBSZ response. The subscriptions are listed only if requested. */
 public record SubscriptionList(
         String serverId,
         Instant now,

@@ -1,6 +1,6 @@
 package wavetank.core.api.stream;
 
-/** What a full stream refuses: its oldest messages or the new one. */
+/** The discard policy of a full stream: delete the oldest messages or reject the new one. */
 public enum Discard {
     OLD,
     NEW

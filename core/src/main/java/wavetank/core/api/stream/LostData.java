@@ -2,5 +2,5 @@ package wavetank.core.api.stream;
 
 import java.util.List;
 
-/** Messages whose blocks could not be read: their sequences and bytes. */
+/** The sequences and total bytes of messages whose blocks could not be read. */
 public record LostData(List<Long> msgs, long bytes) {}

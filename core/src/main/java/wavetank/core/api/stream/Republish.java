@@ -1,4 +1,6 @@
 package wavetank.core.api.stream;
 
-/** Where stored messages are published again. */
+/**
+ * The republish configuration of a stream: stored messages that match {@code src} are also published on {@code dest}.
+ */
 public record Republish(String src, String dest, boolean headersOnly) {}

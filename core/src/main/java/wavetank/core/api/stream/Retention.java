@@ -1,6 +1,6 @@
 package wavetank.core.api.stream;
 
-/** When a stream lets go of a message. */
+/** The retention policy, which determines when a stream deletes messages. */
 public enum Retention {
     LIMITS,
     INTEREST,

@@ -1,6 +1,6 @@
 package wavetank.core.api.stream;
 
-/** Where messages and the RAFT log of an asset live. */
+/** The storage type of a stream's or consumer's data and Raft log. */
 public enum Storage {
     FILE,
     MEMORY

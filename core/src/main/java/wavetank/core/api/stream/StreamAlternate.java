@@ -1,4 +1,4 @@
 package wavetank.core.api.stream;
 
-/** Another readable copy of a stream. */
+/** A mirror from which a stream's messages can also be read. */
 public record StreamAlternate(String name, String domain, String cluster) {}

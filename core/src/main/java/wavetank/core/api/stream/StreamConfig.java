@@ -10,12 +10,12 @@ import wavetank.core.api.common.Placement;
 import wavetank.core.api.subject.SubjectTransform;
 
 /**
- * A stream's configuration. Limits are −1 for unlimited; durations are nanoseconds, as on the wire.
+ * The configuration of a stream. Durations are in nanoseconds, as on the wire; a limit of −1 means unlimited.
  *
- * @param subjects what it captures; empty for a mirror
- * @param numReplicas R: 1 to 5
- * @param duplicateWindowNanos how long message ids are remembered
- * @param compression {@code none}, {@code s2}, or empty where the request did not say
+ * @param subjects the subjects that the stream captures; empty for a mirror
+ * @param numReplicas replication factor, 1 to 5
+ * @param duplicateWindowNanos how long message ids are tracked for deduplication
+ * @param compression {@code none}, {@code s2}, or empty if the request did not set it
  * @param persistMode {@code async} or empty
  * @param metadata sorted by key
  */
@@ -65,22 +65,22 @@ public record StreamConfig(
         metadata = Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
     }
 
-    /** An empty configuration, as an empty JSON object would be read. */
+    /** Returns a builder with the values that an empty JSON object decodes to. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** A copy to change. */
+    /** Returns a builder initialized from this configuration. */
     public Builder toBuilder() {
         return new Builder(this);
     }
 
-    /** Whether who looks a stream up by its subjects, or by what it mirrors, finds one with the other configuration in the same places. */
+    /** Returns whether both configurations have the same subjects and mirror, the keys by which streams are indexed. */
     public boolean hasSameSubjectsAndMirror(StreamConfig other) {
         return subjects.equals(other.subjects) && Objects.equals(mirror, other.mirror);
     }
 
-    /** A mutable draft of a {@link StreamConfig}; starts with Go's zero values. */
+    /** A mutable builder for {@link StreamConfig}, initialized with Go's zero values. */
     public static final class Builder {
         public String name = "";
         public String description = "";

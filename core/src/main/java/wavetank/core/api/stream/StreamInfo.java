@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.ClusterInfo;
 import wavetank.core.api.common.Page;
 
-/** Everything that {@code STREAM.INFO} tells. {@code ts}: the answering server's clock. */
+/** The stream state reported by {@code STREAM.INFO}. {@code ts} is the wall-clock time of the responding server. */
 public record StreamInfo(
         StreamConfig config,
         Instant created,
@@ -27,7 +27,7 @@ public record StreamInfo(
         return new StreamInfo(newConfig, created, state, domain, cluster, mirror, sources, alternates, ts);
     }
 
-    /** With those of its subjects that are on this page of them. */
+    /** Returns a copy whose per-subject counts are limited to the given page. */
     public StreamInfo withSubjectsPage(Page page) {
         if (page.offset() == 0 && page.total() <= page.limit()) {
             return this;

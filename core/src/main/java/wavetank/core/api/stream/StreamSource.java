@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.subject.SubjectTransform;
 
-/** A stream that is mirrored or sourced from. {@code startTime} is {@link ApiTime#ZERO} when there is none. */
+/** The origin of a mirror or source. {@code startTime} is {@link ApiTime#ZERO} if not set. */
 public record StreamSource(
         String name,
         long startSeq,
@@ -15,7 +15,7 @@ public record StreamSource(
         List<SubjectTransform> subjectTransforms,
         @Nullable ExternalStream external,
         @Nullable SourceConsumer consumer) {
-    /** The origin's consumer that is to feed the copy. */
+    /** An existing consumer on the origin stream that delivers to the mirror or source. */
     public record SourceConsumer(String name, String deliverSubject) {}
 
     public StreamSource(

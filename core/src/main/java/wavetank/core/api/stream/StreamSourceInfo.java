@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.ApiError;
 import wavetank.core.api.subject.SubjectTransform;
 
-/** How a mirror or source is doing. {@code activeNanos} −1 = never heard of. */
+/**
+ * The status of a mirror or source. {@code activeNanos} is the time since the last message from the origin, or −1 if
+ * there was none.
+ */
 public record StreamSourceInfo(
         String name,
         @Nullable ExternalStream external,

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.ApiTime;
 
 /**
- * How full a stream is.
+ * The message counts and sequence range of a stream.
  *
- * @param bytes as stored, record overhead included
- * @param firstTs time of the first message, {@link ApiTime#ZERO} when empty
- * @param subjects messages by subject, only when asked for
- * @param deleted sequences missing inside, only when asked for
+ * @param bytes stored size, including record overhead
+ * @param firstTs time of the first message, or {@link ApiTime#ZERO} if the stream is empty
+ * @param subjects message count per subject; empty unless requested
+ * @param deleted deleted sequences between the first and the last; empty unless requested
  */
 public record StreamState(
         long messages,

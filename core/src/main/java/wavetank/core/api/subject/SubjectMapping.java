@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes other subjects of those that fall under a pattern (NATS {@code subjectTransform}). The destination may name what stands for the pattern's
- * wildcards, whole ({@code $1}, <code>{{wildcard(1)}}</code>), cut, or as the number of a partition.
+ * A compiled subject transform (NATS {@code subjectTransform}). The destination can refer to the tokens matched by the
+ * source's wildcards: unchanged ({@code $1}, <code>{{wildcard(1)}}</code>), split, or hashed to a partition number.
  */
 public final class SubjectMapping {
-    /** A token of the destination, made of a subject and what stands for the wildcards in it. */
+    /** A destination token, computed from the subject and the tokens that its wildcards captured. */
     private interface Token {
         String render(String subject, List<String> wildcards);
     }
@@ -24,7 +24,7 @@ public final class SubjectMapping {
     private static final int FNV_OFFSET = 0x811c9dc5;
     private static final int FNV_PRIME = 0x01000193;
 
-    /** Leaves all subjects as they are. */
+    /** The identity mapping. */
     private static final SubjectMapping NONE = new SubjectMapping(new SubjectTransform("", ""));
 
     private final String source;
@@ -43,17 +43,17 @@ public final class SubjectMapping {
         }
     }
 
-    /** What a configuration says of subjects, which may be nothing. */
+    /** Compiles a transform, or returns the identity mapping if it is null. */
     public static SubjectMapping of(@Nullable SubjectTransform transform) {
         return transform == null ? NONE : new SubjectMapping(transform);
     }
 
-    /** Why there cannot be such a mapping, or empty. */
+    /** Returns the NATS error text if the transform is invalid, or an empty string if it is valid. */
     public String error() {
         return error;
     }
 
-    /** What becomes of that subject; others than those under the pattern stay as they are. */
+    /** Maps a subject. A subject that does not match the source pattern is returned unchanged. */
     public String map(String subject) {
         assert error.isEmpty() : error;
         if (tokens.isEmpty() || !Subjects.matches(source, subject)) {
@@ -63,7 +63,7 @@ public final class SubjectMapping {
         return tokens.stream().map(token -> token.render(subject, captures)).collect(Collectors.joining("."));
     }
 
-    /** What stands for each {@code *}, and after these for {@code >}. */
+    /** Returns the token matched by each {@code *}, followed by the tail matched by {@code >}. */
     private List<String> captureWildcards(String subject) {
         String[] pattern = source.split("\\.");
         String[] subjectTokens = subject.split("\\.", pattern.length);
@@ -76,7 +76,7 @@ public final class SubjectMapping {
         return captures;
     }
 
-    // ---- the destination
+    // ---- destination parsing
 
     private void parse(String dest) {
         String[] parts = dest.split("\\.", -1);
@@ -86,7 +86,10 @@ public final class SubjectMapping {
         }
     }
 
-    /** The rest of a subject, {@code >}, is kept or not in both. */
+    /**
+     * Checks that no token is empty and that source and destination either both end in {@code >} or neither does.
+     * Returns the error text, or an empty string.
+     */
     private String validateShape(List<String> parts) {
         int fullWildcardIndex = parts.indexOf(">");
         if (parts.contains("") || fullWildcardIndex >= 0 && fullWildcardIndex < parts.size() - 1) {
@@ -130,7 +133,9 @@ public final class SubjectMapping {
                 : (subject, captures) -> captures.get(index - 1);
     }
 
-    /** Which of so many partitions some wildcards fall into, or the whole subject if none are named. */
+    /**
+     * Parses a partition function, which hashes the listed wildcard tokens, or the whole subject if none are listed.
+     */
     private Token partition(String arguments, String text) {
         int partitions = number(arguments, 0);
         int[] indexes = new int[arguments.split(",").length - 1];
@@ -149,7 +154,7 @@ public final class SubjectMapping {
         };
     }
 
-    /** FNV-1a, 32 bits. */
+    /** Computes the 32-bit FNV-1a hash. */
     private static int hash(CharSequence key) {
         int hash = FNV_OFFSET;
         for (byte b : key.toString().getBytes(StandardCharsets.UTF_8)) {
@@ -171,12 +176,12 @@ public final class SubjectMapping {
                         .collect(Collectors.joining("."));
     }
 
-    /** Where the first cut is, for a token of that length. */
+    /** The position of the first split in a token of a given length. */
     private interface FirstSplit {
         int position(int length, int argument);
     }
 
-    /** Cuts a token once, or into pieces of one size. */
+    /** Parses a function that splits a token once or into pieces of equal size. */
     private Token splitAt(String arguments, String text, FirstSplit first, boolean isRepeated) {
         if (!hasNumbers(arguments, 2, text)) {
             return reject();
@@ -204,7 +209,10 @@ public final class SubjectMapping {
 
     // ---- arguments
 
-    /** Whether there are so many numbers, 0 = any; notes the error if not. */
+    /**
+     * Returns whether the arguments are {@code count} numbers (0 allows any positive count), and records the error
+     * otherwise.
+     */
     private boolean hasNumbers(String arguments, int count, String text) {
         int argumentCount = arguments.isBlank() ? 0 : arguments.split(",", -1).length;
         if (argumentCount == 0 || count > 0 && argumentCount != count) {

@@ -1,4 +1,4 @@
 package wavetank.core.api.subject;
 
-/** A mapping of subjects; {@code dest} empty: a filter only. */
+/** A subject transform from {@code src} to {@code dest}. With an empty {@code dest} it only filters. */
 public record SubjectTransform(String src, String dest) {}

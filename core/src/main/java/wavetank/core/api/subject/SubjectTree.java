@@ -6,23 +6,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values under subjects with wildcards, a level for each token; found for a subject in the order: literal, {@code *}, {@code >}, then as added. Finding makes
- * no objects: a subject's tokens are compared where they stand.
+ * A trie of subject patterns with one level per token. Matches are visited in the order literal, {@code *}, {@code >},
+ * and in insertion order within a pattern. Matching compares tokens in place and does not allocate.
  */
 public final class SubjectTree<T> {
     private static final int INITIAL_SLOTS = 2;
 
     private static final class Node<T> {
-        /** What stands at this level; not looked at for wildcards. */
+        /** The token at this level; unused for wildcard nodes. */
         final String token;
 
         final int hash;
 
-        /** Another literal below the same node, in the same slot. */
+        /** The next sibling in the same hash slot. */
         @Nullable
         Node<T> nextInSlot;
 
-        /** Literal tokens below it, by hash; a power of two. */
+        /** Hash table of the literal children; its length is a power of two. */
         @Nullable
         Node<T>[] slots = slots(INITIAL_SLOTS);
 
@@ -41,7 +41,7 @@ public final class SubjectTree<T> {
             this.hash = hash(token, 0, token.length());
         }
 
-        @SuppressWarnings("unchecked") // an array of a generic type
+        @SuppressWarnings("unchecked") // generic array creation
         private static <T> @Nullable Node<T>[] slots(int size) {
             return (Node<T>[]) new Node<?>[size];
         }
@@ -119,7 +119,7 @@ public final class SubjectTree<T> {
 
     private final Node<T> root = new Node<>("");
 
-    // ---- changes
+    // ---- updates
 
     public void add(String pattern, T value) {
         Node<T> node = root;
@@ -150,7 +150,7 @@ public final class SubjectTree<T> {
         };
     }
 
-    /** Takes a value away that was added under that pattern. */
+    /** Removes a value that was added with the given pattern. */
     public void remove(String pattern, T value) {
         remove(root, pattern, 0, value);
     }
@@ -176,9 +176,11 @@ public final class SubjectTree<T> {
         }
     }
 
-    // ---- finding
+    // ---- matching
 
-    /** Gives out what lies under patterns that the subject falls under. A subject's own {@code *} and {@code >} are tokens like others. */
+    /**
+     * Visits the values of all patterns that match the subject. Wildcards in the subject are treated as literal tokens.
+     */
     public void match(String subject, Consumer<T> visitor) {
         match(root, subject, 0, visitor);
     }
@@ -201,7 +203,10 @@ public final class SubjectTree<T> {
         }
     }
 
-    /** Gives out what lies under patterns that some subject falls under which falls under this one, too (see {@link Subjects#overlap}); in no order to rely on. */
+    /**
+     * Visits the values of all patterns that overlap the given pattern (see {@link Subjects#overlap}), in unspecified
+     * order.
+     */
     public void overlap(String pattern, Consumer<T> visitor) {
         overlap(root, pattern, 0, visitor);
     }
@@ -254,7 +259,7 @@ public final class SubjectTree<T> {
         }
     }
 
-    /** Where the token that begins at {@code from} ends. */
+    /** Returns the end index of the token that starts at {@code from}. */
     private static int tokenEnd(String subject, int from) {
         int dot = subject.indexOf('.', from);
         return dot < 0 ? subject.length() : dot;

@@ -2,11 +2,14 @@ package wavetank.core.api.subject;
 
 import java.util.List;
 
-/** Subjects and their wildcards: {@code *} is one token, {@code >} the rest, at least one token. */
+/**
+ * Subject matching and validation. The wildcard {@code *} matches one token and {@code >} matches one or more trailing
+ * tokens.
+ */
 public final class Subjects {
     private Subjects() {}
 
-    /** Whether a subject without wildcards falls under a pattern. */
+    /** Returns whether a literal subject matches a pattern. */
     public static boolean matches(String pattern, String subject) {
         int p = 0;
         int s = 0;
@@ -27,17 +30,20 @@ public final class Subjects {
         return p > pattern.length() && s > subject.length();
     }
 
-    /** Whether all that falls under a pattern falls under the wider one, too (NATS {@code SubjectIsSubsetMatch}). */
+    /**
+     * Returns whether every subject that matches {@code pattern} also matches {@code wider} (NATS
+     * {@code SubjectIsSubsetMatch}).
+     */
     public static boolean covers(String wider, String pattern) {
         return matches(wider, pattern) && (wider.endsWith(">") || !pattern.endsWith(">"));
     }
 
-    /** Whether somebody may publish on it. */
+    /** Returns whether the subject is valid and has no wildcards, as publishing requires. */
     public static boolean isLiteral(String subject) {
         return isValid(subject) && !hasWildcards(subject);
     }
 
-    /** Whether it stands for more than one subject. */
+    /** Returns whether any token is a wildcard. */
     public static boolean hasWildcards(String subject) {
         for (int at = 0; at <= subject.length(); at = tokenEnd(subject, at) + 1) {
             int end = tokenEnd(subject, at);
@@ -48,7 +54,7 @@ public final class Subjects {
         return false;
     }
 
-    /** Whether some subject falls under both patterns. */
+    /** Returns whether some subject matches both patterns. */
     public static boolean overlap(String a, String b) {
         int i = 0;
         int j = 0;
@@ -70,7 +76,7 @@ public final class Subjects {
         return i > a.length() && j > b.length();
     }
 
-    /** Whether some subject falls under one of the first patterns and one of the others. */
+    /** Returns whether any pattern of the first list overlaps any pattern of the second. */
     public static boolean overlap(List<String> patterns, List<String> otherPatterns) {
         for (String a : patterns) {
             for (String b : otherPatterns) {
@@ -82,7 +88,7 @@ public final class Subjects {
         return false;
     }
 
-    /** Whether a subject falls under one of the patterns; no patterns let all pass. */
+    /** Returns whether the subject matches any of the patterns. An empty list matches every subject. */
     public static boolean matchesAny(List<String> patterns, String subject) {
         if (patterns.isEmpty()) {
             return true;
@@ -95,7 +101,10 @@ public final class Subjects {
         return false;
     }
 
-    /** Whether a text may stand as subject or pattern: no empty token, no blank, {@code >} only at the end. */
+    /**
+     * Returns whether the string is a valid subject or pattern: no empty token, no whitespace, and {@code >} only as
+     * the last token.
+     */
     public static boolean isValid(String subject) {
         int at = 0;
         while (at <= subject.length()) {

@@ -4,11 +4,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commit that came with each entry of a log, by slot: how far it lies below the index before the entry. That is how many append entries were in flight,
- * so one byte each does, mostly; more are taken when they are needed. Null stands for entries that all came one by one, at a distance of 0.
+ * Compact storage for the commit index that was sent with each log entry.
+ *
+ * <p>Each slot holds the offset {@code index - 1 - commit}, which is the number of append entries that were in flight.
+ * One byte per slot is usually enough; more are allocated on demand. A null instance means that all offsets are 0.
  */
 final class CommitOffsets {
-    /** By digit of base 256, the lowest first, and by slot. */
+    /** Indexed by base-256 digit (least significant first), then by slot. */
     private byte[][] digits;
 
     private CommitOffsets(byte[][] digits) {
@@ -19,7 +21,7 @@ final class CommitOffsets {
         return offsets == null ? 0 : offsets.get(slot);
     }
 
-    /** Those commits, of so many slots, with that distance put into one. */
+    /** Sets the offset of one slot and returns the instance to use from now on, allocating it if necessary. */
     static @Nullable CommitOffsets with(@Nullable CommitOffsets offsets, int slots, int slot, long offset) {
         CommitOffsets result = offsets == null && offset != 0 ? new CommitOffsets(new byte[1][slots]) : offsets;
         if (result != null) {
@@ -48,14 +50,14 @@ final class CommitOffsets {
         }
     }
 
-    /** The first {@code dropped} are gone, and the {@code kept} behind them move up. */
+    /** Removes the first {@code dropped} slots and moves the following {@code kept} slots to the front. */
     void dropFirst(int dropped, int kept) {
         for (byte[] bySlot : digits) {
             System.arraycopy(bySlot, dropped, bySlot, 0, kept);
         }
     }
 
-    /** A copy with so many slots. */
+    /** Returns a copy with the given number of slots. */
     CommitOffsets resized(int slots) {
         byte[][] copy = new byte[digits.length][];
         Arrays.setAll(copy, digit -> Arrays.copyOf(digits[digit], slots));

@@ -1,12 +1,15 @@
 package wavetank.core.raft.log;
 
-/** One entry of an append entry ({@code spec}: entry types). Immutable. */
+/**
+ * One immutable entry within an append entry (NATS {@code Entry}): a state machine {@link Operation} or a Raft control
+ * entry.
+ */
 public sealed interface Entry
         permits Operation, Entry.PeerState, Entry.AddPeer, Entry.RemovePeer, Entry.LeaderTransfer, Entry.Snapshot {
-    /** Encoded size of the data in bytes, without length and type. */
+    /** Returns the encoded size of the data in bytes, excluding the length and type prefix. */
     int size();
 
-    /** The whole peer set and the cluster size; what a new leader appends first. */
+    /** The complete peer set and the cluster size. A new leader appends one as its first entry. */
     record PeerState(long peers, int clusterSize) implements Entry {
         @Override
         public int size() {
@@ -14,6 +17,7 @@ public sealed interface Entry
         }
     }
 
+    /** Adds {@code peer} to the group. */
     record AddPeer(int peer) implements Entry {
         @Override
         public int size() {
@@ -21,6 +25,7 @@ public sealed interface Entry
         }
     }
 
+    /** Removes {@code peer} from the group. */
     record RemovePeer(int peer) implements Entry {
         @Override
         public int size() {
@@ -28,6 +33,7 @@ public sealed interface Entry
         }
     }
 
+    /** Instructs {@code peer} to start an election immediately. */
     record LeaderTransfer(int peer) implements Entry {
         @Override
         public int size() {
@@ -35,7 +41,7 @@ public sealed interface Entry
         }
     }
 
-    /** A snapshot of the layer above, sent as an entry. */
+    /** A state machine snapshot sent as an entry. */
     record Snapshot(StateSnapshot state) implements Entry {
         @Override
         public int size() {

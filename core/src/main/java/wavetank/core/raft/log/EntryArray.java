@@ -5,19 +5,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.state.Membership;
 
-/** Any batch but an operation by itself. */
+/** Array-backed batch, used for everything except a single {@link Operation}. */
 public final class EntryArray implements EntryBatch {
-    /** Length (4) and type (1) in front of each entry. */
+    /** Bytes preceding each entry: length (4) and type (1). */
     private static final int ENTRY_OVERHEAD = 5;
 
-    /** Leader, term, commit, previous term and index, count (42) and a trailing term, 1 where it is 0. */
+    /** Header bytes (42: leader, term, commit, previous term, previous index and count) plus a 1-byte trailing term. */
     private static final int OVERHEAD = 43;
 
     private static final int MAX_ENTRIES = 65_535;
 
     private final Entry[] entries;
 
-    /** Their number, so that a follower need not fetch the array for it. */
+    /** Cached array length, which saves followers a memory access. */
     private final char count;
 
     private final int encodedSize;
@@ -38,7 +38,7 @@ public final class EntryArray implements EntryBatch {
         this.operationsOnly = operations;
     }
 
-    /** Bytes of an append entry of so many entries, their data apart. */
+    /** Returns the size in bytes of an append entry with that many entries, excluding their data. */
     public static int framingSize(int entries) {
         return OVERHEAD + ENTRY_OVERHEAD * entries;
     }

@@ -4,9 +4,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The entries of one append entry: at most 65,535. Immutable, shared by all logs that hold it. An operation that travels alone is its own batch, and costs no other object. */
+/**
+ * The entries of one append entry, at most 65,535. A batch occupies one log index, is immutable and is shared by all
+ * logs that contain it. A single {@link Operation} is its own batch, which avoids an allocation.
+ */
 public sealed interface EntryBatch permits Operation, EntryArray {
-    /** A heartbeat's. */
+    /** The empty batch of a heartbeat. */
     EntryBatch EMPTY = new EntryArray(new Entry[0]);
 
     static EntryBatch of(Entry entry) {
@@ -17,7 +20,7 @@ public sealed interface EntryBatch permits Operation, EntryArray {
         return entries.size() == 1 ? of(entries.get(0)) : new EntryArray(entries.toArray(new Entry[0]));
     }
 
-    /** Those of a buffer from {@code from} to before {@code to}, copied. */
+    /** Returns a batch with a copy of the entries from {@code from} (inclusive) to {@code to} (exclusive). */
     static EntryBatch copyOf(Entry[] buffer, int from, int to) {
         return to - from == 1 ? of(buffer[from]) : new EntryArray(Arrays.copyOfRange(buffer, from, to));
     }
@@ -26,21 +29,21 @@ public sealed interface EntryBatch permits Operation, EntryArray {
 
     Entry entry(int i);
 
-    /** Bytes of the append entry that carries these entries. */
+    /** Returns the encoded size in bytes of the append entry that carries this batch. */
     int encodedSize();
 
-    /** Whether all entries are operations, so that a commit has nothing to do with them. */
+    /** Returns whether the batch contains no Raft control entries. */
     boolean operationsOnly();
 
-    /** Gives the operations of the layer above, in order. */
+    /** Passes each state machine operation to the consumer, in order. */
     void forEachOperation(Consumer<Operation> action);
 
-    /** Whether one of them adds a peer. */
+    /** Returns whether the batch contains an {@link Entry.AddPeer}. */
     boolean addsPeers();
 
-    /** A peer set after those that add or remove a peer. */
+    /** Returns the peer set that results from applying the batch's additions and removals to {@code peers}. */
     long applyMembershipChanges(long peers);
 
-    /** How many of them add or remove a peer. */
+    /** Returns the number of entries that add or remove a peer. */
     int membershipChangeCount();
 }

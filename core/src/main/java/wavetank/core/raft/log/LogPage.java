@@ -3,16 +3,22 @@ package wavetank.core.raft.log;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of 128 indices, from a multiple of that on, with the commits that they carried. It does not change while a log holds it, so all logs may that say the same. */
+/**
+ * The entries and commit offsets of an aligned range of 128 log indexes. A page is immutable while it is referenced, so
+ * logs with the same contents can share it.
+ */
 public final class LogPage {
     static final int SIZE = 128;
 
-    /** Null where the log that wrote it had nothing. */
+    /** Null for indexes that the writing log did not contain. */
     private final @Nullable EntryBatch[] entries = new EntryBatch[SIZE];
 
     private @Nullable CommitOffsets commitOffsets;
 
-    /** How many logs hold it. One that is thrown away does not say so: the page is not used again then, that is all. */
+    /**
+     * The number of logs that use this page. A discarded log does not release its pages, which only prevents their
+     * reuse.
+     */
     private int referenceCount;
 
     static long numberOf(long index) {
@@ -28,12 +34,12 @@ public final class LogPage {
         return entries[positionOf(index)];
     }
 
-    /** See {@link CommitOffsets}. */
+    /** Returns the commit offset at {@code index}; see {@link CommitOffsets}. */
     long commitOffsetAt(long index) {
         return CommitOffsets.offset(commitOffsets, positionOf(index));
     }
 
-    /** From {@code position} to its end it says what those do from {@code slot} on. */
+    /** Fills the page from {@code position} to its end with the entries that start at {@code slot}. */
     void write(int position, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
         assert referenceCount == 0 : referenceCount;
         System.arraycopy(slots, slot, entries, position, SIZE - position);
@@ -43,8 +49,8 @@ public final class LogPage {
         }
     }
 
-    /** Whether {@link #write} would change nothing. */
-    @SuppressWarnings("ReferenceEquality") // logs that agree have got their entries from each other
+    /** Returns whether {@link #write} with the same arguments would leave the page unchanged. */
+    @SuppressWarnings("ReferenceEquality") // replicas share batch instances
     boolean matches(int position, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
         for (int i = 0; i < SIZE - position; i++) {
             if (entries[position + i] != slots[slot + i]
@@ -59,7 +65,7 @@ public final class LogPage {
         referenceCount++;
     }
 
-    /** One log less holds it; whether that was the last, so that it is blank now. */
+    /** Releases one reference. Returns true if it was the last, in which case the page is cleared for reuse. */
     boolean release() {
         if (--referenceCount == 0) {
             Arrays.fill(entries, null);

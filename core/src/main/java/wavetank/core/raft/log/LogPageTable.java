@@ -4,15 +4,18 @@ import it.unimi.dsi.fastutil.objects.ObjectArrayList;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.storage.RaftStorage;
 
-/** The pages of one log, in order, and blank ones that it was the last to hold, for whichever log of its group needs one. */
+/**
+ * The ordered pages of one log, and a free list of the pages it released last. Any log of the same group may reuse the
+ * free pages.
+ */
 final class LogPageTable {
     private final ObjectArrayList<LogPage> pages = new ObjectArrayList<>();
     private final ObjectArrayList<LogPage> freePages = new ObjectArrayList<>();
 
-    /** The number of the first that is held. */
+    /** The page number of the first element of {@link #pages}. */
     private long firstPageNumber;
 
-    /** The page of an index that lies on one. */
+    /** Returns the page that contains {@code index}, which must be paged. */
     LogPage at(long index) {
         return pages.get((int) (LogPage.numberOf(index) - firstPageNumber));
     }
@@ -22,7 +25,10 @@ final class LogPageTable {
         return position >= 0 && position < pages.size();
     }
 
-    /** Adds the next page, which says from {@code index} on what those do from {@code slot} on: that of another log of the group, if one has it. */
+    /**
+     * Appends the page for {@code index} with the entries that start at {@code slot}. Shares the page of another log in
+     * the group if one has the same contents.
+     */
     void add(
             long index,
             @Nullable EntryBatch[] slots,
@@ -57,7 +63,10 @@ final class LogPageTable {
         release(pages.pop());
     }
 
-    /** Drops those before that of {@code index}. Blank ones are given up if far fewer were needed since the last time. */
+    /**
+     * Releases the pages before the one that contains {@code index}, and drops the free list if it is far larger than
+     * needed.
+     */
     void dropBefore(long index) {
         if (pages.size() * RaftLog.SHRINK_FACTOR < freePages.size()) {
             freePages.clear();

@@ -3,8 +3,8 @@ package wavetank.core.raft.log;
 import java.util.function.Consumer;
 
 /**
- * What a layer above proposes and gets back when it is committed (NATS {@code EntryNormal}). Immutable; RAFT looks only at its {@link #size}. It is also the batch of
- * itself alone.
+ * An immutable state machine command that is replicated through the log (NATS {@code EntryNormal}). Raft reads only its
+ * {@link #size}. An operation is also a batch that contains just itself.
  */
 public non-sealed interface Operation extends Entry, EntryBatch {
     @Override

@@ -10,21 +10,21 @@ import wavetank.core.raft.storage.FileCorruption;
 import wavetank.core.raft.storage.RaftStorage;
 
 /**
- * The append entries of one member, by index: references to entries that all members share, their terms as runs, and for each
- * the commit that came with it. The log covers indices {@code first} to {@code last}; an empty one remembers the index it goes on from.
+ * The write-ahead log of one member. For each index from {@code first} to {@code last} it stores the entry batch, its
+ * term and the commit index that was sent with it. An empty log remembers the index from which it continues.
  *
- * <p>The latest entries lie in slots of its own, older ones on pages, which the logs of a group keep once ({@link #moveToPages}).
- *
- * <p>Entries, terms and commits are what the real log holds; bytes are what its store would account for them.
+ * <p>Batches are shared between members and terms are run-length encoded. Recent entries are kept in a private slot
+ * array; older ones move to pages that the logs of a group share (see {@link #moveToPages}). Byte counts are those that the
+ * NATS store would report.
  */
 public final class RaftLog implements FileCorruption.RecordFile {
-    /** {@code filestore.go fileStoreMsgSizeRaw}: header 22 and hash 8. */
+    /** Bytes per record in a file store: 22 for the header and 8 for the hash (NATS {@code fileStoreMsgSizeRaw}). */
     public static final int FILE_RECORD_OVERHEAD = 30;
 
-    /** {@code memstore.go memStoreMsgSizeRaw}. */
+    /** Bytes per record in a memory store (NATS {@code memStoreMsgSizeRaw}). */
     public static final int MEMORY_RECORD_OVERHEAD = 16;
 
-    /** Room is given back where there is so many times as much as was needed. */
+    /** Memory is released when the capacity exceeds the used size by this factor. */
     static final int SHRINK_FACTOR = 8;
 
     private static final int MIN_SLOTS = 2;
@@ -36,36 +36,36 @@ public final class RaftLog implements FileCorruption.RecordFile {
     private long bytes;
     private byte recordOverhead = FILE_RECORD_OVERHEAD;
 
-    /** How many entries from {@link #first} on lie on pages. */
+    /** The number of entries, starting at {@link #first}, that are stored in pages. */
     private int pagedCount;
 
-    /** Null: none ever did. */
+    /** Null until the first entry is paged. */
     private @Nullable LogPageTable pages;
 
-    /** The entries after those. Pages and snapshots leave few, which then move up. */
+    /** The entries after the paged ones. Paging and compaction shift the remaining entries to the front. */
     private @Nullable EntryBatch[] slots = new EntryBatch[MIN_SLOTS];
 
-    /** The commits that came with the entries; null: each came with that of the index before it, since they came one by one. */
+    /** Commit offsets by slot, or null while all are 0. */
     private @Nullable CommitOffsets commitOffsets;
 
     /**
-     * Where the newest run of equal terms begins, and its term: almost every question is about that. The first run goes back to the entry before {@link #first},
-     * of which that one names the term.
+     * Start index and term of the latest run of equal terms, which serves most lookups. The oldest run also covers the
+     * predecessor of {@link #first}.
      */
     private long runStart;
 
     private long runTerm;
 
-    /** The runs before that one; null = there have never been any. */
+    /** The earlier runs, or null if there has only been one. */
     private @Nullable TermRuns olderRuns;
 
-    /** The entries up to there are on the disk as they are here. */
+    /** The last index up to which the disk matches this log. */
     private long durableLast;
 
-    /** What was cut off here and is still on the disk. */
+    /** Entries that were truncated but are still on disk because the truncation is not synced, or null. */
     private @Nullable TruncatedTail truncatedTail;
 
-    /** Entries that a truncation took, from index {@code from} on. */
+    /** Truncated entries, starting at index {@code from}. */
     private record TruncatedTail(long from, List<TruncatedEntry> entries) {}
 
     private record TruncatedEntry(long term, long commit, long prevTerm, EntryBatch entries) {}
@@ -79,7 +79,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
         return first;
     }
 
-    /** {@code first() − 1} when empty. */
+    /** Returns the last index, or {@code first() - 1} if the log is empty. */
     @Override
     public long last() {
         return last;
@@ -107,18 +107,18 @@ public final class RaftLog implements FileCorruption.RecordFile {
         return index >= first && index <= last;
     }
 
-    /** The term at {@code index}, 0 where the log does not hold it. */
+    /** Returns the term at {@code index}, or 0 if the log does not contain it. */
     public long termAt(long index) {
         return contains(index) ? term(index) : 0;
     }
 
-    /** The term that the entry at {@code index} names as that of its predecessor. */
+    /** Returns the term of the predecessor of {@code index}, which must be in the log. */
     public long prevTermAt(long index) {
         assert contains(index) : missingMessage(index);
         return index == 1 ? 0 : term(index - 1);
     }
 
-    /** The term at an index that a run covers. */
+    /** Returns the term at an index that is covered by a run. */
     private long term(long index) {
         return index >= runStart ? runTerm : olderTerm(index);
     }
@@ -143,7 +143,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
         return index + " not in " + this;
     }
 
-    /** The commit that the append entry at {@code index} carried. */
+    /** Returns the leader's commit index that was sent with the entry at {@code index}. */
     public long commitAt(long index) {
         assert contains(index) : missingMessage(index);
         return index
@@ -154,9 +154,9 @@ public final class RaftLog implements FileCorruption.RecordFile {
     }
 
     /**
-     * Adds the entry that follows (prevTerm, prevIndex).
+     * Appends the entry that follows {@code prevTerm} and {@code prevIndex}.
      *
-     * @return the bytes it takes
+     * @return the size of the stored record in bytes
      */
     public int append(long term, long commit, long prevTerm, long prevIndex, EntryBatch entries) {
         if (isEmpty()) {
@@ -200,7 +200,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
         runTerm = term;
     }
 
-    /** The runs that begin above {@code index} are gone. */
+    /** Drops the term runs that start after {@code index}. */
     private void dropRunsAfter(long index) {
         while (runStart > index && olderRuns != null && !olderRuns.isEmpty()) {
             runStart = olderRuns.lastStart();
@@ -209,7 +209,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
         }
     }
 
-    /** Drops all above {@code index}; below its first entry, the log is empty and goes on from {@code index}. */
+    /** Removes all entries after {@code index}. If none remain, the log continues from {@code index}. */
     public void truncateAfter(long index) {
         if (index < durableLast && !isEmpty()) {
             rememberTail(index);
@@ -223,7 +223,10 @@ public final class RaftLog implements FileCorruption.RecordFile {
         }
     }
 
-    /** What was cut off before joins on, unless nothing that is durable is cut off now. */
+    /**
+     * Saves the durable entries that a truncation is about to remove, ahead of those saved by earlier unsynced
+     * truncations.
+     */
     private void rememberTail(long index) {
         long from = Math.max(index + 1, first);
         if (from <= durableLast) {
@@ -239,14 +242,14 @@ public final class RaftLog implements FileCorruption.RecordFile {
         durableLast = Math.max(index, first - 1);
     }
 
-    // ---- what is on the disk
+    // ---- durability
 
-    /** How many entries at the end are not on the disk; what was cut off and is there counts as one. */
+    /** Returns the number of unsynced writes: one per appended entry, plus one for an unsynced truncation. */
     public long unsyncedCount() {
         return last - durableLast + (truncatedTail == null ? 0 : 1);
     }
 
-    /** Whether the last of the first {@code kept} unsynced writes is an entry, and not the cut before all entries. */
+    /** Returns whether the first {@code kept} unsynced writes end with an entry and not with the truncation. */
     public boolean keepsUnsyncedEntry(long kept) {
         return kept > (truncatedTail == null ? 0 : 1);
     }
@@ -257,9 +260,9 @@ public final class RaftLog implements FileCorruption.RecordFile {
     }
 
     /**
-     * Only the first {@code kept} of the {@link #unsyncedCount} writes had reached the disk.
+     * Simulates a power failure that only the first {@code kept} unsynced writes survive.
      *
-     * @return how many entries are lost
+     * @return the number of entries lost
      */
     public long loseUnsynced(long kept) {
         TruncatedTail tail = truncatedTail;
@@ -277,7 +280,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
         return lost;
     }
 
-    /** Entries come back that had been cut off. */
+    /** Restores the entries of a truncation that did not reach the disk. */
     private void restore(TruncatedTail tail) {
         long before = tail.from - 1;
         truncateAfter(before);
@@ -290,7 +293,10 @@ public final class RaftLog implements FileCorruption.RecordFile {
         }
     }
 
-    /** Drops all up to {@code index}; beyond its last entry, the log is empty and goes on from {@code index}. */
+    /**
+     * Removes all entries up to and including {@code index}. If none remain, the log continues from {@code index} or
+     * its last index, whichever is greater.
+     */
     public void compactTo(long index) {
         int usedSlots = slot(last + 1);
         boolean beyondDurable = index > durableLast;
@@ -310,12 +316,15 @@ public final class RaftLog implements FileCorruption.RecordFile {
         shrink(usedSlots);
     }
 
-    /** Whether what was cut off would go on from {@code index} if it came back, as if it belonged there. */
+    /**
+     * Returns whether the truncated tail has entries after {@code index}. Restoring them would wrongly attach them to
+     * the compacted log.
+     */
     private boolean truncatedTailExtendsPast(long index) {
         return truncatedTail != null && truncatedTail.from + truncatedTail.entries.size() - 1 > index;
     }
 
-    /** Bytes are counted over what is dropped or over what stays, whichever is less. */
+    /** Drops a prefix. Recomputes the byte count from the dropped or the remaining entries, whichever are fewer. */
     private void dropUpTo(long index) {
         int dropped = (int) (index + 1 - first);
         bytes = dropped > last - index ? bytesOf(index + 1, last) : bytes - bytesOf(first, index);
@@ -329,7 +338,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
         first = index + 1;
     }
 
-    /** So many slots at the front are no longer needed. */
+    /** Removes {@code freed} slots from the front. */
     private void shiftSlots(int freed) {
         int kept = slot(last + 1) - freed;
         if (commitOffsets != null) {
@@ -372,7 +381,10 @@ public final class RaftLog implements FileCorruption.RecordFile {
         truncatedTail = null;
     }
 
-    /** Gives room back that was not needed since the last compaction either: a log that fills up again and again keeps its slots. */
+    /**
+     * Shrinks the slot array if it was mostly unused since the last compaction. A log that refills regularly keeps its
+     * capacity.
+     */
     private void shrink(int usedSlots) {
         if (slots.length >= MIN_SLOTS_TO_SHRINK && usedSlots * SHRINK_FACTOR < slots.length) {
             resize(Math.max(MIN_SLOTS, usedSlots));
@@ -384,14 +396,18 @@ public final class RaftLog implements FileCorruption.RecordFile {
         commitOffsets = commitOffsets == null ? null : commitOffsets.resized(capacity);
     }
 
-    /** Below 0: it lies on a page. */
+    /** Returns the slot of {@code index}; negative if the entry is paged. */
     private int slot(long index) {
         return (int) (index - first) - pagedCount;
     }
 
     // ---- pages
 
-    /** Puts what lies before the page of {@code index} on pages, unless more would have to move up than that. {@code group}: those whose pages may say the same. */
+    /**
+     * Moves the entries before the page of {@code index} to pages, unless that would shift more entries than it frees.
+     *
+     * @param group the replicas whose pages may be shared
+     */
     public void moveToPages(long index, @Nullable RaftStorage[] group) {
         long end = index - LogPage.positionOf(index);
         int freed = slot(end);
@@ -417,7 +433,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
         return requireNonNull(pages).at(index);
     }
 
-    /** The slots, which are empty, take what lies on the last page. */
+    /** Moves the last page back into the slot array, which must be empty. */
     private void unpageLast() {
         LogPage page = pageOf(last);
         pagedCount = Math.max(0, pagedCount - LogPage.SIZE);
@@ -430,9 +446,12 @@ public final class RaftLog implements FileCorruption.RecordFile {
         requireNonNull(pages).dropLast();
     }
 
-    // ---- copies
+    // ---- copying
 
-    /** Whether both hold the same, synced or not, and so little that it costs next to nothing to find that out, and to copy one. */
+    /**
+     * Returns whether both logs have the same contents, ignoring sync state, and are small enough to compare and copy
+     * cheaply.
+     */
     public boolean isSmallAndEqualTo(RaftLog other) {
         boolean same = other.slots.length <= SMALL_LOG_SLOTS
                 && pages == null
@@ -451,7 +470,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
         return same;
     }
 
-    /** Another log that holds the same, of which so many entries at the end are not on the disk. */
+    /** Returns a copy in which the last {@code unsynced} entries are not durable. */
     public RaftLog copy(int unsynced) {
         RaftLog copy = new RaftLog();
         copy.copyFrom(this);

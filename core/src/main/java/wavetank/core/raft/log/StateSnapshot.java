@@ -1,7 +1,7 @@
 package wavetank.core.raft.log;
 
-/** The state of the layer above at an applied index. Immutable; RAFT looks only at its size. */
+/** The immutable state of a state machine at an applied index. Raft reads only its size. */
 public interface StateSnapshot {
-    /** Encoded size in bytes. */
+    /** Returns the encoded size in bytes. */
     int size();
 }

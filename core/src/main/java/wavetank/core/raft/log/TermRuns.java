@@ -2,7 +2,7 @@ package wavetank.core.raft.log;
 
 import java.util.Arrays;
 
-/** Runs of equal terms in a log, oldest first: the index at which each begins, and its term. */
+/** Run-length encoding of a log's terms: the start index and term of each run, oldest first. */
 final class TermRuns {
     private static final int STRIDE = 2;
 
@@ -13,7 +13,7 @@ final class TermRuns {
         return count == 0;
     }
 
-    /** Adds a run after all others. */
+    /** Appends a run. */
     void push(long start, long term) {
         if (runs.length == count * STRIDE) {
             runs = Arrays.copyOf(runs, runs.length * 2);
@@ -39,7 +39,7 @@ final class TermRuns {
         return runs[run * STRIDE];
     }
 
-    /** The term at an index in one of them. */
+    /** Returns the term at {@code index}, which a run must cover. */
     long termAt(long index) {
         for (int run = count - 1; run >= 0; run--) {
             if (start(run) <= index) {
@@ -49,7 +49,11 @@ final class TermRuns {
         throw new AssertionError("no term run holds index " + index);
     }
 
-    /** Forgets those that end below {@code index}. {@code next}: where the run after all of them begins. */
+    /**
+     * Drops the runs that end before {@code index}.
+     *
+     * @param next the start index of the run that follows the last one stored here
+     */
     void dropBefore(long index, long next) {
         int dropped = 0;
         while (dropped < count && (dropped + 1 < count ? start(dropped + 1) : next) <= index) {

@@ -9,8 +9,10 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.state.CatchupState;
 
 /**
- * What a node does with an append entry (NATS {@code processAppendEntry}); the order of its rules matters. A live entry came to the whole
- * group, any other to this node's catch-up inbox.
+ * Handles append entries (NATS {@code processAppendEntry}). The order of the checks matches NATS and is significant.
+ *
+ * <p>A <em>live</em> entry is broadcast to the whole group; a <em>catch-up</em> entry is sent to this node's catch-up
+ * inbox.
  */
 final class AppendEntryHandler {
     /** NATS {@code pauseQuorumThreshold}. */
@@ -21,7 +23,12 @@ final class AppendEntryHandler {
 
     private AppendEntryHandler() {}
 
-    /** Its assertions take it over the 325 bytes up to which HotSpot inlines; compiled by itself, it makes an entry some 4 % cheaper. */
+    /**
+     * Handles a live or catch-up append entry.
+     *
+     * <p>The assertions keep this method above HotSpot's inlining limit of 325 bytes, which makes replication about 4%
+     * faster.
+     */
     static void onAppendEntry(RaftNode node, long now, Message message, RaftEffects out) {
         boolean live = message.kind == Message.APPEND_ENTRY;
         assert message.from != node.self : message;
@@ -56,21 +63,27 @@ final class AppendEntryHandler {
         }
     }
 
-    /** Raft §5.3: the entry goes on from the last one here. */
+    /** Returns whether the entry directly follows this node's last entry (Raft §5.3). */
     private static boolean extendsLog(RaftNode node, Message message) {
         return message.prevTerm == node.lastTerm && message.prevIndex == node.lastIndex;
     }
 
-    // ---- who may speak
+    // ---- sender and term checks
 
-    /** What is under way to an inbox that has done its work still arrives; to one that was given up it does not. */
+    /**
+     * Returns whether the node listens on the inbox. It still does after a catch-up completes, but not after one is
+     * cancelled.
+     */
     private static boolean isSubscribed(RaftNode node, long inbox) {
         CatchupState running = node.catchup;
         CatchupState last = running == null ? node.rare.endedCatchup : running;
         return last != null && last.acceptsInbox(inbox, running != null);
     }
 
-    /** An equal or higher term ends leadership and candidacy; false when this node goes on to lead. */
+    /**
+     * Makes a leader or candidate follow a leader of an equal or higher term. Returns false if the entry must be
+     * dropped.
+     */
     private static boolean yieldToLeader(RaftNode node, long now, int sender, long leaderTerm, RaftEffects out) {
         if (leaderTerm < node.term) {
             if (node.role == Role.LEADER) {
@@ -92,7 +105,10 @@ final class AppendEntryHandler {
         return !current && (message.leaderTerm == 0 || message.prevIndex < node.lastIndex);
     }
 
-    /** Adopts a higher term; refuses a lower one, in silence if it came by catch-up. False when there is nothing more to do. */
+    /**
+     * Adopts a higher term or rejects a lower one; stale catch-up entries get no response. Returns false if the entry
+     * must be dropped.
+     */
     private static boolean reconcileTerm(
             RaftNode node, Message message, long leaderTerm, boolean live, RaftEffects out) {
         if (leaderTerm > node.term) {
@@ -105,7 +121,10 @@ final class AppendEntryHandler {
         return !live && message.leaderTerm == 0;
     }
 
-    /** While catching up, live entries only tell whether it is done or has to be asked for again. */
+    /**
+     * Completes or restarts the active catch-up as needed. Returns false for a live entry that must be dropped because
+     * the catch-up continues.
+     */
     private static boolean passesCatchup(RaftNode node, long now, Message message, boolean live, RaftEffects out) {
         CatchupState catchup = node.catchup;
         if (catchup == null) {
@@ -122,13 +141,13 @@ final class AppendEntryHandler {
         return !live;
     }
 
-    /** NATS {@code createCatchup}: what this node lacks is to come to a fresh inbox. */
+    /** Requests the missing entries from the leader, to be sent to a new inbox (NATS {@code createCatchup}). */
     static void requestCatchup(RaftNode node, long now, Message message, RaftEffects out) {
         CatchupState begun = node.beginCatchup(now, message.prevTerm, message.prevIndex);
         out.appendResponse(message.from, node.lastTerm, node.lastIndex, false, begun.inbox);
     }
 
-    /** Learns who leads, and that it lives. */
+    /** Records the sender as the current leader and updates its last contact time. */
     private static void recordLeader(RaftNode node, long now, int from, RaftEffects out) {
         if (from != node.leader) {
             node.updateLeader(from, out);
@@ -139,7 +158,10 @@ final class AppendEntryHandler {
         node.members.recordContact(from, now);
     }
 
-    /** Applying lags too far behind commits: entries are dropped, unanswered, until it has caught up. */
+    /**
+     * Returns whether the entry must be dropped without a response because the state machine lags too far behind the
+     * commit index.
+     */
     private static boolean dropsForOverrun(RaftNode node, RaftEffects out) {
         return (node.quorumPaused || node.commit - node.applied > RESUME_QUORUM_THRESHOLD)
                 && node.profile.protectsFromOverrun
@@ -169,9 +191,12 @@ final class AppendEntryHandler {
         out.log(LogLevel.WARN, text + ", WAL size " + ByteSize.format(node.log.bytes()));
     }
 
-    // ---- the entry fits
+    // ---- accepting an entry
 
-    /** Stores it, learns the commit, and acknowledges it if it is live: what comes by catch-up must not count. */
+    /**
+     * Stores the entry, updates the commit index and acknowledges a live entry. Catch-up entries must not count towards
+     * a quorum.
+     */
     private static void accept(RaftNode node, long now, Message message, boolean live, RaftEffects out) {
         EntryBatch entries = message.batch();
         if (entries.entryCount() > 0) {
@@ -194,7 +219,10 @@ final class AppendEntryHandler {
         }
     }
 
-    /** Who has lost its log acknowledges no entry before it is whole again, but shows that it is there. */
+    /**
+     * Acknowledges the last index. A node that is recovering from log loss acknowledges index 0, which only shows that
+     * it is alive.
+     */
     private static void acknowledge(RaftNode node, int to, RaftEffects out) {
         if (node.role != Role.CLOSED) {
             assert node.endsInLastTerm() : node.log;
@@ -202,7 +230,7 @@ final class AppendEntryHandler {
         }
     }
 
-    /** What an entry does before it is committed. Replays go through here too. */
+    /** Applies the effects that control entries have before they are committed. Also called during log replay. */
     static void onControlEntriesStored(RaftNode node, long now, EntryBatch entries, boolean live, RaftEffects out) {
         for (int i = 0; i < entries.entryCount(); i++) {
             Entry entry = entries.entry(i);
@@ -216,7 +244,7 @@ final class AppendEntryHandler {
         }
     }
 
-    /** The leader has handed over to this node. */
+    /** Handles a leadership transfer to this node. */
     private static void onLeadershipTransfer(RaftNode node, long now) {
         if (node.paused) {
             node.transferTarget = true;
@@ -237,7 +265,7 @@ final class AppendEntryHandler {
         }
     }
 
-    /** NATS {@code sendCatchupSignal}: once in a catch-up. */
+    /** Notifies the state machine of the active catch-up, once per catch-up (NATS {@code sendCatchupSignal}). */
     static void signalCatchup(RaftNode node, RaftEffects out) {
         CatchupState catchup = node.catchup;
         if (catchup != null && !catchup.signalled) {

@@ -2,7 +2,7 @@ package wavetank.core.raft.node;
 
 import java.util.Locale;
 
-/** Sizes as the server's log writes them (NATS {@code friendlyBytes}). */
+/** Formats byte counts as in the nats-server log (NATS {@code friendlyBytes}). */
 final class ByteSize {
     private static final int STEP = 1024;
     private static final String UNITS = "KMGTPE";

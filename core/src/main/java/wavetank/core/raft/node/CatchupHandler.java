@@ -17,11 +17,13 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.storage.RaftSnapshot;
 
 /**
- * A leader that catches up one follower (NATS {@code runCatchup}): bursts of 2 MiB towards a fixed last index. A follower that is catching
- * up acknowledges nothing, so a larger gap closes in rounds: a burst, 2 s of silence, the end; the follower asks again.
+ * Leader-side catch-up of one follower (NATS {@code runCatchup}), sent in bursts of 2 MiB up to a fixed last index.
+ *
+ * <p>The follower does not acknowledge catch-up entries, so a larger gap takes several rounds: the leader sends one
+ * burst and times out after 2 s, and the follower requests a new catch-up.
  */
 public final class CatchupHandler {
-    /** NATS {@code maxOutstanding}; looked at before each entry, so one may exceed it. */
+    /** NATS {@code maxOutstanding}. Checked before each entry, so the last entry of a burst may exceed it. */
     private static final int MAX_OUTSTANDING_BYTES = 2 * 1024 * 1024;
 
     /** NATS {@code activityInterval}. */
@@ -39,14 +41,14 @@ public final class CatchupHandler {
     private long outstandingBytes;
     private long timeoutAt;
 
-    /** Indices that were acknowledged and so no longer outstanding. Only looked up. */
+    /** Acknowledged indexes, which no longer count as outstanding. Never iterated. */
     private @Nullable LongOpenHashSet acknowledged;
 
     private @Nullable CatchupHandler next;
 
     private CatchupHandler() {}
 
-    /** A catch-up that begins now, in the object of one that is over if there is any. */
+    /** Starts a catch-up, reusing the object of a finished one if available. */
     private static CatchupHandler create(RaftNode node, long now, int peer, long inbox, long start) {
         CatchupHandler task =
                 node.leaderState.spareCatchup == null ? new CatchupHandler() : node.leaderState.spareCatchup;
@@ -63,7 +65,7 @@ public final class CatchupHandler {
         return task;
     }
 
-    // ---- all catch-ups of a leader, a list
+    // ---- linked list of the leader's active catch-ups
 
     static int count(@Nullable CatchupHandler first) {
         int count = 0;
@@ -73,7 +75,7 @@ public final class CatchupHandler {
         return count;
     }
 
-    /** When the first of them gives up. */
+    /** Returns the earliest timeout (virtual µs) in the list that starts at this catch-up. */
     public long deadline() {
         long earliest = NEVER;
         for (CatchupHandler task = this; task != null; task = task.next) {
@@ -102,9 +104,9 @@ public final class CatchupHandler {
         }
     }
 
-    // ---- a request
+    // ---- catch-up requests
 
-    /** NATS {@code catchupFollower}: a follower whose last entry is {@code m.index} asks for what follows. */
+    /** Handles a follower's request for the entries after its last index (NATS {@code catchupFollower}). */
     static void begin(RaftNode node, long now, Message message, RaftEffects out) {
         cancel(node, now, message.from, out);
         long from = message.index + 1;
@@ -127,7 +129,9 @@ public final class CatchupHandler {
         }
     }
 
-    /** An older catch-up of that peer is told the last index, which ends it if the log has grown since; else it is forgotten. */
+    /**
+     * Cancels the peer's previous catch-up. As in NATS, it counts as finished if the log has grown since it started.
+     */
     private static void cancel(RaftNode node, long now, int peer, RaftEffects out) {
         CatchupHandler task = find(node, peer);
         if (task == null) {
@@ -141,9 +145,9 @@ public final class CatchupHandler {
     }
 
     /**
-     * NATS {@code sendSnapshotToFollower}: snapshot and peer set as one entry that takes the place of all up to its index.
+     * Sends the snapshot and its peer set as one append entry (NATS {@code sendSnapshotToFollower}).
      *
-     * @return the index that goes on from there; 0 when there is no snapshot, and then this node leads no longer
+     * @return the index to continue from, or 0 if there is no snapshot, in which case the leader has stepped down
      */
     private static long sendSnapshot(RaftNode node, long now, Message message, RaftEffects out) {
         RaftSnapshot snapshot = node.storage.readableSnapshot();
@@ -162,9 +166,9 @@ public final class CatchupHandler {
         return index + 1;
     }
 
-    // ---- a running one
+    // ---- active catch-ups
 
-    /** Sends until enough is outstanding; true when there is nothing left to send. */
+    /** Sends entries until the limit of outstanding bytes is reached. Returns true if nothing is left to send. */
     private boolean sendBurst(RaftNode node, RaftEffects out) {
         while (outstandingBytes <= MAX_OUTSTANDING_BYTES) {
             sent++;
@@ -186,7 +190,7 @@ public final class CatchupHandler {
         return false;
     }
 
-    /** An acknowledgement of that peer, which while it catches up is rare. */
+    /** Handles an acknowledgement from a peer that may be catching up. */
     static void onAcknowledged(RaftNode node, long now, int peer, long index, RaftEffects out) {
         CatchupHandler task = find(node, peer);
         if (task == null) {
@@ -222,7 +226,10 @@ public final class CatchupHandler {
         }
     }
 
-    /** However it ended: a peer that is no member is taken in, removed or not. */
+    /**
+     * Ends a catch-up, whether it completed or timed out. As in NATS, a non-member is then proposed for addition even
+     * if it was removed earlier.
+     */
     private static void finish(RaftNode node, long now, CatchupHandler task, RaftEffects out) {
         drop(node, task);
         node.leaderState.spareCatchup = task;

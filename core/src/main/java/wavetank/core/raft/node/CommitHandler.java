@@ -6,9 +6,12 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
-/** From committed to applied. */
+/** Advances the commit index and tracks the progress of the state machine. */
 final class CommitHandler {
-    /** Outcomes of a commit: all of it; up to where the log ends or could not be read; up to the removal of this leader. */
+    /**
+     * Commit outcomes: all entries committed; stopped at a missing or unreadable entry; stopped at the leader's own
+     * removal.
+     */
     static final int DONE = 0;
 
     static final int STOPPED = 1;
@@ -16,7 +19,7 @@ final class CommitHandler {
 
     private CommitHandler() {}
 
-    /** Commits up to {@code to} and tells how far it came. */
+    /** Commits up to {@code to} and notifies the host if the commit index advanced. */
     static int advance(RaftNode node, long now, long to, RaftEffects out) {
         long previousCommit = node.commit;
         int outcome = commitTo(node, now, to, out);
@@ -36,7 +39,7 @@ final class CommitHandler {
         return DONE;
     }
 
-    /** NATS {@code applyCommit}. What a snapshot of this node stands for is not committed a second time. */
+    /** Commits one index (NATS {@code applyCommit}). Skips indexes that the node's snapshot already covers. */
     private static int commit(RaftNode node, long now, long index, RaftEffects out) {
         if (node.role == Role.LEADER) {
             node.leaderState.acks.drop(index);
@@ -55,7 +58,7 @@ final class CommitHandler {
         return entries.operationsOnly() ? DONE : commitControlEntries(node, now, index, entries, out);
     }
 
-    /** Entries that RAFT itself acts upon. */
+    /** Acts on committed membership and snapshot entries. */
     private static int commitControlEntries(RaftNode node, long now, long index, EntryBatch entries, RaftEffects out) {
         for (int i = 0; i < entries.entryCount(); i++) {
             Entry entry = entries.entry(i);
@@ -78,9 +81,9 @@ final class CommitHandler {
         return DONE;
     }
 
-    // ---- the layer above reports back
+    // ---- state machine progress
 
-    /** NATS {@code Processed}. */
+    /** Records the state machine's progress (NATS {@code Processed}). */
     static void onProcessed(RaftNode node, long now, long index, long appliedIndex, RaftEffects out) {
         if (index > node.commit) {
             return;
@@ -99,7 +102,7 @@ final class CommitHandler {
         }
     }
 
-    /** NATS {@code PauseApply}. */
+    /** Stops committing until {@link #resume} (NATS {@code PauseApply}). */
     static void pause(RaftNode node, long now, RaftEffects out) {
         if (node.role == Role.CLOSED) {
             return;
@@ -112,7 +115,7 @@ final class CommitHandler {
         node.electionAt = now + ElectionHandler.OBSERVER_MICROS;
     }
 
-    /** NATS {@code ResumeApply}. */
+    /** Commits what was deferred while paused (NATS {@code ResumeApply}). */
     static void resume(RaftNode node, long now, RaftEffects out) {
         if (!node.paused || node.role == Role.CLOSED) {
             return;

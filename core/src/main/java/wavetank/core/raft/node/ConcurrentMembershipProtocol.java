@@ -5,8 +5,10 @@ import wavetank.core.raft.RaftEffects;
 import wavetank.core.raft.log.Entry;
 
 /**
- * nats-server v2.12.1: any number of changes at once. Peers come in when it is committed; they go when it is committed, at the leader as
- * soon as it is proposed, and there for good, committed or not. A leader counts whoever acknowledges, member or not, and always itself.
+ * Membership changes as in nats-server v2.12.1, which allows any number of concurrent changes.
+ *
+ * <p>Additions and removals take effect on commit, except that the leader applies a removal as soon as it proposes it
+ * and never reverts it. The leader counts acknowledgements from members and non-members, and always counts itself.
  */
 public final class ConcurrentMembershipProtocol implements MembershipProtocol {
     @Override
@@ -28,7 +30,7 @@ public final class ConcurrentMembershipProtocol implements MembershipProtocol {
 
     @Override
     public void onStored(RaftNode node, long now, int peer, boolean removal, RaftEffects out) {
-        // nothing until it is committed
+        // The change takes effect on commit.
     }
 
     /** NATS {@code applyCommit}. */
@@ -42,7 +44,7 @@ public final class ConcurrentMembershipProtocol implements MembershipProtocol {
         }
     }
 
-    /** It steps down in favour of the most advanced of the others, and stays. */
+    /** Steps down in favor of the most up-to-date peer and keeps running as a follower. */
     @Override
     public boolean onLeaderRemoved(RaftNode node, long now, RaftEffects out) {
         node.becomeFollower(now, node.members.mostAdvanced(node.self), out);

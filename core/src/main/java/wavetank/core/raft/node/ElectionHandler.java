@@ -15,14 +15,19 @@ import wavetank.core.raft.state.CatchupState;
 import wavetank.core.raft.state.LeaderState;
 import wavetank.core.raft.state.Membership;
 
-/** Election timer, candidacy, votes. There is no pre-vote and no lease: who has the higher term and the longer log unseats anybody. */
+/**
+ * Leader election: election timeouts, vote requests and vote counting.
+ *
+ * <p>Like nats-server, this implementation has no pre-vote and no leader lease, so any vote request with a higher term
+ * deposes the leader.
+ */
 final class ElectionHandler {
     /** NATS {@code minCampaignTimeout}, {@code maxCampaignTimeout} (exclusive). */
     private static final long CAMPAIGN_MIN_MICROS = 100 * MILLISECOND;
 
     private static final long CAMPAIGN_MAX_MICROS = 800 * MILLISECOND;
 
-    /** NATS {@code CampaignImmediately}: half the least campaign delay. */
+    /** NATS {@code CampaignImmediately}: half of the minimum campaign delay. */
     static final long IMMEDIATE_CAMPAIGN_MICROS = CAMPAIGN_MIN_MICROS / 2;
 
     /** NATS {@code xferCampaign}. */
@@ -31,14 +36,17 @@ final class ElectionHandler {
     /** NATS {@code observerModeInterval}. */
     static final long OBSERVER_MICROS = 48 * HOUR;
 
-    /** NATS {@code switchToCandidate}: how long after the last signal the next one may follow. */
+    /** NATS {@code switchToCandidate}: minimum time between two lost-quorum notifications. */
     private static final long LOST_QUORUM_SIGNAL_INTERVAL = 20 * SECOND;
 
     private ElectionHandler() {}
 
-    // ---- the timer
+    // ---- election timer
 
-    /** When the election timer of that member runs out that was armed then (NATS {@code randElectionTimeout}). */
+    /**
+     * Returns the deadline (virtual µs) of an election timer reset at {@code armedAt} (NATS
+     * {@code randElectionTimeout}).
+     */
     static long electionDeadline(long armedAt, RaftTimings timings, RandomSource random, int group, int self) {
         long spread = timings.electionMax() - timings.electionMin();
         return armedAt
@@ -46,7 +54,7 @@ final class ElectionHandler {
                 + random.below(spread, RandomStream.ELECTION_TIMEOUT, group, self, armedAt);
     }
 
-    /** The election timer of a follower or candidate has run out (NATS {@code runAsFollower}, {@code runAsCandidate}). */
+    /** Handles an election timeout on a follower or candidate (NATS {@code runAsFollower}, {@code runAsCandidate}). */
     static void onTimeout(RaftNode node, long now, RaftEffects out) {
         if (node.role == Role.CANDIDATE) {
             becomeCandidate(node, now, out);
@@ -70,21 +78,24 @@ final class ElectionHandler {
         node.resetElectionTimer(now);
     }
 
-    /** NATS {@code Campaign}: moves the timer, no more. */
+    /** Schedules an election after {@code delay} µs unless this node is the leader (NATS {@code Campaign}). */
     static void campaign(RaftNode node, long now, long delay) {
         if (node.role != Role.LEADER) {
             node.electionAt = now + delay;
         }
     }
 
-    /** NATS {@code randCampaignTimeout}. */
+    /** Returns a random campaign delay in µs (NATS {@code randCampaignTimeout}). */
     static long campaignDelay(RaftNode node, long now) {
         return CAMPAIGN_MIN_MICROS + node.draw(CAMPAIGN_MAX_MICROS - CAMPAIGN_MIN_MICROS, RandomStream.CAMPAIGN, now);
     }
 
-    // ---- candidacy
+    // ---- campaigning
 
-    /** NATS {@code switchToCandidate}; false when the node may not stand, and tries again later. */
+    /**
+     * Starts a new term as candidate (NATS {@code switchToCandidate}). Returns false if the node cannot campaign yet,
+     * in which case it retries later, or if it cannot persist the term.
+     */
     private static boolean becomeCandidate(RaftNode node, long now, RaftEffects out) {
         if (node.observer || node.paused || node.processed < node.commit) {
             node.electionAt = now + node.timings.electionMin() / 4;
@@ -105,12 +116,12 @@ final class ElectionHandler {
         return node.persistVote(out);
     }
 
-    /** A change in flight; a log that was lost and is not whole again. */
+    /** Returns whether a pending membership change or an unfinished recovery from log loss prevents campaigning. */
     private static boolean mustWait(RaftNode node) {
         return !node.profile.membershipProtocol.canCampaign(node) || (node.rare.lostLog != null && node.lastIndex > 0);
     }
 
-    /** The layer above hears now and then that nobody leads. */
+    /** Notifies the state machine, at a limited rate, that the group has no quorum. */
     private static void signalLostQuorum(RaftNode node, long now, RaftEffects out) {
         long last = Math.max(node.created, node.rare.lostQuorumSignalledAt);
         if (now - last > LOST_QUORUM_SIGNAL_INTERVAL && LeaderHandler.hasLostQuorum(node, now)) {
@@ -119,7 +130,10 @@ final class ElectionHandler {
         }
     }
 
-    /** NATS {@code requestVote} and {@code runAsCandidate}: votes for itself durably, asks, counts its own vote. */
+    /**
+     * Persists a vote for this node, requests votes from the peers and counts its own (NATS {@code requestVote},
+     * {@code runAsCandidate}).
+     */
     private static void requestVotes(RaftNode node, long now, RaftEffects out) {
         LeaderState office = node.ownLeaderState();
         office.votes = 0;
@@ -133,7 +147,10 @@ final class ElectionHandler {
         countVote(node, now, node.self, node.rare.lostLog != null, out);
     }
 
-    /** NATS {@code runAsCandidate}, {@code runAsLeader}: refusals count for nothing, a higher term ends the candidacy. */
+    /**
+     * Counts a granted vote or steps down on a higher term (NATS {@code runAsCandidate}, {@code runAsLeader}).
+     * Rejections are not counted.
+     */
     static void onVoteResponse(RaftNode node, long now, Message message, RaftEffects out) {
         if (node.role == Role.LEADER) {
             stepDownOnHigherTerm(node, now, message, out);
@@ -147,7 +164,7 @@ final class ElectionHandler {
         }
     }
 
-    /** A leader that meets a higher term here steps down without adopting it. */
+    /** Steps down if the response has a higher term. As in NATS, the leader does not adopt that term. */
     private static void stepDownOnHigherTerm(RaftNode node, long now, Message message, RaftEffects out) {
         if (message.term > node.term) {
             node.becomeFollower(now, RaftView.NO_PEER, out);
@@ -168,26 +185,37 @@ final class ElectionHandler {
         }
     }
 
-    /** NATS {@code shouldCountVoteFromPeer}: a member's; anybody's while fewer peers are known than the cluster has. */
+    /**
+     * Returns whether the vote counts (NATS {@code shouldCountVoteFromPeer}). Non-members count only while the peer set
+     * is smaller than the cluster size.
+     */
     private static boolean countsVoteOf(RaftNode node, int voter) {
         return node.members.contains(voter) || node.members.size() < node.members.clusterSize;
     }
 
-    /** A quorum of voters that have a log; or all voters there are, when some came up empty. */
+    /**
+     * Returns whether a quorum of peers with logs voted for this node, or the whole cluster did if some logs are empty.
+     */
     private static boolean hasWon(RaftNode node) {
         int votes = Long.bitCount(node.leaderState.votes);
         boolean unanimous = votes + Long.bitCount(node.leaderState.emptyVotes) == node.members.clusterSize;
         return votes >= node.members.quorum() || (unanimous && canWinWithEmptyVotes(node));
     }
 
-    /** Who distrusts lost logs believes them only if there is no other. */
+    /**
+     * Returns whether votes from peers with empty logs can elect this node. In {@code textbook}, only if its own log is
+     * empty too.
+     */
     private static boolean canWinWithEmptyVotes(RaftNode node) {
         return node.lastIndex == 0 || !node.profile.guardsAgainstLogLoss();
     }
 
     // ---- voting
 
-    /** NATS {@code processVoteRequest}; Raft §5.2, §5.4.1. Observers, paused and catching-up nodes vote too. */
+    /**
+     * Handles a vote request (NATS {@code processVoteRequest}; Raft §5.2, §5.4.1). Nodes that are observers, paused or
+     * catching up also vote.
+     */
     static void onVoteRequest(RaftNode node, long now, Message message, RaftEffects out) {
         boolean empty = hasUntrustedLog(node);
         if (message.term < node.term) {
@@ -210,12 +238,18 @@ final class ElectionHandler {
         }
     }
 
-    /** Whether its log is no witness: a careful profile knows of a lost one, others suspect each that is empty. */
+    /**
+     * Returns whether this node may have lost its log. The {@code textbook} profile tracks log loss explicitly; the
+     * NATS profiles suspect every empty log.
+     */
     private static boolean hasUntrustedLog(RaftNode node) {
         return node.profile.guardsAgainstLogLoss() ? node.rare.lostLog != null : node.lastIndex == 0;
     }
 
-    /** A higher term: whatever this node is, it starts over in it. No live leader is protected. False when that cannot be written. */
+    /**
+     * Becomes a follower in a higher term, even if the current leader is alive. Returns false if the request must be
+     * dropped because the term could not be persisted.
+     */
     private static boolean advanceTerm(RaftNode node, long now, long newTerm, RaftEffects out) {
         if (node.role != Role.FOLLOWER) {
             node.becomeFollower(now, RaftView.NO_PEER, out);
@@ -225,12 +259,15 @@ final class ElectionHandler {
         return node.persistVote(out) || node.profile.grantsUnpersistedVotes;
     }
 
-    /** Raft §5.4.1. */
+    /** Returns whether the candidate's log is at least as up to date as this node's (Raft §5.4.1). */
     private static boolean isUpToDate(RaftNode node, long candidateTerm, long candidateIndex) {
         return candidateTerm > node.lastTerm || (candidateTerm == node.lastTerm && candidateIndex >= node.lastIndex);
     }
 
-    /** The vote is durable before it is told; if it cannot be written, most refuse it. */
+    /**
+     * Persists the vote before it is sent. Returns false if the write fails and the profile does not grant unpersisted
+     * votes.
+     */
     private static boolean grant(RaftNode node, long now, int candidate, RaftEffects out) {
         node.vote = (byte) candidate;
         if (!node.persistVote(out) && !node.profile.grantsUnpersistedVotes) {

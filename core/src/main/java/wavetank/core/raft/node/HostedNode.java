@@ -11,11 +11,14 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.RaftLog;
 
 /**
- * A member as its host keeps it: a {@link RaftNode} while it is awake, a sixth of that while its group is at {@link Quiescence}. It looks the same either way, and
- * looking does not wake it; so this is the view that others may keep. The host says what the {@link SkippedHeartbeats} is.
+ * A host's handle to a group member, which is either an active {@link RaftNode} or a much smaller quiesced
+ * representation (see {@link Quiescence}).
+ *
+ * <p>The {@link RaftView} is the same in both states and reading it does not wake the member, so other components may
+ * keep a reference to it. The host implements {@link SkippedHeartbeats}.
  */
 public abstract class HostedNode implements RaftView, SkippedHeartbeats {
-    /** One of the two is null. */
+    /** Exactly one of these two fields is non-null. */
     private @Nullable RaftNode node;
 
     private @Nullable QuiescedNode quiesced;
@@ -24,19 +27,23 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
         this.node = node;
     }
 
-    /** The node of a member that is awake; after a rest it is another object, and so is its storage. */
+    /** Returns the node of an active member. Waking a member creates a new node and a new storage object. */
     public final RaftNode node() {
         assert node != null : "the member rests";
         return node;
     }
 
-    /** It rests from now on, as do all of {@code running}, a set of peers; {@link Quiescence} has said that they may. */
+    /**
+     * Quiesces this member. {@link Quiescence} must have confirmed that the whole group can be quiesced.
+     *
+     * @param running the set of running members, which are all quiesced together
+     */
     public final void quiesce(QuiescedGroup group, long running) {
         quiesced = new QuiescedNode(node(), group, running);
         node = null;
     }
 
-    /** It is awake again; all members of its group must be before one of them acts. */
+    /** Wakes this member. All members of the group must be woken before any of them handles an event. */
     public final void wake() {
         node = quiescedNode().wake(this);
         quiesced = null;
@@ -54,7 +61,7 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
         return node != null ? node.log : quiescedNode().log;
     }
 
-    // ---- as seen from outside
+    // ---- RaftView
 
     /** See {@link RaftNode#needsSnapshot}. */
     public final boolean needsSnapshot() {

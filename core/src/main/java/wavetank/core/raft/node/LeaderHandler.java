@@ -15,16 +15,19 @@ import wavetank.core.raft.state.LogLossRecovery;
 import wavetank.core.raft.state.Membership;
 import wavetank.core.raft.state.ProposalQueue;
 
-/** A leader's work: its first entry, proposals, heartbeats, counting acknowledgements, stepping down. */
+/** Leader behavior: proposals, heartbeats, acknowledgements and stepping down. */
 public final class LeaderHandler {
     /** NATS {@code pauseQuorumThreshold}. */
     static final long OVERRUN_ENTRIES = 100_000;
 
     private LeaderHandler() {}
 
-    // ---- taking office
+    // ---- becoming leader
 
-    /** NATS {@code switchToLeader}: the peer set is the first entry of its term; until that is processed it leads unannounced. */
+    /**
+     * Becomes leader and appends the peer set as the first entry of the term (NATS {@code switchToLeader}). Leadership
+     * is announced once the state machine has processed that entry.
+     */
     static void becomeLeader(RaftNode node, long now, RaftEffects out) {
         node.transferTarget = false;
         LogLossRecovery.onElected(node);
@@ -38,7 +41,10 @@ public final class LeaderHandler {
         append(node, now, leaderState.peerState(node.members), out);
     }
 
-    /** The layer above has caught up with the first entry of the term (NATS {@code Processed}). */
+    /**
+     * Announces leadership to the state machine, which has processed the first entry of the term (NATS
+     * {@code Processed}).
+     */
     static void announce(RaftNode node, long now, RaftEffects out) {
         node.leaderState.announceIndex = 0;
         if (node.role == Role.LEADER) {
@@ -67,12 +73,12 @@ public final class LeaderHandler {
         return true;
     }
 
-    /** NATS {@code proposeLocked}: only from whoever knows the term, and only while the rest keeps up. */
+    /** Returns whether this node is the leader of {@code term} and is not overrun (NATS {@code proposeLocked}). */
     private static boolean acceptsProposal(RaftNode node, long now, long term, RaftEffects out) {
         return node.role == Role.LEADER && term == node.term && !stepDownIfOverrun(node, now, out);
     }
 
-    /** A proposal that a follower forwarded (NATS {@code handleForwardedProposal}). */
+    /** Queues a proposal forwarded by a follower (NATS {@code handleForwardedProposal}). */
     static void onProposal(RaftNode node, long now, Message message, RaftEffects out) {
         if (!node.announced || stepDownIfOverrun(node, now, out)) {
             return;
@@ -83,7 +89,10 @@ public final class LeaderHandler {
         }
     }
 
-    /** NATS {@code isLeaderOverrun}: no transfer, the others will be overrun too. */
+    /**
+     * Steps down and returns true if the leader is overrun (NATS {@code isLeaderOverrun}). Leadership is not
+     * transferred, because the followers are probably overrun too.
+     */
     private static boolean stepDownIfOverrun(RaftNode node, long now, RaftEffects out) {
         if (!node.profile.protectsFromOverrun || !isOverrun(node)) {
             return false;
@@ -103,7 +112,7 @@ public final class LeaderHandler {
         return node.lastIndex - commit > OVERRUN_ENTRIES || commit - applied > OVERRUN_ENTRIES;
     }
 
-    /** NATS {@code runAsLeader}: one append entry for each full batch, one for the rest. */
+    /** Appends and sends all queued proposals in batches (NATS {@code runAsLeader}). */
     static void flush(RaftNode node, long now, RaftEffects out) {
         assert node.role == Role.LEADER : node.role;
         ProposalQueue proposals = node.leaderState.proposals;
@@ -117,7 +126,9 @@ public final class LeaderHandler {
 
     // ---- sending
 
-    /** NATS {@code sendAppendEntryLocked}: stores it here, then sends it; false when it could not be stored. */
+    /**
+     * Stores the entries and broadcasts them (NATS {@code sendAppendEntryLocked}). Returns false if the write fails.
+     */
     public static boolean append(RaftNode node, long now, EntryBatch entries, RaftEffects out) {
         long prevTerm = node.lastTerm;
         long prevIndex = node.lastIndex;
@@ -138,16 +149,16 @@ public final class LeaderHandler {
         commitIfSingleNode(node, now, out);
     }
 
-    /** A cluster of one needs nobody. */
+    /** Commits immediately in a single-node group. */
     private static void commitIfSingleNode(RaftNode node, long now, RaftEffects out) {
         if (node.members.clusterSize == 1) {
             tryCommit(node, now, node.lastIndex, out);
         }
     }
 
-    // ---- answers
+    // ---- responses
 
-    /** NATS {@code processAppendEntryResponse}. */
+    /** Handles an acknowledgement, a catch-up request or a rejection (NATS {@code processAppendEntryResponse}). */
     static void onAppendResponse(RaftNode node, long now, Message message, RaftEffects out) {
         if (node.role != Role.LEADER) {
             return;
@@ -165,7 +176,10 @@ public final class LeaderHandler {
         }
     }
 
-    /** NATS {@code trackResponse}: an index of the current term counts, and only that very index; Raft §5.4.2. */
+    /**
+     * Counts an acknowledgement for exactly its index, and only for an entry of the current term (NATS
+     * {@code trackResponse}; Raft §5.4.2).
+     */
     private static void onAcknowledged(RaftNode node, long now, Message message, RaftEffects out) {
         int peer = message.from;
         if (node.members.contains(peer)) {
@@ -197,14 +211,14 @@ public final class LeaderHandler {
         }
     }
 
-    /** NATS {@code tryCommit}, where no acknowledgement is at hand. */
+    /** Commits up to {@code index} if a quorum has stored it (NATS {@code tryCommit}). */
     static void tryCommit(RaftNode node, long now, long index, RaftEffects out) {
         if (isOnQuorum(node, index)) {
             CommitHandler.advance(node, now, index, out);
         }
     }
 
-    /** Whether a quorum holds that very index. */
+    /** Returns whether a quorum has acknowledged exactly this index. */
     private static boolean isOnQuorum(RaftNode node, long index) {
         return node.profile.membershipProtocol.countReplicas(node, index) >= node.members.quorum();
     }
@@ -216,14 +230,14 @@ public final class LeaderHandler {
         node.becomeFollower(now, RaftView.NO_PEER, out);
     }
 
-    /** A leader whose own removal is committed hands over and is gone. */
+    /** Transfers leadership and closes the node after its own removal was committed. */
     private static void leaveGroup(RaftNode node, long now, RaftEffects out) {
         stepDown(node, now, RaftView.NO_PEER, out);
         node.stop();
         out.closed();
     }
 
-    // ---- time
+    // ---- timers
 
     static void onTick(RaftNode node, long now, RaftEffects out) {
         if (node.leaderState.activeCatchups != null) {
@@ -241,12 +255,17 @@ public final class LeaderHandler {
         }
     }
 
-    /** Ticks keep their phase; those that were missed are dropped. */
+    /**
+     * Returns the first tick after {@code now} of a periodic timer. The timer keeps its phase and skips missed ticks.
+     */
     static long nextTick(long due, long period, long now) {
         return due + ((now - due) / period + 1) * period;
     }
 
-    /** NATS {@code notActive}: only when no entry was sent lately. The real ticker starts just after the first entry, hence {@code >=}. */
+    /**
+     * Sends a heartbeat unless an entry was sent within the last interval (NATS {@code notActive}). The comparison is
+     * {@code >=} because the NATS ticker starts just after the first entry.
+     */
     private static void sendHeartbeatIfIdle(RaftNode node, long now, RaftEffects out) {
         if (now - node.leaderState.lastAppendAt >= node.timings.heartbeat()) {
             sendHeartbeat(node, now, out);
@@ -259,7 +278,10 @@ public final class LeaderHandler {
         }
     }
 
-    /** NATS {@code lostQuorum}; a cluster that has just grown is given time. */
+    /**
+     * Returns whether the node has lost contact with a quorum (NATS {@code lostQuorum}). A cluster that has just grown
+     * gets a grace period.
+     */
     static boolean hasLostQuorum(RaftNode node, long now) {
         long period = node.timings.lostQuorum();
         long grownAt = node.rare.grownAt;
@@ -283,7 +305,10 @@ public final class LeaderHandler {
         return true;
     }
 
-    /** NATS {@code StepDown}: the preferred peer if it is healthy, else any that is; not the most advanced. */
+    /**
+     * Returns the preferred peer if it is healthy, otherwise a random healthy peer (NATS {@code StepDown}). Log length
+     * is not considered.
+     */
     private static int selectTransferTarget(RaftNode node, long now, int preferred) {
         long healthy = node.members.contactedWithin(
                 node.rare.online & ~Membership.bit(node.self), now, 3 * node.timings.heartbeat());

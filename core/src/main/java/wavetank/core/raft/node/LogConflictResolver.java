@@ -7,13 +7,15 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.storage.RaftSnapshot;
 
 /**
- * What a follower does with an append entry that does not go on from its last one (NATS {@code processAppendEntry}; Raft §5.3). Nothing is
- * answered but a request for catch-up: success would count for entries that are not there.
+ * Handles an append entry that does not follow the node's last entry (NATS {@code processAppendEntry}; Raft §5.3).
+ *
+ * <p>The only response it sends is a catch-up request, because an acknowledgement would count for entries that the node
+ * does not have.
  */
 final class LogConflictResolver {
     private LogConflictResolver() {}
 
-    /** True when, after cutting back, the entry goes on from the last one after all. */
+    /** Truncates the log, installs a snapshot or requests a catch-up. Returns true if the entry can now be appended. */
     static boolean resolve(RaftNode node, long now, Message message, boolean live, RaftEffects out) {
         if (message.prevIndex <= node.lastIndex) {
             return resolveOverlap(node, now, message, live, out);
@@ -29,7 +31,7 @@ final class LogConflictResolver {
         return false;
     }
 
-    /** The entry's place lies at or before the last entry here. */
+    /** Handles an entry whose predecessor is at or before this node's last index. */
     private static boolean resolveOverlap(RaftNode node, long now, Message message, boolean live, RaftEffects out) {
         if (message.prevIndex < node.commit) {
             return false;
@@ -48,7 +50,7 @@ final class LogConflictResolver {
         return false;
     }
 
-    /** The log does not hold the entry's predecessor, so its term cannot be compared. */
+    /** Handles an entry whose predecessor is no longer in the log, so that the terms cannot be compared. */
     private static boolean resolveUnknownPredecessor(
             RaftNode node, long now, Message message, boolean live, RaftEffects out) {
         if (live && message.prevTerm == node.lastTerm) {

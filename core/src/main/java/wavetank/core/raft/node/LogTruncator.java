@@ -5,13 +5,13 @@ import wavetank.core.raft.RaftEffects;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.storage.WriteKind;
 
-/** Cutting the log back to where it agrees with the leader's; in the worst case, to nothing. */
+/** Truncates a node's log and rolls back the state that depends on the removed entries. */
 final class LogTruncator {
     private LogTruncator() {}
 
     /**
-     * NATS {@code truncateWAL}: the log now ends with (term, index). A change of the peer set beyond it is undone; commit, processed and
-     * applied follow. The term of the node never falls.
+     * Truncates the log so that it ends at {@code term} and {@code index} (NATS {@code truncateWAL}). Reverts a later
+     * membership change and lowers the commit, processed and applied indexes. The node's current term does not change.
      */
     static void truncate(RaftNode node, long now, long term, long index, RaftEffects out) {
         if (!node.writable(WriteKind.LOG, out)) {
@@ -43,12 +43,15 @@ final class LogTruncator {
         node.applied = Math.min(node.applied, node.processed);
     }
 
-    /** NATS {@code resetWAL}. */
+    /** Discards the whole log (NATS {@code resetWAL}). */
     static void reset(RaftNode node, long now, RaftEffects out) {
         truncate(node, now, 0, 0, out);
     }
 
-    /** NATS {@code applyCommit}: an entry to be committed cannot be read; the node starts over, as a follower of the most advanced peer. */
+    /**
+     * Discards the log because an entry to commit cannot be read (NATS {@code applyCommit}). A leader first becomes a
+     * follower of the most up-to-date peer.
+     */
     static void resetUnreadable(RaftNode node, long now, long index, RaftEffects out) {
         out.log(LogLevel.WARN, "Got an error loading " + index + " index: no message found - will reset");
         if (node.role == Role.LEADER) {

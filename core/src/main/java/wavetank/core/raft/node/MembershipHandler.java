@@ -10,28 +10,28 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.state.Membership;
 
 /**
- * Changes of the peer set: by add and remove, as the profile's {@link MembershipProtocol} have it; whole sets by peer state entries and by decree of
- * the layer above, with no such care.
+ * Handles requests to add and remove peers, delegating to the profile's {@link MembershipProtocol}, and discovers new peers
+ * from their responses.
  */
 final class MembershipHandler {
     /** NATS {@code peerRemoveTimeout}. */
     private static final long PEER_REMOVE_TIMEOUT = 5 * MINUTE;
 
-    /** NATS {@code AdjustClusterSize}: no cluster is expected to be smaller. */
+    /** NATS {@code AdjustClusterSize}: the minimum cluster size. */
     static final int MIN_CLUSTER_SIZE = 2;
 
     private MembershipHandler() {}
 
     // ---- proposing
 
-    /** NATS {@code ProposeAddPeer}; a peer that is there already is no error. */
+    /** Proposes an addition (NATS {@code ProposeAddPeer}). Adding an existing member is not an error. */
     static MembershipResult proposeAdd(RaftNode node, long now, int peer, RaftEffects out) {
         return node.role == Role.LEADER ? propose(node, now, peer, false, out) : MembershipResult.NOT_LEADER;
     }
 
     /**
-     * Somebody wants that peer in. Where logs are distrusted, it is taken in when it has shown that it has the whole log (Raft dissertation, §4.2.1): members whose
-     * votes do not count yet could keep all others from electing a leader. Until then it is only kept away no longer.
+     * Requests an addition. In {@code textbook} this only clears the peer's removal mark; the peer is added once it has
+     * caught up (Raft dissertation §4.2.1), because members whose votes do not count yet could block elections.
      */
     static MembershipResult requestAdd(RaftNode node, long now, int peer, RaftEffects out) {
         if (node.role != Role.LEADER || !node.profile.guardsAgainstLogLoss() || node.members.contains(peer)) {
@@ -41,7 +41,7 @@ final class MembershipHandler {
         return MembershipResult.PROPOSED;
     }
 
-    /** NATS {@code ProposeRemovePeer}. */
+    /** Proposes a removal, or forwards it to the leader (NATS {@code ProposeRemovePeer}). */
     static MembershipResult proposeRemove(RaftNode node, long now, int peer, RaftEffects out) {
         if (node.role == Role.CLOSED) {
             return MembershipResult.NOT_LEADER;
@@ -61,16 +61,19 @@ final class MembershipHandler {
         return result;
     }
 
-    /** A removal that a follower forwarded (NATS {@code handleForwardedRemovePeerProposal}): refused in silence. */
+    /**
+     * Handles a removal forwarded by a follower (NATS {@code handleForwardedRemovePeerProposal}). Errors are not
+     * reported.
+     */
     static void onRemovePeer(RaftNode node, long now, Message message, RaftEffects out) {
         if (node.announced) {
             proposeRemove(node, now, (int) message.index, out);
         }
     }
 
-    // ---- what changes of a set have in common
+    // ---- updating the peer set
 
-    /** The peer is in, or out; true if the cluster shrank. */
+    /** Adds or removes the peer. Returns whether the cluster size decreased. */
     static boolean apply(RaftNode node, long now, int peer, boolean removal) {
         if (removal) {
             node.members.remove(peer);
@@ -80,7 +83,10 @@ final class MembershipHandler {
         return adjustClusterSize(node, now, !removal);
     }
 
-    /** Whether the peer may come back by itself (NATS {@code removed}). */
+    /**
+     * Marks a removed peer so that it is not re-added automatically, or clears the mark on addition (NATS
+     * {@code removed}).
+     */
     static void recordRemoval(RaftNode node, long now, int peer, boolean removal) {
         if (removal) {
             node.ownRare().markRemoved(Membership.bit(peer), now);
@@ -89,7 +95,7 @@ final class MembershipHandler {
         }
     }
 
-    /** NATS {@code adjustClusterSizeAndQuorum}; true if it shrank. */
+    /** Recomputes the cluster size and returns whether it decreased (NATS {@code adjustClusterSizeAndQuorum}). */
     static boolean adjustClusterSize(RaftNode node, long now, boolean grown) {
         int before = node.members.clusterSize;
         int size = node.profile.membershipProtocol.clusterSize(before, node.members.size(), grown);
@@ -100,14 +106,14 @@ final class MembershipHandler {
         return size < before;
     }
 
-    /** A leader whose cluster shrank has its peers know at once. */
+    /** Sends a heartbeat immediately if this node is the leader and the cluster shrank. */
     static void heartbeatIf(boolean shrunk, RaftNode node, long now, RaftEffects out) {
         if (shrunk && node.role == Role.LEADER) {
             LeaderHandler.sendHeartbeat(node, now, out);
         }
     }
 
-    /** The entry of the change has been cut off. */
+    /** Reverts the pending change after its entry was truncated. */
     static void undo(RaftNode node, long now, RaftEffects out) {
         int before = node.members.size();
         int restored = node.members.undoChange();
@@ -118,7 +124,7 @@ final class MembershipHandler {
         node.persistPeers(out);
     }
 
-    /** NATS {@code processPeerState}: the whole set at once. */
+    /** Replaces and persists the whole peer set (NATS {@code processPeerState}). */
     static void adoptPeerState(RaftNode node, long now, long peers, int clusterSize, RaftEffects out) {
         long dropped = node.members.peers & ~peers;
         node.members.replace(peers, clusterSize);
@@ -131,7 +137,10 @@ final class MembershipHandler {
 
     // ---- discovery
 
-    /** NATS {@code trackPeer}: an answer has come; true if a leader should take its sender in. */
+    /**
+     * Records a response from a peer (NATS {@code trackPeer}). Returns whether the sender is a non-member that the
+     * leader should add.
+     */
     static boolean trackPeer(RaftNode node, long now, Message message) {
         int peer = message.from;
         if (node.members.contains(peer)) {

@@ -4,54 +4,65 @@ import wavetank.core.raft.MembershipResult;
 import wavetank.core.raft.RaftEffects;
 import wavetank.core.raft.log.Entry;
 
-/** When a change of the peer set comes into force, and whom a leader counts meanwhile. */
+/**
+ * Strategy for membership changes: when a change takes effect, and which acknowledgements count while it is pending.
+ */
 public interface MembershipProtocol {
-    /** Whether this leader may begin it: {@link MembershipResult#PROPOSED}, or why not. */
+    /**
+     * Returns {@link MembershipResult#PROPOSED} if the leader may start the change, otherwise the reason for rejecting
+     * it.
+     */
     MembershipResult validate(RaftNode node, int peer, boolean removal);
 
-    /** This leader begins it. */
+    /** Starts a validated change on the leader. */
     void propose(RaftNode node, long now, int peer, boolean removal, RaftEffects out);
 
-    /** A follower has stored it as its last entry; or a node that starts finds it in its log. */
+    /** Called when a follower has stored the change as its last entry, or when recovery replays it from the log. */
     void onStored(RaftNode node, long now, int peer, boolean removal, RaftEffects out);
 
-    /** It is committed here. */
+    /** Called when the change at {@code index} is committed on this node. */
     void onCommitted(RaftNode node, long now, long index, int peer, boolean removal, RaftEffects out);
 
-    /** A whole peer set is committed at a node that does not lead. */
+    /** Called when a peer state entry is committed on a node that is not the leader. */
     default void onCommitted(RaftNode node, long now, long index, Entry.PeerState state, RaftEffects out) {
         MembershipHandler.adoptPeerState(node, now, state.peers(), state.clusterSize(), out);
     }
 
-    /** The removal of this leader is committed; whether it must leave the group now. */
+    /**
+     * Called when the leader's own removal is committed. Returns whether the node must now leave the group and close.
+     */
     boolean onLeaderRemoved(RaftNode node, long now, RaftEffects out);
 
-    /** Whether an acknowledgement of that peer means anything to this leader. */
+    /** Returns whether the leader counts acknowledgements from {@code peer}. */
     boolean countsAcksFrom(RaftNode node, int peer);
 
-    /** Whether this node may become a candidate in spite of the change that is in flight. */
+    /** Returns whether the membership state allows this node to become a candidate. */
     default boolean canCampaign(RaftNode node) {
         return true;
     }
 
     /**
-     * What quorums are counted with when a peer has come or gone. {@code previousSize}: what they were counted with, more than the peers that are known while a
-     * meta group comes into being; {@code size}: how many are known now.
+     * Returns the cluster size for quorums after a peer was added or removed.
+     *
+     * @param previousSize the previous cluster size, which exceeds the number of known peers while a meta group
+     *     bootstraps
+     * @param size the number of peers known now
+     * @param grown true after an addition, false after a removal
      */
     default int clusterSize(int previousSize, int size, boolean grown) {
         return size;
     }
 
-    /** The layer above says who belongs to the group. */
+    /** Handles the peer set assigned by the state machine (NATS {@code UpdateKnownPeers}). */
     default void updateKnownPeers(RaftNode node, long now, long peers, RaftEffects out) {
         MembershipHandler.adoptPeerState(node, now, peers, Long.bitCount(peers), out);
     }
 
-    /** The peers of the last decree, as far as they are still in force. */
+    /** Returns the peer set that the state machine last assigned, given the current {@code peers}. */
     default long desiredPeers(long peers, RareState rare) {
         return peers;
     }
 
-    /** How many hold the entry at that index, itself included. */
+    /** Returns the number of replicas of {@code index} that count towards the quorum, including the leader's own. */
     int countReplicas(RaftNode node, long index);
 }

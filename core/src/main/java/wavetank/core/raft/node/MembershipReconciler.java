@@ -6,8 +6,8 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.state.Membership;
 
 /**
- * A leader brings its group to the peers that the layer above has decreed, in a profile where only the log says who is a member: whoever is new is taken in when
- * it has the whole log; then the others go, one by one, and never the leader itself.
+ * Moves a {@code textbook} group to the desired peer set through the log. The leader first adds each new peer once it
+ * has caught up, then removes the surplus peers one at a time. It never removes itself.
  */
 final class MembershipReconciler {
     private MembershipReconciler() {}
@@ -16,12 +16,12 @@ final class MembershipReconciler {
         return node.rare.desiredPeers != 0 && node.rare.desiredPeers != node.members.peers;
     }
 
-    /** Whether that answer of a stranger shows that it may become a member. */
+    /** Returns whether a non-member's response shows that it is desired and has caught up. */
     static boolean wants(RaftNode node, Message message) {
         return message.success && message.index > 0 && (node.rare.desiredPeers & Membership.bit(message.from)) != 0;
     }
 
-    /** Removes a peer too many; if only this leader is, it hands over. */
+    /** Removes one surplus peer, or transfers leadership if the leader is the only one left to remove. */
     static void onHeartbeat(RaftNode node, long now, RaftEffects out) {
         boolean allAdded = (node.rare.desiredPeers & ~node.members.peers) == 0;
         if (!node.announced || !isReconciling(node) || !allAdded || node.members.isChanging()) {

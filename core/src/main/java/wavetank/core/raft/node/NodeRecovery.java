@@ -8,7 +8,7 @@ import wavetank.core.raft.state.LogLossRecovery;
 import wavetank.core.raft.storage.RaftSnapshot;
 import wavetank.core.raft.storage.TermVoteFile;
 
-/** A node comes up over what lies on disk (NATS {@code initRaftNode}). */
+/** Restores a starting node from its persisted state (NATS {@code initRaftNode}). */
 final class NodeRecovery {
     private NodeRecovery() {}
 
@@ -17,9 +17,9 @@ final class NodeRecovery {
         assert !node.storage.isEmpty() : "storage without a peer set";
         node.storage.load(node.profile.discardsCorruptReplicas());
         node.term = node.storage.term;
-        node.vote = node.storage.vote == TermVoteFile.UNKNOWN_PEER
-                ? node.self
-                : node.storage.vote; // as with a vote of its own, nobody else gets one
+        node.vote =
+                // like a vote for itself, an unknown vote blocks all other candidates
+                node.storage.vote == TermVoteFile.UNKNOWN_PEER ? node.self : node.storage.vote;
         prepareLog(node);
         if (node.storage.snapshotCorrupt && !handleCorruptSnapshot(node, out)) {
             return;
@@ -39,7 +39,10 @@ final class NodeRecovery {
         notifyStateMachine(node, out);
     }
 
-    /** NATS {@code loadLastSnapshot}; what follows depends on the version. False when the node is not started. */
+    /**
+     * Handles a corrupt snapshot according to the profile (NATS {@code loadLastSnapshot}). Returns false if the node
+     * must not start.
+     */
     private static boolean handleCorruptSnapshot(RaftNode node, RaftEffects out) {
         out.log(LogLevel.WARN, "Snapshot corrupt, checksums did not match");
         switch (node.profile.corruptSnapshotPolicy) {
@@ -56,8 +59,8 @@ final class NodeRecovery {
     }
 
     /**
-     * NATS v2.12.1 {@code initRaftNode}: the first entry of the log is believed, whatever may have been before it; what it says is committed is
-     * not handed up.
+     * Starts from the first log entry and ignores the missing prefix (NATS v2.12.1 {@code initRaftNode}). The prefix is
+     * treated as applied although the state machine never receives it.
      */
     private static void recoverFromLogOnly(RaftNode node) {
         if (!node.log.isEmpty()) {
@@ -69,7 +72,7 @@ final class NodeRecovery {
         }
     }
 
-    /** A log in memory begins anew, and with it the snapshots. */
+    /** Sets the record overhead for the store type. An in-memory store restarts without log and snapshot. */
     private static void prepareLog(RaftNode node) {
         node.log.setRecordOverhead(
                 node.storage.isFile() ? RaftLog.FILE_RECORD_OVERHEAD : RaftLog.MEMORY_RECORD_OVERHEAD);
@@ -78,7 +81,10 @@ final class NodeRecovery {
         }
     }
 
-    /** NATS {@code setupLastSnapshot}: it counts as committed, not as applied. */
+    /**
+     * Restores the snapshot's position and peer set (NATS {@code setupLastSnapshot}). The snapshot counts as committed
+     * but not yet applied.
+     */
     private static void recoverSnapshot(RaftNode node, long now, RaftSnapshot snapshot, RaftEffects out) {
         node.lastIndex = snapshot.index();
         node.lastTerm = snapshot.term();
@@ -88,7 +94,7 @@ final class NodeRecovery {
         node.log.compactTo(snapshot.index());
     }
 
-    /** Entries that go on from the snapshot are taken over, and committed as far as they themselves tell. */
+    /** Replays the entries after the snapshot and commits up to the commit index stored with them. */
     private static void replay(RaftNode node, long now, RaftEffects out) {
         if (!node.log.isEmpty() && node.log.first() != node.lastIndex + 1) {
             out.log(LogLevel.WARN, "Misaligned WAL, will truncate");
@@ -109,7 +115,7 @@ final class NodeRecovery {
         }
     }
 
-    /** NATS {@code initRaftNode}: what cannot be read is cut off, and the node goes on with what is before it. */
+    /** Truncates the log before an unreadable entry (NATS {@code initRaftNode}). */
     private static void truncateUnreadable(RaftNode node, long index, RaftEffects out) {
         out.log(LogLevel.WARN, "Could not load " + index + " from WAL");
         node.storage.truncateLog(Math.max(node.lastIndex, index - 1));

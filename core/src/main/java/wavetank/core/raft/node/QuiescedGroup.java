@@ -6,7 +6,7 @@ import wavetank.core.raft.log.RaftLog;
 import wavetank.core.raft.state.LeaderState;
 
 /**
- * What all members of a group at {@link Quiescence} agree on, kept once, and what its leader knows as such. Immutable; what each member has for itself is a
+ * The immutable state that all members of a quiesced group share, including the leader's timers. Per-member state is in
  * {@link QuiescedNode}.
  */
 public final class QuiescedGroup {
@@ -16,29 +16,29 @@ public final class QuiescedGroup {
     final byte leader;
     final long term;
 
-    /** The last index, which is committed and applied everywhere, and of {@link #term}. */
+    /** The last index. It belongs to {@link #term} and is committed and applied on every member. */
     final long index;
 
     final long peers;
     final short clusterSize;
 
-    /** The leader's log; members whose own said the same have none. */
+    /** The leader's log, shared by the members whose logs are identical. */
     final RaftLog log;
 
-    /** Time between two syncs of a log, µs. */
+    /** The interval between log syncs, in µs. */
     final long syncInterval;
 
-    // ---- the leader's office
+    // ---- leader state
 
     final long voters;
 
-    /** When it counted its own vote, which is when it last heard itself. */
+    /** The time at which the leader counted its own vote, which is its last contact with itself. */
     final long campaignedAt;
 
     final long leaderSince;
     private final long quorumCheckAt;
 
-    /** The group of that leader, of which {@link Quiescence#canQuiesceLeader} holds. */
+    /** Captures the state of a leader for which {@link Quiescence#canQuiesceLeader} is true. */
     public QuiescedGroup(RaftNode leader) {
         this.group = leader.group;
         this.timings = leader.timings;
@@ -56,7 +56,7 @@ public final class QuiescedGroup {
         this.quorumCheckAt = leader.leaderState.quorumCheckAt;
     }
 
-    /** The leader takes up its office again; its last heartbeat left at {@code lastHeartbeatAt}, and its last entry at least a period before. */
+    /** Restores the leader's timers. The last append is at least one interval older than the last heartbeat. */
     void restoreLeader(LeaderState leaderState, long lastHeartbeatAt) {
         leaderState.leaderSince = leaderSince;
         leaderState.lastAppendAt = lastHeartbeatAt - timings.heartbeat();

@@ -10,16 +10,18 @@ import wavetank.core.raft.storage.RaftSnapshot;
 import wavetank.core.raft.storage.RaftStorage;
 
 /**
- * What is left of a {@link RaftNode} and its {@link RaftStorage} while their group is at {@link Quiescence}: whatever follows neither from the {@link
- * QuiescedGroup} nor from the time. Immutable. A field of theirs that may have more than one value at rest belongs here, or there.
+ * The compact, immutable form of a quiesced node and its {@link RaftStorage}.
+ *
+ * <p>It holds the state that cannot be derived from the {@link QuiescedGroup} or from the current time. Every node or
+ * storage field that can vary in an idle group must be saved in one of these two classes.
  */
 final class QuiescedNode {
     /**
-     * What few members have.
+     * State that has its default value on most members.
      *
-     * @param voters who voted for a follower when it last stood
-     * @param members null: it knows what the group says, and of nobody but those whom it hears
-     * @param restoreStorage null: nothing is wrong with it, and it says what the group says
+     * @param voters the peers that voted for a follower in its last campaign
+     * @param members the membership, or null if it can be derived from the group and the skipped heartbeats
+     * @param restoreStorage the storage, or null if it has no faults and matches the group
      */
     record ExtraState(
             boolean observer,
@@ -64,9 +66,9 @@ final class QuiescedNode {
     final ExtraState extra;
     private final boolean initializing;
 
-    // ---- on its disk
+    // ---- storage
 
-    /** Its own, or the group's, which says the same. */
+    /** The member's own log, or the group's log if the two are identical. */
     final RaftLog log;
 
     final @Nullable RaftSnapshot snapshot;
@@ -76,7 +78,11 @@ final class QuiescedNode {
     private final boolean isFile;
     private final boolean foundingMember;
 
-    /** {@code running}: the members that run. The node is of no use afterwards. */
+    /**
+     * Captures the state of a node, which must not be used afterwards.
+     *
+     * @param running the set of running members
+     */
     QuiescedNode(RaftNode node, QuiescedGroup group, long running) {
         this.group = group;
         this.self = node.self;
@@ -111,7 +117,9 @@ final class QuiescedNode {
         return snapshot == null ? 0 : snapshot.index();
     }
 
-    /** When it last heard that peer: by the pulse, or before the rest. */
+    /**
+     * Returns the last contact with {@code peer}: a skipped heartbeat or response, or a message from before quiescence.
+     */
     long lastContact(int peer, SkippedHeartbeats heartbeats) {
         if (heartbeats.receivesFrom(peer)) {
             return heartbeats.lastReceivedFrom(peer);
@@ -138,7 +146,7 @@ final class QuiescedNode {
 
     // ---- waking
 
-    /** The node as it would be if it had never rested. */
+    /** Rebuilds the node in the state it would have if no heartbeat had been skipped. */
     RaftNode wake(SkippedHeartbeats heartbeats) {
         RaftOptions options =
                 new RaftOptions(group.group, self, profile, group.timings, !initializing, false, extra.observer);

@@ -6,20 +6,24 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.state.Membership;
 
 /**
- * A group at rest: its leader sends heartbeats, its followers answer them, and nothing else happens. Whoever drives such a group may skip the
- * beats: a {@link HostedNode} then keeps the little that is left of each node, and works out from the {@link SkippedHeartbeats} what they would have changed. A field that a
- * heartbeat or its answer changes is set in {@link QuiescedNode#wake}.
+ * Decides when a group can be quiesced.
+ *
+ * <p>A group is idle when the leader only sends heartbeats and the followers only respond to them. The host may then
+ * stop simulating those messages: each {@link HostedNode} keeps a compact copy of its state and derives the effect of
+ * the skipped heartbeats from {@link SkippedHeartbeats}. Every field that a heartbeat or its response changes must be restored in
+ * {@link QuiescedNode#wake}.
  */
 public final class Quiescence {
     private Quiescence() {}
 
-    // ---- whether it is at rest
+    // ---- conditions
 
     /**
-     * Whether this leader, whose heartbeat is due at {@code now}, does nothing but send it, and goes on so while the others answer.
+     * Returns whether a leader whose heartbeat is due at {@code now} will do nothing but send heartbeats while its
+     * followers respond.
      *
-     * @param running the members that run, itself among them; all of them hear it and are heard
-     * @param roundTrip longest time from a heartbeat to its answer, µs
+     * @param running the running members, including the leader, all of which must be connected to it
+     * @param roundTrip the maximum time from a heartbeat to its response, in µs
      */
     public static boolean canQuiesceLeader(RaftNode node, long now, long running, long roundTrip) {
         return node.role == Role.LEADER
@@ -33,7 +37,11 @@ public final class Quiescence {
                 && keepsQuorum(node, now, running, roundTrip);
     }
 
-    /** Whether this follower does nothing but answer the heartbeats of that leader. {@code delay}: longest time a heartbeat takes, µs. */
+    /**
+     * Returns whether a follower will do nothing but respond to the leader's heartbeats.
+     *
+     * @param delay the maximum latency of a heartbeat, in µs
+     */
     public static boolean canQuiesceFollower(RaftNode node, RaftNode leader, long delay) {
         long heartbeat = node.timings.heartbeat();
         return node.role == Role.FOLLOWER
@@ -47,7 +55,7 @@ public final class Quiescence {
                 && leader.members.replicated(node.self) == node.lastIndex;
     }
 
-    /** Everything is committed and applied, nothing holds it up. */
+    /** Returns whether all entries are committed and applied and no other work is pending. */
     private static boolean isIdle(RaftNode node) {
         return node.commit == node.lastIndex
                 && node.applied == node.commit
@@ -65,14 +73,14 @@ public final class Quiescence {
                 && !MembershipReconciler.isReconciling(node);
     }
 
-    /** The leader looks for its quorum at heartbeats only, as both timers began together. */
+    /** Returns whether every quorum check coincides with a heartbeat. */
     private static boolean isQuorumCheckAligned(RaftNode node, long now) {
         long heartbeat = node.timings.heartbeat();
         long check = node.leaderState.quorumCheckAt;
         return check >= now && (check - now) % heartbeat == 0 && node.timings.lostQuorumCheck() % heartbeat == 0;
     }
 
-    /** Those that run are a quorum, have all been heard of lately, and will be. */
+    /** Returns whether the running members form a quorum and will pass every future quorum check. */
     private static boolean keepsQuorum(RaftNode node, long now, long running, long roundTrip) {
         long heartbeat = node.timings.heartbeat();
         long period = node.timings.lostQuorum();
@@ -85,8 +93,8 @@ public final class Quiescence {
     }
 
     /**
-     * Whether the last that these two have heard of each other is a heartbeat that arrived at {@code heartbeatReceivedAt} and its answer, which did at {@code responseReceivedAt};
-     * then all that they know of time follows from the {@link SkippedHeartbeats}.
+     * Returns whether the last contact between follower and leader was the given heartbeat and its response, so that
+     * all their timestamps can be derived from {@link SkippedHeartbeats}.
      */
     public static boolean isInSync(RaftNode node, RaftNode leader, long heartbeatReceivedAt, long responseReceivedAt) {
         return node.members.lastContact(leader.self) == heartbeatReceivedAt
@@ -96,9 +104,9 @@ public final class Quiescence {
                                 heartbeatReceivedAt, node.timings, node.random, node.group, node.self);
     }
 
-    // ---- what a heartbeat and its answer say
+    // ---- reconstructing skipped messages
 
-    /** Fills the cell of a heartbeat of this leader. */
+    /** Fills a pooled message with the leader's heartbeat. */
     public static void fillHeartbeat(RaftNode leader, Message message) {
         message.kind = Message.APPEND_ENTRY;
         message.term = leader.term;
@@ -108,7 +116,7 @@ public final class Quiescence {
         message.entries = EntryBatch.EMPTY;
     }
 
-    /** Fills the cell of this follower's answer to a heartbeat. */
+    /** Fills a pooled message with the follower's heartbeat response. */
     public static void fillHeartbeatResponse(RaftNode follower, Message message) {
         message.kind = Message.APPEND_RESPONSE;
         message.term = follower.lastTerm;

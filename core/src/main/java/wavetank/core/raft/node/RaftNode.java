@@ -22,32 +22,27 @@ import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.raft.storage.WriteKind;
 
 /**
- * One member of a group. Its state lies in {@link RaftState}; its rules lie, one chapter each, in {@link NodeRecovery}, {@link ElectionHandler},
- * {@link LeaderHandler}, {@link AppendEntryHandler}, {@link CommitHandler}, {@link MembershipHandler}, {@link CatchupHandler}, {@link SnapshotHandler} and
- * {@link LogTruncator}.
+ * One member of a Raft group: a deterministic state machine that takes the current time and an input, and reports its
+ * outputs to a {@link RaftEffects}. This class dispatches inputs to the handlers; {@link RaftState} holds the state.
  *
- * <p>Follower → candidate: election timer. Candidate → leader: quorum of votes. Candidate → follower: higher term, or a leader of its own.
- * Leader → follower: higher term, lost quorum, step-down, overrun, a follower ahead of it. Any → closed: stopped, removed while leading,
- * log not writable; for good.
- *
- * <p>The host gives it messages ({@link #step}), wakes it at {@link #deadline}, and after each turn calls {@link #flush}. What a step
- * commits it applies in the same event: it reads {@link #entriesAt} from {@link #nextToApply} to {@link #commit} and reports
- * {@link #applied}.
+ * <p>The host delivers messages with {@link #step}, calls {@link #tick} at {@link #deadline}, and calls {@link #flush}
+ * after each event. It applies committed entries in the same event: it reads {@link #entriesAt} from
+ * {@link #nextToApply} to {@link #commit} and reports its progress with {@link #applied}. All times are virtual µs.
  */
 public final class RaftNode extends RaftState {
     public RaftNode(RaftOptions options, RaftStorage storage, RandomSource random) {
         super(options, storage, random);
     }
 
-    // ---- life
+    // ---- lifecycle
 
-    /** Replays the log of the storage and arms the election timer. Call once, first. */
+    /** Recovers the persisted state and starts the election timer. Must be called once, before any other input. */
     public void start(long now, RaftEffects out) {
         created = now;
         NodeRecovery.start(this, now, out);
     }
 
-    /** Stops for good; storage stays. Nothing is sent. */
+    /** Closes the node permanently without sending anything. The storage is kept. */
     public void stop() {
         role = Role.CLOSED;
         electionAt = NEVER;
@@ -56,14 +51,14 @@ public final class RaftNode extends RaftState {
         leaderState.reset();
     }
 
-    /** What it has on disk. */
+    /** Returns the node's persistent state. */
     public RaftStorage storage() {
         return storage;
     }
 
     // ---- input
 
-    /** Takes one message; calls nothing but {@code out}. */
+    /** Handles one message. A closed node ignores it. */
     public void step(long now, Message message, RaftEffects out) {
         if (role == Role.CLOSED) {
             return;
@@ -80,19 +75,24 @@ public final class RaftNode extends RaftState {
         }
     }
 
-    /** When this node wants {@link #tick} next, virtual µs. A moved deadline is no effect. */
+    /**
+     * Returns the virtual time (µs) of the next {@link #tick}. Changes are not reported as effects, so the host must
+     * poll after each input.
+     */
     @Override
     public long deadline() {
         return role == Role.LEADER ? leaderState.deadline() : electionAt();
     }
 
-    /** Whether {@link #deadline} lies before {@code time}. Mostly, no timeout need be drawn to know that. */
+    /**
+     * Returns whether {@link #deadline} is before {@code time}, usually without drawing the random election timeout.
+     */
     public boolean isDueBefore(long time) {
         boolean possiblyDue = role == Role.LEADER || electionAt >= 0 || ~electionAt + timings.electionMin() < time;
         return possiblyDue && deadline() < time;
     }
 
-    /** Does what is due at {@code now}. */
+    /** Fires the timers that are due at {@code now}. */
     public void tick(long now, RaftEffects out) {
         if (role == Role.LEADER) {
             LeaderHandler.onTick(this, now, out);
@@ -104,20 +104,23 @@ public final class RaftNode extends RaftState {
     // ---- proposals
 
     /**
-     * Queues an operation (NATS {@code Propose}); {@link #flush} sends what is queued.
+     * Queues an operation until the next {@link #flush} (NATS {@code Propose}).
      *
-     * @return false if this node does not lead in {@code term}, or had to step down because it has fallen behind
+     * @return false if this node is not the leader of {@code term}, or has stepped down because it is overrun
      */
     public boolean propose(long now, long term, Operation operation, RaftEffects out) {
         return LeaderHandler.propose(this, now, term, operation, out);
     }
 
-    /** As {@link #propose}, but appends and sends this batch at once, after what is queued. */
+    /** Like {@link #propose}, but flushes the queue and then appends and sends the batch immediately. */
     public boolean proposeBatch(long now, long term, EntryBatch entries, RaftEffects out) {
         return LeaderHandler.proposeBatch(this, now, term, entries, out);
     }
 
-    /** Proposes here if this node leads, else hands it to the leader without any promise (NATS {@code ForwardProposal}). */
+    /**
+     * Proposes the operation if this node is the leader, otherwise forwards it with no guarantee of delivery (NATS
+     * {@code ForwardProposal}).
+     */
     public void forward(long now, Operation operation, RaftEffects out) {
         if (role == Role.LEADER) {
             propose(now, term, operation, out);
@@ -126,19 +129,19 @@ public final class RaftNode extends RaftState {
         }
     }
 
-    /** Whether {@link #flush} has something to do. */
+    /** Returns whether proposals are waiting for {@link #flush}. */
     public boolean hasProposals() {
         return !leaderState.proposals.isEmpty();
     }
 
-    /** Appends and sends what is queued, batched as NATS does (512 entries or 256 KiB an append entry). */
+    /** Appends and sends the queued proposals in batches of at most 512 entries or 256 KiB, as NATS does. */
     public void flush(long now, RaftEffects out) {
         if (hasProposals()) {
             LeaderHandler.flush(this, now, out);
         }
     }
 
-    /** Sends a snapshot of the layer above as an entry (NATS {@code SendSnapshot}: scale-up). */
+    /** Replicates a state machine snapshot as a log entry, for a scale-up (NATS {@code SendSnapshot}). */
     public void sendSnapshot(long now, StateSnapshot state, RaftEffects out) {
         if (role != Role.CLOSED) {
             LeaderHandler.append(this, now, EntryBatch.of(new Entry.Snapshot(state)), out);
@@ -148,25 +151,29 @@ public final class RaftNode extends RaftState {
     // ---- applying
 
     /**
-     * The first index that the layer above has not processed, if it is committed; what a node's own snapshot stands for is never handed up
-     * again. {@link #drainAndReplaySnapshot} does not move it back, though all from the snapshot on is to be handed up once more: who uses
-     * that keeps a place of its own, as it does for a log that is cut below it.
+     * Returns the first index that the state machine has not processed and the snapshot does not cover.
+     *
+     * <p>{@link #drainAndReplaySnapshot} does not rewind this index. A host that calls it must track its own position,
+     * and must also rewind that position when the log is truncated.
      */
     public long nextToApply() {
         return Math.max(processed, snapshotIndex) + 1;
     }
 
-    /** The layer above has applied everything up to {@code index} (NATS {@code Applied}). */
+    /** Records that the state machine has applied all entries up to {@code index} (NATS {@code Applied}). */
     public void applied(long now, long index, RaftEffects out) {
         CommitHandler.onProcessed(this, now, index, index, out);
     }
 
-    /** It has seen everything up to {@code index} but could restart only from {@code appliedIndex} (NATS {@code Processed}). */
+    /**
+     * Records that the state machine has processed all entries up to {@code index}, but could restart only from
+     * {@code appliedIndex} (NATS {@code Processed}).
+     */
     public void processed(long now, long index, long appliedIndex, RaftEffects out) {
         CommitHandler.onProcessed(this, now, index, appliedIndex, out);
     }
 
-    /** NATS {@code PauseApply}: a leader steps down first; commits are only noted until {@link #resumeApply}. */
+    /** Defers commits until {@link #resumeApply}. A leader steps down first (NATS {@code PauseApply}). */
     public void pauseApply(long now, RaftEffects out) {
         CommitHandler.pause(this, now, out);
     }
@@ -175,7 +182,11 @@ public final class RaftNode extends RaftState {
         CommitHandler.resume(this, now, out);
     }
 
-    /** NATS {@code DrainAndReplaySnapshot}; false when there is no snapshot. The caller resumes later. */
+    /**
+     * Pauses and redelivers the last snapshot (NATS {@code DrainAndReplaySnapshot}). The caller must resume later.
+     *
+     * @return false if there is no readable snapshot
+     */
     public boolean drainAndReplaySnapshot(long now, RaftEffects out) {
         return SnapshotHandler.replay(this, now, out);
     }
@@ -187,12 +198,12 @@ public final class RaftNode extends RaftState {
         return SnapshotHandler.take(this, state, forced, out);
     }
 
-    /** NATS {@code NeedSnapshot}: none on disk and more than one entry applied. */
+    /** Returns whether there is no snapshot although more than one entry is applied (NATS {@code NeedSnapshot}). */
     public boolean needsSnapshot() {
         return SnapshotHandler.isNeeded(storage.snapshot, applied);
     }
 
-    /** The last snapshot on disk; there must be one. */
+    /** Returns the persisted snapshot, which must exist. */
     public RaftSnapshot snapshot() {
         return SnapshotHandler.last(this);
     }
@@ -200,30 +211,31 @@ public final class RaftNode extends RaftState {
     // ---- leadership
 
     /**
-     * NATS {@code StepDown}: hands over to {@code preferred} if that peer is a healthy member, else to any healthy one.
+     * Transfers leadership to {@code preferred} if that peer is healthy, otherwise to any healthy peer (NATS
+     * {@code StepDown}).
      *
      * @param preferred a peer or {@link #NO_PEER}
-     * @param online peers that this server's node table does not call offline
-     * @return false if this node does not lead
+     * @param online the servers that are not marked offline in this server's node table
+     * @return false if this node is not the leader
      */
     public boolean stepDown(long now, int preferred, long online, RaftEffects out) {
         setOnline(online);
         return LeaderHandler.stepDown(this, now, preferred, out);
     }
 
-    /** Tells which peers the server's node table does not call offline; a leader that is removed hands over to one of them. */
+    /** Sets the servers that are not marked offline. A leader that is removed transfers leadership to one of them. */
     public void setOnline(long peers) {
         if (peers != rare.online) {
             ownRare().online = peers;
         }
     }
 
-    /** NATS {@code Campaign}: in 100 to 800 ms. */
+    /** Starts an election after a random delay of 100 to 800 ms (NATS {@code Campaign}). */
     public void campaign(long now) {
         ElectionHandler.campaign(this, now, ElectionHandler.campaignDelay(this, now));
     }
 
-    /** NATS {@code CampaignImmediately}: in 50 ms. */
+    /** Starts an election after 50 ms (NATS {@code CampaignImmediately}). */
     public void campaignImmediately(long now) {
         preferredLeader = true;
         resetInitializing(now);
@@ -238,7 +250,10 @@ public final class RaftNode extends RaftState {
         }
     }
 
-    /** NATS {@code outOfResources}: the server exceeds its limits; append entries are dropped unread and nobody campaigns. */
+    /**
+     * Sets whether the server exceeds its resource limits (NATS {@code outOfResources}). If so, the node drops append
+     * entries and does not campaign.
+     */
     public void setOutOfResources(boolean exceeded) {
         if (exceeded != rare.outOfResources) {
             ownRare().outOfResources = exceeded;
@@ -248,24 +263,27 @@ public final class RaftNode extends RaftState {
     // ---- membership
 
     /**
-     * Appends and sends it at once if this node leads; the change is in force here when this returns. In a profile that distrusts logs, a newcomer comes in when it
-     * has shown that it has everything.
+     * Proposes the addition of a peer if this node is the leader (NATS {@code ProposeAddPeer}). The profile determines
+     * when it takes effect; {@code textbook} waits until the peer has caught up.
      */
     public MembershipResult proposeAddPeer(long now, int peer, RaftEffects out) {
         return MembershipHandler.requestAdd(this, now, peer, out);
     }
 
-    /** As {@link #proposeAddPeer}; a node that does not lead hands it to whoever does. */
+    /** Proposes the removal of a peer, or forwards it to the leader (NATS {@code ProposeRemovePeer}). */
     public MembershipResult proposeRemovePeer(long now, int peer, RaftEffects out) {
         return MembershipHandler.proposeRemove(this, now, peer, out);
     }
 
-    /** NATS {@code UpdateKnownPeers}: overwrites the local peer set, out of band, unless the profile forbids it. */
+    /**
+     * Overwrites the local peer set without going through the log (NATS {@code UpdateKnownPeers}). In {@code textbook}
+     * it only sets the desired peers.
+     */
     public void updateKnownPeers(long now, long peers, RaftEffects out) {
         profile.membershipProtocol.updateKnownPeers(this, now, peers, out);
     }
 
-    /** NATS {@code ProposeKnownPeers}: a leader overwrites its peer set and sends it as an entry; others do nothing. */
+    /** Overwrites and replicates the peer set if this node is the leader (NATS {@code ProposeKnownPeers}). */
     public void proposeKnownPeers(long now, long peers, RaftEffects out) {
         if (role == Role.LEADER) {
             updateKnownPeers(now, peers, out);
@@ -273,14 +291,17 @@ public final class RaftNode extends RaftState {
         }
     }
 
-    /** NATS {@code AdjustBootClusterSize}: before any leader was known; at least 2. */
+    /** Sets the cluster size, to at least 2, if no leader has been known yet (NATS {@code AdjustBootClusterSize}). */
     public void adjustBootClusterSize(int clusterSize) {
         if (leader == NO_PEER && !hadLeader) {
             members.setClusterSize(Math.max(MembershipHandler.MIN_CLUSTER_SIZE, clusterSize));
         }
     }
 
-    /** NATS {@code AdjustClusterSize}: a leader sets it and sends it; at least 2. */
+    /**
+     * Sets the cluster size, to at least 2, and replicates it if this node is the leader (NATS
+     * {@code AdjustClusterSize}).
+     */
     public void adjustClusterSize(long now, int clusterSize, RaftEffects out) {
         if (role == Role.LEADER) {
             members.setClusterSize(Math.max(MembershipHandler.MIN_CLUSTER_SIZE, clusterSize));
@@ -288,13 +309,13 @@ public final class RaftNode extends RaftState {
         }
     }
 
-    // ---- transitions that several chapters share
+    // ---- state changes shared by the handlers
 
     long draw(long bound, RandomStream randomStream, long now) {
         return random.below(bound, randomStream, group, self, now);
     }
 
-    /** The office of a node that stands for election, or has done so. */
+    /** Returns this node's own leader state, allocating it on first use. */
     LeaderState ownLeaderState() {
         if (leaderState == LeaderState.VACANT) {
             leaderState = new LeaderState();
@@ -302,7 +323,7 @@ public final class RaftNode extends RaftState {
         return leaderState;
     }
 
-    /** The rare state of a node that has some. */
+    /** Returns this node's own optional state, allocating it on first use. */
     public RareState ownRare() {
         if (rare == RareState.NONE) {
             rare = new RareState();
@@ -310,12 +331,14 @@ public final class RaftNode extends RaftState {
         return rare;
     }
 
-    /** Each append entry does this, and few of these timers ever run out: the timeout is drawn when somebody asks. */
+    /**
+     * Restarts the election timer. The random timeout is drawn lazily, because most timers are reset before they fire.
+     */
     void resetElectionTimer(long now) {
         electionAt = ~now;
     }
 
-    /** When the election timer runs out. */
+    /** Returns the election deadline in virtual µs. */
     long electionAt() {
         if (electionAt < 0) {
             electionAt = ElectionHandler.electionDeadline(~electionAt, timings, random, group, self);
@@ -331,7 +354,10 @@ public final class RaftNode extends RaftState {
         return storage.peers == members.peers && storage.clusterSize == members.clusterSize;
     }
 
-    /** NATS {@code writeTermVote}; false when it cannot be written, and then this node is closed. */
+    /**
+     * Persists the term and vote if they changed (NATS {@code writeTermVote}). Returns false, and closes the node, if
+     * the write fails.
+     */
     boolean persistVote(RaftEffects out) {
         if (isVotePersisted()) {
             return true;
@@ -345,7 +371,7 @@ public final class RaftNode extends RaftState {
         return true;
     }
 
-    /** NATS {@code writePeerState}. */
+    /** Persists the peer set if it changed (NATS {@code writePeerState}). */
     void persistPeers(RaftEffects out) {
         if (!arePeersPersisted() && writable(out)) {
             storage.writePeers(members.peers, members.clusterSize);
@@ -362,7 +388,7 @@ public final class RaftNode extends RaftState {
         return writable(out);
     }
 
-    /** NATS {@code setWriteErr}: a write that fails closes the node for good. */
+    /** Returns whether the storage accepts writes, and closes the node if it does not (NATS {@code setWriteErr}). */
     boolean writable(RaftEffects out) {
         String error = storage.writeError();
         if (error == null) {
@@ -376,14 +402,16 @@ public final class RaftNode extends RaftState {
         return false;
     }
 
-    /** A higher term has been seen: no vote in it yet. The caller persists. */
+    /** Moves to a higher term and clears the vote. The caller must persist both. */
     void adoptTerm(long newTerm) {
         assert newTerm > term : newTerm + " <= " + term;
         term = newTerm;
         vote = NO_PEER;
     }
 
-    /** NATS {@code storeToWAL}: the entry after the last one; false when it cannot be written, and then this node is closed. */
+    /**
+     * Appends an entry to the log (NATS {@code storeToWAL}). Returns false, and closes the node, if the write fails.
+     */
     boolean store(long now, long entryTerm, long entryCommit, EntryBatch entries, RaftEffects out) {
         if (!writable(WriteKind.LOG, out)) {
             return false;
@@ -398,7 +426,7 @@ public final class RaftNode extends RaftState {
         return true;
     }
 
-    /** NATS {@code updateLeader}. */
+    /** Records the current leader (NATS {@code updateLeader}). */
     void updateLeader(int newLeader, RaftEffects out) {
         boolean wasLeader = leader == self;
         leader = (byte) newLeader;
@@ -420,7 +448,7 @@ public final class RaftNode extends RaftState {
         }
     }
 
-    /** NATS {@code switchToFollower}: proposals that are not stored vanish. */
+    /** Becomes a follower and drops queued proposals (NATS {@code switchToFollower}). */
     void becomeFollower(long now, int newLeader, RaftEffects out) {
         announced = false;
         transferTarget = false;
@@ -435,7 +463,7 @@ public final class RaftNode extends RaftState {
         persistVote(out);
     }
 
-    /** NATS {@code resetInitializing}: the node has data, or is to make some. */
+    /** Ends initialization because the node has data or is about to campaign (NATS {@code resetInitializing}). */
     void resetInitializing(long now) {
         initializing = false;
         if (scaleUp) {
@@ -444,7 +472,7 @@ public final class RaftNode extends RaftState {
         }
     }
 
-    /** NATS {@code createCatchup}. */
+    /** Starts a catch-up towards the given log position (NATS {@code createCatchup}). */
     CatchupState beginCatchup(long now, long targetTerm, long targetIndex) {
         CatchupState last = catchup == null ? rare.endedCatchup : catchup;
         CatchupState begun = last == null ? new CatchupState() : last;
@@ -453,7 +481,7 @@ public final class RaftNode extends RaftState {
         return begun;
     }
 
-    /** NATS {@code cancelCatchup}: done, or given up. */
+    /** Ends the active catch-up, if any (NATS {@code cancelCatchup}). */
     void endCatchup(RaftEffects out) {
         CatchupState ended = catchup;
         if (ended == null) {
@@ -468,14 +496,14 @@ public final class RaftNode extends RaftState {
 
     // ---- assertions
 
-    /** Whether the log has the last term that the node knows of. */
+    /** Returns whether the log's last term matches the cached last term. */
     boolean endsInLastTerm() {
         return log.isEmpty() || log.termAt(lastIndex) == lastTerm;
     }
 
     /**
-     * What must be so between steps (spec: I9, I11, I13 to I16; the last two are asserted where entries are sent and acknowledged). For
-     * {@code assert node.invariant()}. A closed node promises nothing: it may have been stopped at any point of its start or of a step.
+     * Asserts the invariants that hold between steps and returns true, for use in {@code assert node.invariant()}. A
+     * closed node is not checked, because it may have stopped in the middle of a step.
      */
     public boolean invariant() {
         if (role == Role.CLOSED) {

@@ -16,19 +16,18 @@ import wavetank.core.raft.state.LeaderState;
 import wavetank.core.raft.state.Membership;
 import wavetank.core.raft.storage.RaftStorage;
 
-/** What a member of a group knows: the state that its rules change, and how it looks from outside. */
+/** The state of one group member, which the handlers update and {@link RaftView} exposes. */
 public abstract sealed class RaftState implements RaftView permits RaftNode {
-    // Fields of one size lie in memory as they are declared: what heartbeats touch comes last among the longs, next to
-    // what is smaller.
+    // Field order affects memory layout: the longs that heartbeats use come last, next to the smaller fields.
 
-    // ---- who, fixed
+    // ---- identity
     final int group;
     public final byte self;
     public final RaftProfile profile;
     public final RaftTimings timings;
     long created;
 
-    // ---- follower, catching up
+    // ---- catch-up
     @Nullable
     CatchupState catchup;
 
@@ -43,30 +42,30 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     byte vote = NO_PEER;
     boolean hadLeader;
 
-    /** NATS {@code maybeLeader}: was told to campaign first. */
+    /** Whether this node was chosen as the group's first leader (NATS {@code maybeLeader}). */
     boolean preferredLeader;
 
-    /** NATS {@code lxfer}: a leader has handed over to this node. */
+    /** Whether the leader has transferred leadership to this node (NATS {@code lxfer}). */
     boolean transferTarget;
 
     boolean observer;
 
-    /** An empty log is no sign of a lost disk (NATS {@code initializing}). */
+    /** Whether the node is new, so that its empty log does not suggest data loss (NATS {@code initializing}). */
     public boolean initializing;
 
-    /** Observer until it has data (NATS {@code scaleUp}). */
+    /** Whether the node is an observer until it has data (NATS {@code scaleUp}). */
     public boolean scaleUp;
 
     public final Membership members = new Membership();
     public RareState rare = RareState.NONE;
 
-    // ---- log: the last entry, and how far the rest has come
+    // ---- log position and apply progress
     public boolean paused;
 
-    /** NATS {@code quorumPaused}: too far behind in applying, deaf. */
+    /** Whether the node drops entries because its state machine lags too far (NATS {@code quorumPaused}). */
     boolean quorumPaused;
 
-    /** When {@link #applied} last moved. */
+    /** The time (virtual µs) at which {@link #applied} last advanced. */
     long appliedAt;
 
     long processed;
@@ -78,12 +77,11 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     public long lastIndex;
 
     /**
-     * When the election timer runs out, virtual µs; below 0: it was armed at {@code ~electionAt}, and nobody has asked since. See {@link
-     * RaftNode#electionAt()}.
+     * The election deadline in virtual µs, or the complement of the reset time if the timeout has not been drawn yet.
      */
     long electionAt = NEVER;
 
-    // ---- what is used more rarely
+    // ---- collaborators
     public final RaftLog log;
     public final RaftStorage storage;
     final RandomSource random;
@@ -101,7 +99,7 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
         this.random = random;
     }
 
-    // ---- as seen from outside
+    // ---- RaftView
 
     @Override
     public int self() {
@@ -243,17 +241,17 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
         return rare.outOfResources;
     }
 
-    /** Whether it is deaf because its applying lags too far behind (raftz {@code overrun}). */
+    /** Returns whether the node drops entries because its state machine lags too far (raftz {@code overrun}). */
     public boolean isOverrun() {
         return quorumPaused;
     }
 
-    /** How often it was, or stepped down for it. */
+    /** Returns how often the node has been overrun, as follower or leader. */
     public int overrunCount() {
         return rare.overruns;
     }
 
-    /** Catch-ups that this leader serves. */
+    /** Returns the number of catch-ups that this leader is serving. */
     public int activeCatchupCount() {
         return CatchupHandler.count(leaderState.activeCatchups);
     }

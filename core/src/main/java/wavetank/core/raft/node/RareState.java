@@ -6,48 +6,45 @@ import wavetank.core.raft.state.CatchupState;
 import wavetank.core.raft.state.LogLossRecovery;
 import wavetank.core.raft.state.Membership;
 
-/**
- * What a node knows only in times that most never see. It comes into being with the first of them ({@link RaftNode#ownRare}); all others share
- * {@link #NONE}, which is only read.
- */
+/** Node state that most nodes never need, allocated on first use. */
 public final class RareState {
-    /** Nobody's. */
+    /** Shared read-only instance with the default values. */
     static final RareState NONE = new RareState();
 
     private static final long NOT_REMOVED = -1;
 
-    /** The object of the last catch-up, when that is over; the next one takes it. */
+    /** The last finished catch-up, kept for reuse. */
     @Nullable
     CatchupState endedCatchup;
 
-    /** What a careful profile has to wait for after the log was lost; null = it was not. */
+    /** Recovery state after log loss, or null. */
     public @Nullable LogLossRecovery lostLog;
 
-    /** The peers that {@link MembershipReconciler} is to bring about; 0 = none were decreed. */
+    /** The peer set that {@link MembershipReconciler} converges to, or 0 if none was assigned. */
     long desiredPeers;
 
-    /** The commit known while paused (NATS {@code hcommit}). */
+    /** The highest commit index received while paused (NATS {@code hcommit}). */
     long pausedCommit;
 
-    /** A snapshot that came as this entry becomes the node's own once it is applied; 0 = none. */
+    /** The index of a snapshot entry to install once it is applied, or 0. */
     long installAt;
 
-    /** NATS {@code outOfResources}: the server exceeds its limits. */
+    /** Whether the server exceeds its resource limits (NATS {@code outOfResources}). */
     boolean outOfResources;
 
-    /** How often it was too far behind in applying, or stepped down for it. */
+    /** How often the node has been overrun. */
     int overruns;
 
-    /** When the layer above last heard that there is no quorum (NATS {@code llqrt}); 0 = it has not. */
+    /** The time of the last lost-quorum notification (NATS {@code llqrt}), or 0. */
     long lostQuorumSignalledAt;
 
-    /** Peers that this server's node table does not call offline, as far as the host has told. */
+    /** The servers that are not marked offline in this server's node table. */
     long online = -1L;
 
-    /** When the cluster last grew while this node led (NATS {@code lsut}), or {@link Membership#NO_CONTACT}. */
+    /** The time at which the cluster last grew (NATS {@code lsut}), or {@link Membership#NO_CONTACT}. */
     long grownAt = Membership.NO_CONTACT;
 
-    /** By peer: since when it is not added again by itself (NATS {@code removed}), or {@link #NOT_REMOVED}. */
+    /** The removal time of each peer (NATS {@code removed}), or {@link #NOT_REMOVED}. */
     private long @Nullable [] removedAt;
 
     void markRemoved(long set, long now) {
@@ -72,7 +69,7 @@ public final class RareState {
         }
     }
 
-    /** Whether {@code peer} was removed less than {@code period} ago. */
+    /** Returns whether {@code peer} was removed less than {@code period} µs ago. */
     boolean wasRemovedWithin(int peer, long now, long period) {
         return removedAt != null && removedAt[peer] != NOT_REMOVED && now - removedAt[peer] < period;
     }

@@ -1,13 +1,13 @@
 package wavetank.core.raft.node;
 
-/** What one member of a group at {@link Quiescence} has felt by now of the heartbeats that are skipped. Times are virtual µs. */
+/** Heartbeat times (virtual µs) that a quiesced node would have observed. See {@link Quiescence}. */
 public interface SkippedHeartbeats {
-    /** When the leader's last heartbeat left. */
+    /** Returns the time at which the leader sent its last heartbeat. */
     long lastHeartbeatAt();
 
-    /** Whether that peer sends it heartbeats, or answers its own. */
+    /** Returns whether this node receives heartbeats or heartbeat responses from {@code peer}. */
     boolean receivesFrom(int peer);
 
-    /** When the last heartbeat or answer of such a peer arrived. */
+    /** Returns the arrival time of the last heartbeat or response from a peer for which {@link #receivesFrom} is true. */
     long lastReceivedFrom(int peer);
 }

@@ -12,7 +12,7 @@ import wavetank.core.raft.log.StateSnapshot;
 import wavetank.core.raft.storage.RaftSnapshot;
 import wavetank.core.raft.storage.WriteKind;
 
-/** Snapshots of the layer above, taken here or received; each replaces the log up to its index. */
+/** Takes and installs state machine snapshots. A snapshot replaces the log up to its index. */
 final class SnapshotHandler {
     private SnapshotHandler() {}
 
@@ -29,7 +29,10 @@ final class SnapshotHandler {
         return snapshot;
     }
 
-    /** NATS {@code CreateSnapshotCheckpoint} and what follows it, without a pause for the file. */
+    /**
+     * Takes a snapshot at the applied index (NATS {@code CreateSnapshotCheckpoint}). Unlike in NATS, the write takes no
+     * time.
+     */
     static SnapshotResult take(RaftNode node, StateSnapshot state, boolean forced, RaftEffects out) {
         if (node.role == Role.CLOSED) {
             return SnapshotResult.CLOSED;
@@ -48,13 +51,13 @@ final class SnapshotHandler {
         return SnapshotResult.DONE;
     }
 
-    /** With the membership as it is committed, whatever is in flight. */
+    /** Creates a snapshot with the committed membership, excluding a pending change. */
     private static RaftSnapshot committedSnapshot(RaftNode node, long index, long term, StateSnapshot state) {
         return new RaftSnapshot(
                 index, term, node.members.committedPeers(index), node.members.committedClusterSize(index), state);
     }
 
-    /** NATS {@code installSnapshot}. */
+    /** Persists the snapshot and compacts the log (NATS {@code installSnapshot}). */
     static void install(RaftNode node, RaftSnapshot snapshot, RaftEffects out) {
         out.beforeWrite(WriteKind.SNAPSHOT);
         node.storage.snapshot = snapshot;
@@ -64,11 +67,11 @@ final class SnapshotHandler {
         node.snapshotIndex = snapshot.index();
     }
 
-    // ---- a snapshot that came as a committed entry
+    // ---- snapshots received as log entries
 
     /**
-     * NATS {@code applyCommit}: a node without a snapshot makes that one its own. Here once it is applied, so that the entries before it can
-     * still be read.
+     * Schedules the installation of a committed snapshot entry on a node that has no snapshot (NATS
+     * {@code applyCommit}). Installation waits until the entry is applied, so that earlier entries stay readable.
      */
     static void scheduleInstall(RaftNode node, long index) {
         if (node.storage.snapshot == null && node.log.commitAt(index) > 0) {
@@ -88,9 +91,12 @@ final class SnapshotHandler {
         }
     }
 
-    // ---- a snapshot that came by catch-up
+    // ---- snapshots received in a catch-up
 
-    /** NATS {@code processAppendEntry}: it stands for all up to {@code m.prevIndex}, whatever was here. */
+    /**
+     * Installs a snapshot that replaces all local state up to the message's previous index (NATS
+     * {@code processAppendEntry}).
+     */
     static void receive(RaftNode node, long now, Message message, RaftEffects out) {
         EntryBatch entries = message.batch();
         if (!(entries.entry(0) instanceof Entry.Snapshot received)
@@ -99,7 +105,7 @@ final class SnapshotHandler {
         }
         MembershipHandler.adoptPeerState(node, now, state.peers(), state.clusterSize(), out);
         if (node.profile.changesPeersOnlyThroughLog()) {
-            node.members.endChange(); // the entry of one that was in flight is gone with the log
+            node.members.endChange(); // the entry of a pending change is discarded with the log
         }
         if (!node.writable(WriteKind.SNAPSHOT, out)) {
             return;
@@ -122,7 +128,9 @@ final class SnapshotHandler {
         notifyStateMachine(node, hadSnapshot, out);
     }
 
-    /** A first snapshot is announced as part of the catch-up, a later one comes before it. */
+    /**
+     * Notifies the state machine. As in NATS, the catch-up signal precedes a first snapshot and follows a replacement.
+     */
     private static void notifyStateMachine(RaftNode node, boolean hadSnapshot, RaftEffects out) {
         if (!hadSnapshot) {
             AppendEntryHandler.signalCatchup(node, out);
@@ -139,9 +147,12 @@ final class SnapshotHandler {
                 && entries.entry(1) instanceof Entry.PeerState;
     }
 
-    // ---- starting over from the last one
+    // ---- replaying the snapshot
 
-    /** NATS {@code DrainAndReplaySnapshot}. */
+    /**
+     * Pauses the node and rewinds it to its snapshot (NATS {@code DrainAndReplaySnapshot}). Returns false if there is
+     * none.
+     */
     static boolean replay(RaftNode node, long now, RaftEffects out) {
         RaftSnapshot snapshot = node.storage.readableSnapshot();
         if (snapshot == null || node.role == Role.CLOSED) {

@@ -6,9 +6,15 @@ import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
 /**
- * nats-server v2.14.5: one change at a time, in force when it is appended, official when it is committed, undone when it is cut off
- * ({@code membChange}). Three gaps come with it. An older peer state that is committed takes the change back. The commit of any change ends
- * the one that is in flight. What a peer has acknowledged before its removal goes on counting.
+ * Membership changes as in nats-server v2.14.5 ({@code membChange}). One change is allowed at a time. It takes effect
+ * when appended, is persisted when committed and is reverted when truncated.
+ *
+ * <p>This class reproduces three known defects:
+ * <ul>
+ *   <li>Committing an older peer state entry reverts the pending change.
+ *   <li>Committing any change clears the pending change, even a later one.
+ *   <li>Acknowledgements that a peer sent before its removal still count.
+ * </ul>
  */
 public class SpeculativeMembershipProtocol implements MembershipProtocol {
     @Override
@@ -34,7 +40,10 @@ public class SpeculativeMembershipProtocol implements MembershipProtocol {
         }
     }
 
-    /** NATS {@code sendMembershipChange}. A cluster of one has committed it before the new peer counts. */
+    /**
+     * Appends an addition (NATS {@code sendMembershipChange}). A single-node group commits it before the new peer
+     * counts.
+     */
     private static void appendAdd(RaftNode node, long now, int peer, RaftEffects out) {
         node.members.beginChange(node.lastIndex + 1, peer, false);
         if (!LeaderHandler.append(node, now, EntryBatch.of(new Entry.AddPeer(peer)), out)) {
@@ -45,7 +54,10 @@ public class SpeculativeMembershipProtocol implements MembershipProtocol {
         MembershipHandler.heartbeatIf(MembershipHandler.adjustClusterSize(node, now, true), node, now, out);
     }
 
-    /** NATS {@code sendMembershipChange}. From here on the peer does not count, not even if it is the leader. */
+    /**
+     * Appends a removal (NATS {@code sendMembershipChange}). The peer stops counting immediately, even if it is the
+     * leader.
+     */
     private static void appendRemove(RaftNode node, long now, int peer, RaftEffects out) {
         node.members.beginChange(node.lastIndex + 1, peer, true);
         if (!LeaderHandler.append(node, now, EntryBatch.of(new Entry.RemovePeer(peer)), out)) {
@@ -67,7 +79,7 @@ public class SpeculativeMembershipProtocol implements MembershipProtocol {
         MembershipHandler.apply(node, now, peer, removal);
     }
 
-    /** NATS {@code addPeer}, {@code removePeer}. Whatever change was in flight, it no longer is. */
+    /** Applies and persists the change, and clears any pending change (NATS {@code addPeer}, {@code removePeer}). */
     @Override
     public void onCommitted(RaftNode node, long now, long index, int peer, boolean removal, RaftEffects out) {
         MembershipHandler.recordRemoval(node, now, peer, removal);
@@ -87,13 +99,16 @@ public class SpeculativeMembershipProtocol implements MembershipProtocol {
         return node.members.contains(peer);
     }
 
-    /** NATS {@code switchToCandidate}: not when the change concerns itself, even if nobody else can lead. */
+    /**
+     * A node does not campaign while its own addition or removal is pending, even if no other node can win (NATS
+     * {@code switchToCandidate}).
+     */
     @Override
     public boolean canCampaign(RaftNode node) {
         return !node.members.isChanging(node.self);
     }
 
-    /** NATS {@code tryCommit}: a leader that is being removed does not count itself. */
+    /** A leader that is being removed does not count itself (NATS {@code tryCommit}). */
     @Override
     public int countReplicas(RaftNode node, long index) {
         return node.leaderState.acks.count(index, node.commit) + (node.members.contains(node.self) ? 1 : 0);

@@ -7,9 +7,12 @@ import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
 /**
- * The Raft dissertation, §4.1 and its correction of 2015: the last configuration in the log is in force, committed or not; a leader begins a
- * change only when an entry of its own term is committed; acknowledgements count for members of the configuration in force. While fewer servers are known
- * than the cluster has, all that answer count, and as many are needed as of all. Otherwise as {@link SpeculativeMembershipProtocol}.
+ * Membership changes as in the Raft dissertation (§4.1, with its 2015 correction).
+ *
+ * <p>The latest configuration in the log applies, committed or not. A leader starts a change only after committing an
+ * entry of its own term, and counts only acknowledgements from current members. During bootstrap, while fewer peers are
+ * known than the cluster size, all acknowledgements count towards a quorum of the full size. Everything else is
+ * inherited from {@link SpeculativeMembershipProtocol}.
  */
 public final class TextbookMembershipProtocol extends SpeculativeMembershipProtocol {
     @Override
@@ -17,7 +20,7 @@ public final class TextbookMembershipProtocol extends SpeculativeMembershipProto
         return node.announced ? super.validate(node, peer, removal) : MembershipResult.IN_PROGRESS;
     }
 
-    /** A newcomer is written down at once: who loses its log must not take itself for all there are. */
+    /** Persists an addition immediately, so that a member that later loses its log does not assume a smaller group. */
     @Override
     public void onStored(RaftNode node, long now, int peer, boolean removal, RaftEffects out) {
         super.onStored(node, now, peer, removal, out);
@@ -26,7 +29,7 @@ public final class TextbookMembershipProtocol extends SpeculativeMembershipProto
         }
     }
 
-    /** It became part of the set when it was stored; a later one in the log stays in flight. */
+    /** The change took effect when it was stored. A later change in the log stays pending. */
     @Override
     public void onCommitted(RaftNode node, long now, long index, int peer, boolean removal, RaftEffects out) {
         MembershipHandler.recordRemoval(node, now, peer, removal);
@@ -35,7 +38,7 @@ public final class TextbookMembershipProtocol extends SpeculativeMembershipProto
         }
     }
 
-    /** What the log changes after it remains in force. */
+    /** Adopts the peer state, and reapplies the changes that follow it in the log. */
     @Override
     public void onCommitted(RaftNode node, long now, long index, Entry.PeerState state, RaftEffects out) {
         long peers = state.peers();
@@ -49,7 +52,10 @@ public final class TextbookMembershipProtocol extends SpeculativeMembershipProto
         MembershipHandler.adoptPeerState(node, now, peers, clusterSize, out);
     }
 
-    /** §4.2.2: who is being removed may be the only one whose log is long enough. Who has been removed is out, where peers are decreed. */
+    /**
+     * A peer whose removal is pending may campaign, because it may have the only up-to-date log (Raft dissertation
+     * §4.2.2). In a group with desired peers, a removed peer may not.
+     */
     @Override
     public boolean canCampaign(RaftNode node) {
         return node.rare.desiredPeers == 0 || node.members.contains(node.self) || node.members.isChanging(node.self);
@@ -65,7 +71,7 @@ public final class TextbookMembershipProtocol extends SpeculativeMembershipProto
         return rare.desiredPeers;
     }
 
-    /** Where peers are decreed, it may be wanted again. */
+    /** In a group with desired peers, the removed leader becomes a follower because it may be added again. */
     @Override
     public boolean onLeaderRemoved(RaftNode node, long now, RaftEffects out) {
         if (node.rare.desiredPeers != 0) {

@@ -3,8 +3,8 @@ package wavetank.core.raft.state;
 import java.util.Arrays;
 
 /**
- * Who has acknowledged which index: a set of peers for every index above the leader's commit, in a ring. An acknowledgement of index 10 is
- * none of index 9 (NATS {@code trackResponse}).
+ * The peers that have acknowledged each uncommitted index, kept as a ring of peer bit sets. Acknowledgements are not
+ * cumulative: acknowledging index 10 does not count for index 9 (NATS {@code trackResponse}).
  */
 public final class AckTracker {
     private static final long[] EMPTY = {};
@@ -12,7 +12,7 @@ public final class AckTracker {
 
     private long[] masks = EMPTY;
 
-    /** Notes that {@code peer} holds {@code index}, which is above {@code commit}. */
+    /** Records that {@code peer} has stored {@code index}, which must be greater than {@code commit}. */
     public void add(long index, int peer, long commit) {
         assert index > commit : index + " <= " + commit;
         if (index - commit > masks.length) {
@@ -21,17 +21,17 @@ public final class AckTracker {
         masks[slot(index)] |= 1L << peer;
     }
 
-    /** How many peers have acknowledged {@code index} since the leader took office, if it is not committed. */
+    /** Returns the number of peers that acknowledged {@code index} to this leader, or 0 if it is already committed. */
     public int count(long index, long commit) {
         return Long.bitCount(peersAt(index, commit));
     }
 
-    /** The peers that have acknowledged {@code index} since the leader took office, if it is not committed. */
+    /** Returns the set of peers that acknowledged {@code index} to this leader, or 0 if it is already committed. */
     public long peersAt(long index, long commit) {
         return index <= commit || index - commit > masks.length ? 0 : masks[slot(index)];
     }
 
-    /** Forgets {@code index}, the next to be committed. */
+    /** Discards the acknowledgements of {@code index}, which must be the next index to commit. */
     public void drop(long index) {
         if (masks != EMPTY) {
             masks[slot(index)] = 0;

@@ -3,20 +3,20 @@ package wavetank.core.raft.state;
 import static wavetank.core.kernel.Micros.SECOND;
 
 /**
- * A follower that has asked to be caught up (NATS {@code catchupState}): while it lasts, live entries are dropped and only what arrives in
- * its inbox counts. What arrives there is stored and committed but never acknowledged.
+ * Follower-side state of a catch-up (NATS {@code catchupState}). During a catch-up the follower drops live append
+ * entries and accepts only those sent to its inbox. It stores and commits them but does not acknowledge them.
  */
 public final class CatchupState {
-    /** NATS {@code catchupStalled}: 2 s without a new last index. */
+    /** NATS {@code catchupStalled}: a catch-up is stalled after 2 s without a new last index. */
     private static final long STALL_TIMEOUT = 2 * SECOND;
 
-    /** Where the leader is to send; never 0, never the same twice on one node. */
+    /** The inbox that the leader sends to. Never 0, and unique per node. */
     public long inbox;
 
-    /** The last inbox whose catch-up was done, 0 = none was: what is still under way to it may be of use. */
+    /** The inbox of the last completed catch-up, or 0. Entries still in flight to it are accepted. */
     public long completedInbox;
 
-    /** What it takes to be done: the predecessor that the refused live entry named. */
+    /** The log position that completes the catch-up: the predecessor of the live entry that was rejected. */
     private long targetTerm;
 
     private long targetIndex;
@@ -24,10 +24,10 @@ public final class CatchupState {
     private long progressIndex;
     private long progressAt;
 
-    /** Whether the layer above has been told. */
+    /** Whether the state machine has been notified of this catch-up. */
     public boolean signalled;
 
-    /** Begins a catch-up, in the object of the one before if there was one. */
+    /** Starts a new catch-up, replacing the previous one. */
     public void begin(long newTargetTerm, long newTargetIndex, long lastIndex, long now) {
         inbox = Math.max(now, inbox) + 1;
         targetTerm = newTargetTerm;
@@ -37,7 +37,11 @@ public final class CatchupState {
         signalled = false;
     }
 
-    /** Whether what arrives in that inbox is heard, now that this catch-up runs, or is over ({@code running} false). */
+    /**
+     * Returns whether entries sent to the given inbox are accepted.
+     *
+     * @param running whether this catch-up is still active
+     */
     public boolean acceptsInbox(long sentTo, boolean running) {
         return sentTo == completedInbox || (running && sentTo == inbox);
     }
@@ -46,7 +50,10 @@ public final class CatchupState {
         return lastTerm >= targetTerm && lastIndex >= targetIndex;
     }
 
-    /** Whether the last index has stood still for too long; asked when a live entry arrives or the election timer fires. */
+    /**
+     * Returns whether the last index has not advanced for too long, and records any progress. Called when a live entry
+     * arrives or the election timer fires.
+     */
     public boolean isStalled(long lastIndex, long now) {
         if (progressIndex == lastIndex) {
             return now - progressAt > STALL_TIMEOUT;

@@ -7,12 +7,9 @@ import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.node.CatchupHandler;
 
-/**
- * What a node needs only while it stands for election or leads. It comes into being with the first candidacy ({@link wavetank.core.raft.node.RaftNode#leaderState}) and stays
- * with the node, so that of an idle group only those members have one that stood; all others share {@link #VACANT}, which is only read.
- */
+/** State that a node needs only while it is a candidate or the leader. */
 public final class LeaderState {
-    /** Nobody's: no votes, nothing queued, no timer. */
+    /** Shared read-only instance for nodes that have never campaigned. */
     public static final LeaderState VACANT = new LeaderState();
 
     // ---- candidate
@@ -22,28 +19,30 @@ public final class LeaderState {
     // ---- leader
     public long leaderSince;
 
-    /** Leadership is announced when this index is processed (NATS {@code aflr}); 0 = it is, or does not lead. */
+    /** The index whose processing announces leadership (NATS {@code aflr}), or 0 if no announcement is pending. */
     public long announceIndex;
 
     public long quorumCheckAt = NEVER;
     public long heartbeatAt = NEVER;
 
-    /** When an entry was last stored and sent (NATS {@code active}): only without one, a leader's heart beats. */
+    /**
+     * The time (virtual µs) of the last append (NATS {@code active}). Heartbeats are sent only when the leader is idle.
+     */
     public long lastAppendAt;
 
-    /** The peer set as an entry, as it was last needed. */
+    /** Cached peer state entry. */
     private @Nullable EntryBatch peerState;
 
-    /** The catch-ups that run. */
+    /** Head of the list of active catch-ups. */
     public @Nullable CatchupHandler activeCatchups;
 
-    /** The object of a catch-up that is over, for the next one. */
+    /** A finished catch-up, kept for reuse. */
     public @Nullable CatchupHandler spareCatchup;
 
     public final AckTracker acks = new AckTracker();
     public final ProposalQueue proposals = new ProposalQueue();
 
-    /** The peer set as an entry; the same object as long as it is the same set. */
+    /** Returns the current peer set as an entry, reusing the cached entry if the set is unchanged. */
     public EntryBatch peerState(Membership members) {
         EntryBatch batch = peerState;
         if (batch == null || !members.matches((Entry.PeerState) batch.entry(0))) {
@@ -53,14 +52,14 @@ public final class LeaderState {
         return batch;
     }
 
-    /** When a leader wants to be woken next. */
+    /** Returns the virtual time (µs) of the next leader timer. */
     public long deadline() {
         long next = Math.min(heartbeatAt, quorumCheckAt);
         CatchupHandler first = activeCatchups;
         return first == null ? next : Math.min(next, first.deadline());
     }
 
-    /** The node leads no longer, or never came to it. Its term of office leaves nothing behind but when it was. */
+    /** Clears timers, catch-ups, acknowledgements and queued proposals when the node stops leading. */
     public void reset() {
         if (this != VACANT) {
             announceIndex = 0;

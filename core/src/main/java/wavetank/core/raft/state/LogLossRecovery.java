@@ -6,24 +6,26 @@ import wavetank.core.raft.node.LeaderHandler;
 import wavetank.core.raft.node.RaftNode;
 
 /**
- * A member that has lost its log, in a profile that is careful about it ({@link wavetank.core.raft.RaftProfile#TEXTBOOK}): it has forgotten what it acknowledged and
- * for whom it voted, so until it is known to be whole again, nothing that it says may count. It is whole when a leader of whom it has
- * everything has committed an entry appended after that, which took a quorum of others, and it has applied all that; and not before any candidacy is over for
- * which it may have voted. One that joins a group has no log to lose, but is no better. The mark lies on disk, for it may be restarted.
+ * Recovery state of a member that has lost its log, used only by {@link wavetank.core.raft.RaftProfile#TEXTBOOK}.
+ *
+ * <p>Such a member may have forgotten its acknowledgements and its vote, so neither counts until it has recovered. It
+ * has recovered when it has caught up with a leader, that leader has committed a later entry with a quorum of other
+ * members, the member has applied that entry, and every election in which it may have voted has timed out. A member
+ * that joins an existing group is treated the same way. The flag is persisted and survives restarts.
  */
 public final class LogLossRecovery {
-    /** The term in which a leader's log was reached, and where it ended then. */
+    /** The term in which this node caught up with a leader, and the last index at that time. */
     private long term;
 
     private long syncIndex;
 
-    /** What must be applied, 0 = not known yet: a snapshot may be among it, and with that much to fetch. */
+    /** The index that must be applied to complete recovery, or 0 if it is not known yet. */
     private long targetIndex;
 
-    /** Before that, its vote of before may still count somewhere. */
+    /** The time (virtual µs) until which a forgotten vote may still count in an election. */
     private final long notBefore;
 
-    /** It was not there when the group began: what the others had before that is no entry of the log, but comes with a snapshot. */
+    /** Whether the node joins an existing group, whose initial state arrives in a snapshot and not in log entries. */
     private final boolean joining;
 
     private LogLossRecovery(long notBefore, boolean joining) {
@@ -31,7 +33,7 @@ public final class LogLossRecovery {
         this.joining = joining;
     }
 
-    /** A node starts over a log that should not be empty. */
+    /** Starts recovery if a starting node has an empty log that should not be empty. */
     public static void detect(RaftNode node, long now, boolean isNew) {
         node.storage.foundingMember |= isNew && !node.scaleUp;
         boolean lost = node.storage.logLost || (!node.storage.foundingMember && node.lastIndex == 0);
@@ -43,7 +45,7 @@ public final class LogLossRecovery {
         }
     }
 
-    /** A live entry fits, and has been stored and committed. */
+    /** Advances recovery after a live entry was stored and the commit index updated. */
     public void onLiveEntry(RaftNode node, long now, Message message) {
         boolean firstEntry = message.prevIndex == 0 && !joining;
         boolean committedSince = now >= notBefore
@@ -61,7 +63,7 @@ public final class LogLossRecovery {
         }
     }
 
-    /** It leads: all others had an empty log as well. */
+    /** Completes recovery on election, which is possible only if all logs were empty. */
     public static void onElected(RaftNode node) {
         if (node.rare.lostLog != null) {
             complete(node);
@@ -69,8 +71,8 @@ public final class LogLossRecovery {
     }
 
     /**
-     * A leader hears from a peer that does not trust its own log: where nobody else writes, it appends an entry, at most one a heartbeat, for the peer to
-     * become whole by.
+     * Handles an acknowledgement from a recovering peer. An idle leader appends an entry, at most once per heartbeat
+     * interval, so that the peer can observe a new commit.
      */
     public static void onRecoveringPeer(RaftNode node, long now, RaftEffects out) {
         boolean idle = node.commit == node.lastIndex && now - node.leaderState.lastAppendAt >= node.timings.heartbeat();

@@ -5,36 +5,40 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.Entry;
 
 /**
- * Who belongs to the group as this node sees it, how many make a quorum, and what is known of each peer: when it was heard, what it has
- * acknowledged. Membership changes take effect when their entry is appended; until that is committed, it is kept how to
- * undo it (NATS {@code membChange}).
+ * One node's view of the group: the peer set, the quorum size, and each peer's last contact and last acknowledged
+ * index.
+ *
+ * <p>A membership change takes effect when its entry is appended. Until it is committed, this class keeps what is
+ * needed to revert it (NATS {@code membChange}).
  */
 public final class Membership {
     public static final long NO_CONTACT = -1;
     private static final int STRIDE = 2;
     private static final long[] EMPTY = {};
 
-    /** The peer set. */
+    /** The peer set, one bit per peer. */
     public long peers;
 
-    /** What quorums are counted with; more than the peers that are known while a meta group comes into being. */
+    /**
+     * The size from which the quorum is computed. It exceeds the number of known peers while a meta group bootstraps.
+     */
     public short clusterSize;
 
     /**
-     * For each peer in ascending order: last heard, last index acknowledged. A node that has never done but follow knows of one peer alone, its leader;
-     * it has no such table.
+     * Last contact time and last acknowledged index of each peer, in ascending peer order. Not allocated for a node
+     * that has only been a follower, which tracks just its leader.
      */
     private long[] progress = EMPTY;
 
-    /** Of whom something is known while there is no table, and when it was last heard. */
+    /** The only tracked peer and its last contact time, used until the progress table is allocated. */
     private byte solePeer = RaftView.NO_PEER;
 
     private long solePeerContact;
 
-    /** The add or remove that is appended and not committed, if there is one. */
+    /** The appended but uncommitted addition or removal, or null. */
     private @Nullable PendingChange pendingChange;
 
-    /** An add or remove at that index; {@code lastContact}, {@code replicated}: what was known of the peer before it. */
+    /** An uncommitted addition or removal at {@code index}, with the peer's progress before the change. */
     private record PendingChange(long index, int peer, boolean removal, long lastContact, long replicated) {}
 
     public static long bit(int peer) {
@@ -49,7 +53,7 @@ public final class Membership {
         return Long.bitCount(peers);
     }
 
-    /** Replaces the set; retained peers keep their progress. */
+    /** Replaces the peer set. Peers that remain keep their progress. */
     public void replace(long newPeers, int newClusterSize) {
         setClusterSize(newClusterSize);
         if (newPeers == peers) {
@@ -76,7 +80,7 @@ public final class Membership {
         }
     }
 
-    /** Whether that entry says what they are. */
+    /** Returns whether the entry has the current peer set and cluster size. */
     boolean matches(Entry.PeerState entry) {
         return entry.peers() == peers && entry.clusterSize() == clusterSize;
     }
@@ -85,7 +89,7 @@ public final class Membership {
         clusterSize = (short) size;
     }
 
-    /** How many make a quorum. */
+    /** Returns the number of peers that form a quorum. */
     public int quorum() {
         return quorumOf(clusterSize);
     }
@@ -94,7 +98,7 @@ public final class Membership {
         return clusterSize / 2 + 1;
     }
 
-    /** Adds a peer of which nothing is known, if it is not there. */
+    /** Adds a peer without progress, unless it is already a member. */
     public void add(int peer) {
         if (!contains(peer)) {
             replace(peers | bit(peer), clusterSize);
@@ -107,7 +111,7 @@ public final class Membership {
         }
     }
 
-    // ---- progress of peers
+    // ---- peer progress
 
     private static int rank(long set, int peer) {
         return Long.bitCount(set & (bit(peer) - 1));
@@ -136,7 +140,7 @@ public final class Membership {
         }
     }
 
-    /** The table, which comes into being with the second peer that is heard, or the first that acknowledges something. */
+    /** Returns the progress table, allocating it on first use. */
     private long[] progress() {
         return progress == EMPTY ? createProgressTable() : progress;
     }
@@ -157,7 +161,7 @@ public final class Membership {
         return isWithin(lastContact(peer), now, period);
     }
 
-    /** Whether what was heard then, if ever, is less than {@code period} old. */
+    /** Returns whether a contact happened less than {@code period} µs ago. */
     public static boolean isWithin(long lastContact, long now, long period) {
         return lastContact != NO_CONTACT && now - lastContact < period;
     }
@@ -172,7 +176,10 @@ public final class Membership {
         table[at] = Math.max(table[at], index);
     }
 
-    /** NATS {@code updateLeader}: a node that follows knows only its leader, and not since when others hold what. */
+    /**
+     * Resets all acknowledged indexes, and the contact times of all peers except the leader (NATS
+     * {@code updateLeader}).
+     */
     public void resetProgressExcept(int leader) {
         if (progress == EMPTY) {
             solePeer = solePeer == leader ? solePeer : RaftView.NO_PEER;
@@ -187,7 +194,10 @@ public final class Membership {
         }
     }
 
-    /** Whether no other peers than those have been heard or have acknowledged something; {@code isLeader}: else those have not acknowledged anything either. */
+    /**
+     * Returns whether only the peers in {@code known} have a contact time, and only they have an acknowledged index. On
+     * a follower, no peer may have an acknowledged index.
+     */
     public boolean hasProgressOnlyFor(long known, boolean isLeader) {
         for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
@@ -199,7 +209,7 @@ public final class Membership {
         return true;
     }
 
-    /** Of a peer of which nothing is known, that was known before. */
+    /** Restores the progress of a peer when the node wakes from quiescence. */
     public void restoreProgress(int peer, long lastContact, long replicated) {
         if (lastContact != NO_CONTACT) {
             recordContact(peer, lastContact);
@@ -209,7 +219,7 @@ public final class Membership {
         }
     }
 
-    /** Those among {@code candidates} that have been heard within {@code period}. */
+    /** Returns the members among {@code candidates} that were in contact within the last {@code period} µs. */
     public long contactedWithin(long candidates, long now, long period) {
         long set = 0;
         for (long remaining = peers & candidates; remaining != 0; remaining &= remaining - 1) {
@@ -221,7 +231,10 @@ public final class Membership {
         return set;
     }
 
-    /** NATS {@code selectNextLeader}: the other peer that has acknowledged most, or nobody. */
+    /**
+     * Returns the other peer with the highest acknowledged index, or {@link RaftView#NO_PEER} (NATS
+     * {@code selectNextLeader}).
+     */
     public int mostAdvanced(int self) {
         int best = RaftView.NO_PEER;
         long highest = 0;
@@ -235,7 +248,7 @@ public final class Membership {
         return best;
     }
 
-    // ---- the change in flight
+    // ---- pending change
 
     public boolean isChanging() {
         return pendingChange != null;
@@ -246,13 +259,13 @@ public final class Membership {
         return pending != null && pending.peer == peer;
     }
 
-    /** Index of the change in flight, 0 = none. */
+    /** Returns the index of the pending change, or 0 if there is none. */
     public long changeIndex() {
         PendingChange pending = pendingChange;
         return pending == null ? 0 : pending.index;
     }
 
-    /** An add or remove of {@code peer} is appended at {@code index}; call before the set changes. */
+    /** Records a pending addition or removal at {@code index}. Must be called before the peer set is updated. */
     public void beginChange(long index, int peer, boolean removal) {
         pendingChange = new PendingChange(index, peer, removal, lastContact(peer), replicated(peer));
     }
@@ -262,9 +275,9 @@ public final class Membership {
     }
 
     /**
-     * The entry of the change has been cut off: the set is as it was.
+     * Reverts the pending change after its entry was truncated.
      *
-     * @return the peer that belongs again, or {@link RaftView#NO_PEER}
+     * @return the peer that is a member again, or {@link RaftView#NO_PEER} if an addition was reverted
      */
     public int undoChange() {
         PendingChange undone = pendingChange;
@@ -280,7 +293,7 @@ public final class Membership {
         return undone.removal ? undone.peer : RaftView.NO_PEER;
     }
 
-    /** NATS {@code committedPeerState}: the set without a change that {@code index} does not cover. */
+    /** Returns the peer set as of {@code index}, excluding a later pending change (NATS {@code committedPeerState}). */
     public long committedPeers(long index) {
         PendingChange pending = pendingChange;
         if (pending == null || pending.index <= index) {
@@ -289,7 +302,7 @@ public final class Membership {
         return pending.removal ? peers | bit(pending.peer) : peers & ~bit(pending.peer);
     }
 
-    /** The cluster size that goes with {@link #committedPeers}. */
+    /** Returns the cluster size that corresponds to {@link #committedPeers}. */
     public int committedClusterSize(long index) {
         return changeIndex() <= index ? clusterSize : Long.bitCount(committedPeers(index));
     }

@@ -5,15 +5,15 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
-/** What has been proposed to a leader and is not yet in its log. */
+/** Proposals that the leader has accepted but not yet appended to its log. */
 public final class ProposalQueue {
-    /** NATS {@code runAsLeader maxBatch}: 256 KiB, each entry counted with its type. */
+    /** NATS {@code runAsLeader maxBatch}: 256 KiB, counting one type byte per entry. */
     static final int MAX_BATCH_BYTES = 262_144;
 
     /** NATS {@code runAsLeader maxEntries}. */
     static final int MAX_BATCH_ENTRIES = 512;
 
-    /** A longer queue is not kept for the next turn. */
+    /** A queue that grew beyond this size is released after a flush. */
     private static final int MAX_RETAINED_CAPACITY = 1024;
 
     private static final Entry[] EMPTY = {};
@@ -36,7 +36,10 @@ public final class ProposalQueue {
         queue[count++] = entry;
     }
 
-    /** The next batch from {@code from} on: up to where a threshold is reached, that entry included. Null when there is none. */
+    /**
+     * Returns the batch that starts at position {@code from}, or null if no proposals remain. The batch includes the
+     * entry that reaches a limit.
+     */
     public @Nullable EntryBatch nextBatch(int from) {
         if (from >= count) {
             return null;

@@ -4,21 +4,22 @@ import java.util.Arrays;
 import java.util.function.DoubleSupplier;
 
 /**
- * What a disk does to a file, besides losing what was not synced (fault model, section 4.5). Nobody notices before the file is read again. Chance comes as numbers
- * in [0, 1), another one at each call.
+ * A way in which a disk corrupts a file. Corruption goes undetected until the file is read again.
+ *
+ * <p>The methods take their randomness from a supplier of independent values in [0, 1).
  */
 public sealed interface FileCorruption {
-    /** A file that holds one record after the other. */
+    /** A file of consecutively numbered records. */
     interface RecordFile {
         long first();
 
-        /** {@code first() − 1} when there are none. */
+        /** Returns the number of the last record, or {@code first() - 1} if the file is empty. */
         long last();
 
-        /** Bytes that the record takes; 0: it has been removed. */
+        /** Returns the size of a record in bytes, or 0 if it has been removed. */
         long size(long record);
 
-        /** Bytes of all of them. */
+        /** Returns the total size of all records in bytes. */
         default long size() {
             long sum = 0;
             for (long record = first(); record <= last(); record++) {
@@ -28,30 +29,42 @@ public sealed interface FileCorruption {
         }
     }
 
-    /** Is told of records that cannot be read any more. */
+    /** Receives the records that have become unreadable. */
     interface DamageListener {
-        /** {@code position}: where in the record the damage begins, in [0, 1). */
+        /**
+         * Reports a damaged record.
+         *
+         * @param position relative position in [0, 1) at which the damage starts
+         */
         void onDamaged(long record, double position);
     }
 
-    /** Tells which records it hits; of those behind each other, perhaps only the first. */
+    /**
+     * Reports the records that this corruption damages. For a run of consecutive records it may report only the first.
+     */
     void apply(RecordFile file, DoubleSupplier random, DamageListener listener);
 
     /**
-     * A small file without records, always written as a whole, after that.
+     * Returns a corrupted copy of a small file that has no record structure.
      *
-     * @throws IllegalArgumentException where only files with records can be hit in that way
+     * @throws IllegalArgumentException if this kind of corruption applies only to record files
      */
     default byte[] apply(byte[] file, DoubleSupplier random) {
         throw new IllegalArgumentException(this + " of a file without records");
     }
 
-    /** Whether, of several files written one after the other, only the last one is hit. */
+    /** Returns whether only the last file of a sequence of files is affected. */
     default boolean affectsLastFileOnly() {
         return false;
     }
 
-    /** {@code record}: the n-th of each file, from its end if negative; 0: any. */
+    /**
+     * Flips random bits.
+     *
+     * @param bits the number of bits to flip
+     * @param record the 1-based record to damage in each file, counted from the end if negative, or 0 for random
+     *     records
+     */
     record BitFlips(int bits, long record) implements FileCorruption {
         @Override
         public void apply(RecordFile file, DoubleSupplier random, DamageListener listener) {
@@ -77,7 +90,11 @@ public sealed interface FileCorruption {
         }
     }
 
-    /** So many bytes at the end are gone; 0: any number of them, each as likely as its inverse (Zipf). */
+    /**
+     * Removes the end of the file.
+     *
+     * @param bytes the number of bytes to remove, or 0 for a random number with a Zipf distribution
+     */
     record Truncation(long bytes) implements FileCorruption {
         @Override
         public void apply(RecordFile file, DoubleSupplier random, DamageListener listener) {
@@ -105,7 +122,7 @@ public sealed interface FileCorruption {
         }
     }
 
-    /** Half of the last record is gone. */
+    /** Removes half of the last record. */
     record TornTail() implements FileCorruption {
         @Override
         public void apply(RecordFile file, DoubleSupplier random, DamageListener listener) {
@@ -125,7 +142,12 @@ public sealed interface FileCorruption {
         }
     }
 
-    /** Pieces of that many bytes are, each with that probability, as they were when the file was shorter; how much shorter, chance decides. */
+    /**
+     * Reverts chunks of the file to an earlier state in which the file had a random shorter length.
+     *
+     * @param bytes the chunk size
+     * @param probability the probability that each chunk is reverted
+     */
     record StaleChunks(long bytes, double probability) implements FileCorruption {
         @Override
         public void apply(RecordFile file, DoubleSupplier random, DamageListener listener) {
@@ -150,7 +172,10 @@ public sealed interface FileCorruption {
         }
     }
 
-    /** The last few writes went to where other records were: neither these nor what was written can be read. */
+    /**
+     * Sends the last writes to the positions of random other records. Both the written and the overwritten records
+     * become unreadable.
+     */
     record MisdirectedWrites(int writes) implements FileCorruption {
         @Override
         public void apply(RecordFile file, DoubleSupplier random, DamageListener listener) {

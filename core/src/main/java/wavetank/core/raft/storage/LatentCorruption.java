@@ -4,44 +4,48 @@ import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import it.unimi.dsi.fastutil.longs.LongSortedSet;
 import org.jspecify.annotations.Nullable;
 
-/** What has happened to the files of one member and nobody has noticed, since they have not been read after that. */
+/** Corruption in one member's files that is still undetected because the files have not been read since. */
 final class LatentCorruption {
-    /** Entries of the log that cannot be read, by index. */
+    /** Indexes of the unreadable log entries. */
     private final LongSortedSet unreadable = new LongRBTreeSet();
 
-    /** What the file with term and vote says, if not what was written. */
+    /** What the next read of the term and vote file returns, or null if the file is intact. */
     @Nullable
     TermVoteFile corruptTermVote;
 
-    /** What the file with the peer set says, if not what was written. */
+    /** What the next read of the peer file returns, or null if the file is intact. */
     @Nullable
     PeerFile corruptPeers;
 
-    /** The disk has lost the end of the log although it was synced, and nothing in the file tells. */
+    /** Whether the disk lost the end of the log, which leaves no trace in the file. */
     boolean logShortened;
 
-    /** How many more writes of term and vote stay in the disk's cache. */
+    /** The number of upcoming term and vote writes whose sync is lost. */
     int lostVoteSyncs;
 
-    /** What the disk has in its place, then. */
+    /** The term and vote that a power failure would restore after a lost sync, or null. */
     private @Nullable TermVoteFile durableTermVote;
 
     void markUnreadable(long index) {
         unreadable.add(index);
     }
 
-    /** The log has been cut there: what follows is written anew. */
+    /** Clears the corruption of the entries after {@code index}, which will be rewritten. */
     void truncateAfter(long index) {
         unreadable.tailSet(index + 1).clear();
     }
 
-    /** The first entry from {@code index} on that cannot be read, or 0. */
+    /** Returns the first unreadable index at or after {@code index}, or 0 if there is none. */
     long firstUnreadableFrom(long index) {
         LongSortedSet remaining = unreadable.tailSet(index);
         return remaining.isEmpty() ? 0 : remaining.firstLong();
     }
 
-    /** Term and vote are written anew over {@code previous}. */
+    /**
+     * Records that the term and vote file was overwritten.
+     *
+     * @param previous the contents before the write
+     */
     void onTermVoteWritten(TermVoteFile previous) {
         corruptTermVote = null;
         if (lostVoteSyncs > 0) {
@@ -52,13 +56,16 @@ final class LatentCorruption {
         }
     }
 
-    /** The disk's cache is empty: what it said it had written is not there. */
+    /** Drops the disk's write cache, losing writes whose sync was only reported as successful. */
     void powerOff() {
         corruptTermVote = durableTermVote == null ? corruptTermVote : durableTermVote;
         durableTermVote = null;
     }
 
-    /** Whether the files with term and vote and with the peer set say what they should, and the disk has, and will have, what it says it has. */
+    /**
+     * Returns whether the term, vote and peer files are intact, the log was not shortened and no lost vote sync is
+     * pending.
+     */
     boolean isClean() {
         return corruptTermVote == null
                 && corruptPeers == null

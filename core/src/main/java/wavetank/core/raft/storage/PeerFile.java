@@ -5,16 +5,19 @@ import java.nio.ByteOrder;
 import java.util.function.DoubleSupplier;
 
 /**
- * What stands in the file with a member's peer set (NATS {@code peers.idx}): 4 bytes for the cluster size, 4 for the number of peers, 8 for the name of
- * each, 2 about domains, and no checksum.
+ * Contents of a member's peer file (NATS {@code peers.idx}): 4 bytes for the cluster size, 4 for the peer count, 8 per
+ * peer id and 2 for the domain extension. The file has no checksum.
  */
 record PeerFile(long peers, int clusterSize) {
-    /** It ends before the last peer that it should have: the server takes it for one that is not there. */
+    /** A file that ends before its last peer. The server treats it as missing. */
     static final PeerFile UNREADABLE = new PeerFile(0, RaftStorage.MISSING);
 
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
-    /** How it reads after that (NATS {@code decodePeerState}). Who has another name then is no peer; the highest bit of the cluster size stays. */
+    /**
+     * Returns the peer set that is read back after the corruption (NATS {@code decodePeerState}). A peer whose id
+     * changed is dropped. The sign bit of the cluster size is never flipped.
+     */
     PeerFile corrupt(FileCorruption corruption, DoubleSupplier random) {
         int count = Long.bitCount(peers);
         ByteBuffer file = ByteBuffer.allocate(HEADER_BYTES + count * Long.BYTES + Short.BYTES)

@@ -7,13 +7,15 @@ import wavetank.core.raft.log.LogPage;
 import wavetank.core.raft.log.RaftLog;
 
 /**
- * What of one member lies on its server's disk: term and vote, peer set, log, last snapshot. It outlives the node: a restarted server
- * makes a new {@link wavetank.core.raft.node.RaftNode} over it. Members see the log as the operating system has it in its page cache; what of it is on the disk is
- * known too ({@link #setSyncSchedule}). A killed process loses nothing, {@link #powerOff} what is not synced; {@link #wipe} and other damage is
- * up to whoever owns it.
+ * The persistent state of one member: term, vote, peer set, log and latest snapshot. It outlives the node; a restarted
+ * server creates a new node from it.
+ *
+ * <p>Nodes see the log as the page cache has it, and this class also tracks which writes are durable (see
+ * {@link #setSyncSchedule}). Killing the process loses nothing, while {@link #powerOff} can lose unsynced writes. The owner
+ * injects all other disk faults through this class.
  */
 public final class RaftStorage {
-    /** Cluster size where there is no peer set (NATS {@code peers.idx} is not there). */
+    /** The cluster size that marks a missing peer file (NATS {@code peers.idx}). */
     static final int MISSING = -1;
 
     public long term;
@@ -25,34 +27,40 @@ public final class RaftStorage {
 
     public final RaftLog log;
 
-    /** Whether that snapshot cannot be read. */
+    /** Whether the snapshot is unreadable. */
     public boolean snapshotCorrupt;
 
-    /** Whether a member has been here from its first day on, so that an empty log is none that was lost. */
+    /** Whether the member has belonged to the group from the start, so that an empty log does not suggest data loss. */
     public boolean foundingMember;
 
-    /** Whether the log was lost and the member is not known to be whole again; only careful profiles keep this mark. */
+    /**
+     * Whether the log was lost and the member has not yet recovered. Only the {@code textbook} profile uses this flag.
+     */
     public boolean logLost;
 
-    /** Writes that fail; null = none does. */
+    /** Injected write failures, or null if there are none. */
     private @Nullable WriteFaults writeFaults;
 
     public final SyncTimer syncTimer = new SyncTimer();
 
-    /** What is damaged and has not been noticed yet; null = nothing. */
+    /** Undetected corruption, or null if there is none. */
     private @Nullable LatentCorruption latentCorruption;
 
-    /** Whether its log lies on the disk, too, not in the memory of the process. */
+    /** Whether the log is file-backed rather than in memory. */
     private boolean isFile = true;
 
-    /** How many stores came before it on its server: a coordinate of what chance does to it. */
+    /** The store's sequence number on its server, used as a key for random draws. */
     private int number;
 
     public RaftStorage(RaftLog log) {
         this.log = log;
     }
 
-    /** Storage of a member that starts for the first time. {@code clusterSize}: what quorums are counted with. */
+    /**
+     * Returns the storage of a member that starts for the first time.
+     *
+     * @param clusterSize the size from which the quorum is computed
+     */
     public static RaftStorage bootstrap(long peers, int clusterSize) {
         RaftStorage storage = new RaftStorage(new RaftLog());
         storage.peers = peers;
@@ -60,19 +68,25 @@ public final class RaftStorage {
         return storage;
     }
 
-    /** Storage of a server that was never a member. */
+    /** Returns the empty storage of a server that has never been a member. */
     public static RaftStorage missing() {
         return new RaftStorage(new RaftLog());
     }
 
     /**
-     * Whether the peer set is missing, so that the member has to be bootstrapped before it can start. A set from which all were removed is not missing.
+     * Returns whether the peer file is missing, so that the member must be bootstrapped before it starts. An empty peer
+     * set does not count as missing.
      */
     public boolean isEmpty() {
         return clusterSize == MISSING;
     }
 
-    /** It lies on a server's disk from now on. {@code newNumber}: how many have come before it there. */
+    /**
+     * Assigns this storage to a server's disk.
+     *
+     * @param newNumber the store's sequence number on that server
+     * @param newIsFile whether the log is file-backed
+     */
     public void assignToDisk(int newNumber, boolean newIsFile) {
         number = newNumber;
         isFile = newIsFile;
@@ -82,7 +96,7 @@ public final class RaftStorage {
         return number;
     }
 
-    /** Whether its log is a file; term, vote and peer set always are. */
+    /** Returns whether the log is file-backed. The term, vote and peer set always are. */
     public boolean isFile() {
         return isFile;
     }
@@ -99,21 +113,22 @@ public final class RaftStorage {
         return log.first();
     }
 
-    /** Index of the last append entry of the log itself; {@code firstIndex() − 1} when it has none. */
+    /** Returns the last index in the log, or {@code firstIndex() - 1} if the log is empty. */
     public long lastIndex() {
         return log.last();
     }
 
-    /** Index of the snapshot, 0 = none. */
+    /** Returns the index of the snapshot, or 0 if there is none. */
     public long snapshotIndex() {
         RaftSnapshot last = snapshot;
         return last == null ? 0 : last.index();
     }
 
     /**
-     * Its member has applied that index. What lies before it is kept once for all logs of the group that agree on it; nothing but the heap shows that.
+     * Lets the entries before the applied {@code index} share memory with identical entries of other replicas. This
+     * affects only heap usage.
      *
-     * @param group what servers have of the group, this one among them
+     * @param group the storage of each replica, including this one
      */
     public void sharePages(long index, @Nullable RaftStorage[] group) {
         if (LogPage.positionOf(index) == 0) {
@@ -121,9 +136,9 @@ public final class RaftStorage {
         }
     }
 
-    // ---- when what is written is durable; term, vote, peer set and snapshots always are
+    // ---- log durability (term, vote, peer set and snapshots are synced on write)
 
-    /** Called before the log is written, and before anybody asks: all that was there at the last sync is durable. */
+    /** Performs the periodic sync if it is due. Must be called before each log write and each durability query. */
     public void syncIfDue(long now) {
         if (syncTimer.isDue(now)) {
             sync(now);
@@ -136,33 +151,34 @@ public final class RaftStorage {
         }
     }
 
-    /** From {@code now} on the log is synced then. */
+    /** Replaces the log's sync schedule from {@code now} on. */
     public void setSyncSchedule(long now, SyncSchedule schedule) {
         syncIfDue(now);
         syncTimer.set(now, schedule);
     }
 
-    /** The process that syncs is paused. */
+    /** Suspends syncing while the process is paused. */
     public void pauseSyncs(long now) {
         syncIfDue(now);
         syncTimer.pause();
     }
 
-    /** It goes on: a sync that was due meanwhile is made now. */
+    /** Resumes syncing. A sync that became due during the pause happens now. */
     public void resumeSyncs(long now) {
         syncTimer.resume(now);
     }
 
-    /** Entries that a power failure would take. */
+    /** Returns the number of log writes that a power failure could lose. */
     public long unsyncedCount(long now) {
         syncIfDue(now);
         return log.unsyncedCount();
     }
 
     /**
-     * The machine stops. {@code randomBits}: random bits, for the modes that keep some of what is not synced.
+     * Simulates a power failure.
      *
-     * @return how many entries are lost, one that is torn among them
+     * @param randomBits random bits for the policies that keep some unsynced writes
+     * @return the number of entries lost, including a torn entry
      */
     public long powerOff(long now, UnsyncedWritePolicy mode, long randomBits) {
         syncIfDue(now);
@@ -182,34 +198,34 @@ public final class RaftStorage {
         return torn ? lost + 1 : lost;
     }
 
-    /** What comes behind the last entry is written anew. */
+    /** Clears the corruption of entries beyond the end of the log, which will be rewritten. */
     private void clearCorruptionAfterLog() {
         if (latentCorruption != null) {
             latentCorruption.truncateAfter(log.last());
         }
     }
 
-    // ---- what disks do; only while no node runs over it
+    // ---- fault injection; the node must be stopped unless a method says otherwise
 
-    /** The log loses its entries above {@code index}: they had not reached the disk. */
+    /** Drops the log entries after {@code index}, as if they had never reached the disk. */
     public void loseAfter(long index) {
         if (index < log.last()) {
             log.truncateAfter(index);
         }
     }
 
-    /** The snapshot is gone; a log that goes on from it no longer joins anything. */
+    /** Deletes the snapshot. The log is left unchanged, even if it was compacted. */
     public void loseSnapshot() {
         snapshot = null;
         snapshotCorrupt = false;
     }
 
-    /** The snapshot, if there is one, cannot be read: its checksum does not match. */
+    /** Makes the snapshot, if there is one, fail its checksum. */
     public void corruptSnapshot() {
         snapshotCorrupt = snapshot != null;
     }
 
-    /** Something happens to the file that the log lies in; whether an entry is hit. */
+    /** Corrupts the log file and returns whether any entry was damaged. */
     public boolean corruptLog(FileCorruption corruption, DoubleSupplier random) {
         int[] hits = {0};
         corruption.apply(log, random, (index, position) -> {
@@ -219,29 +235,36 @@ public final class RaftStorage {
         return hits[0] > 0;
     }
 
-    /** Something happens to the file with term and vote. */
+    /** Corrupts the term and vote file. */
     public void corruptTermVote(FileCorruption corruption, DoubleSupplier random) {
         ensureCorruption().corruptTermVote = new TermVoteFile(term, vote).corrupt(corruption, random);
     }
 
-    /** Something happens to the file with the peer set. */
+    /** Corrupts the peer file. */
     public void corruptPeers(FileCorruption corruption, DoubleSupplier random) {
         ensureCorruption().corruptPeers = new PeerFile(peers, clusterSize).corrupt(corruption, random);
     }
 
-    /** A server is about to start a member: a peer set that cannot be read is written anew (NATS {@code createRaftGroup}, {@code setupMetaGroup}). */
+    /**
+     * Rewrites an unreadable peer file from the assignment before the member starts (NATS {@code createRaftGroup},
+     * {@code setupMetaGroup}).
+     */
     public void rewriteUnreadablePeers(long assignedPeers, int assignedSize) {
         if (latentCorruption != null && PeerFile.UNREADABLE.equals(latentCorruption.corruptPeers)) {
             writePeers(assignedPeers, assignedSize);
         }
     }
 
-    /** The next {@code count} syncs of such a file report success, and do nothing: what they were for is in the disk's cache. */
+    /**
+     * Makes the next {@code count} syncs of the given file report success while leaving the data in the disk's cache.
+     *
+     * @throws IllegalArgumentException for {@link WriteKind#SNAPSHOT}
+     */
     public void loseSyncs(long now, WriteKind kind, int count) {
         switch (kind) {
             case LOG -> {
                 syncIfDue(now);
-                ensureCorruption(); // so that a careful member notices what it loses
+                ensureCorruption(); // lets a textbook member detect the loss
                 syncTimer.loseNext(count);
             }
             case VOTE -> ensureCorruption().lostVoteSyncs += count;
@@ -249,7 +272,7 @@ public final class RaftStorage {
         }
     }
 
-    /** Whether nothing is damaged, and nothing that was lost is still to be fetched. */
+    /** Returns whether the storage has no corruption, no pending lost syncs and no unrecovered log loss. */
     public boolean isIntact() {
         return !logLost
                 && !snapshotCorrupt
@@ -258,7 +281,7 @@ public final class RaftStorage {
                 && (latentCorruption == null || latentCorruption.isClean());
     }
 
-    /** Whether no fault has left a trace on it. */
+    /** Returns whether no fault has ever been injected and the storage is intact. */
     public boolean isFaultFree() {
         return latentCorruption == null && writeFaults == null && isIntact();
     }
@@ -270,7 +293,9 @@ public final class RaftStorage {
     }
 
     /**
-     * A node starts and reads the files. {@code verify}: it has written down elsewhere what must be there, so that it notices whatever is not, and gives up what it has.
+     * Reads the files when a node starts, which makes latent corruption take effect.
+     *
+     * @param verify whether the node detects all corruption and then discards its log and snapshot
      */
     public void load(boolean verify) {
         LatentCorruption corruption = latentCorruption;
@@ -295,7 +320,7 @@ public final class RaftStorage {
         corruption.logShortened = false;
     }
 
-    /** Index of the first entry that cannot be read; 0 = there is none. */
+    /** Returns the index of the first unreadable entry, or 0 if there is none. */
     public long firstUnreadable() {
         long index = latentCorruption == null ? 0 : latentCorruption.firstUnreadableFrom(log.first());
         return log.contains(index) ? index : 0;
@@ -317,7 +342,7 @@ public final class RaftStorage {
         }
     }
 
-    /** The log loses what it has above {@code index}. */
+    /** Removes the log entries after {@code index}. */
     public void truncateLog(long index) {
         log.truncateAfter(index);
         if (latentCorruption != null) {
@@ -325,18 +350,23 @@ public final class RaftStorage {
         }
     }
 
-    /** Log and snapshot are given up, since what they belong to is damaged; the member knows that it had more. Term, vote and peer set stay. */
+    /**
+     * Discards the log and snapshot after corruption and records that the log was lost. The term, vote and peer set are
+     * kept.
+     */
     public void discard() {
         loseMemory();
         logLost = true;
     }
 
-    /** The snapshot if it can be read. */
+    /** Returns the snapshot, or null if it is missing or corrupt. */
     public @Nullable RaftSnapshot readableSnapshot() {
         return snapshotCorrupt ? null : snapshot;
     }
 
-    /** The process that kept the log in memory has ended: log and snapshot are gone, vote and peer set are files. */
+    /**
+     * Drops the log and snapshot, as when a process with an in-memory log exits. The term, vote and peer set are kept.
+     */
     public void loseMemory() {
         loseSnapshot();
         log.clear();
@@ -350,7 +380,7 @@ public final class RaftStorage {
         vote = RaftView.NO_PEER;
     }
 
-    /** All is gone; {@link #isEmpty} is true. */
+    /** Erases everything, so that {@link #isEmpty} returns true. */
     public void wipe() {
         loseVote();
         peers = 0;
@@ -363,21 +393,24 @@ public final class RaftStorage {
         failWrites(null);
     }
 
-    /** A wiped member is given its first peer set again, as {@link #bootstrap} does. */
+    /** Sets the initial peer set of a wiped member, as {@link #bootstrap} does. */
     public void rebootstrap(long newPeers, int newClusterSize) {
         assert isEmpty();
         peers = newPeers;
         clusterSize = newClusterSize;
     }
 
-    /** From now on all writes fail with that error, also while a node runs; null: they succeed again. */
+    /**
+     * Makes all further writes fail with {@code error}, or succeed again if it is null. May be called while the node
+     * runs.
+     */
     public void failWrites(@Nullable String error) {
         if (error != null || writeFaults != null) {
             writeFaults().error = error;
         }
     }
 
-    /** The next {@code count} writes of that kind fail. */
+    /** Makes the next {@code count} writes of the given kind fail. May be called while the node runs. */
     public void failNext(WriteKind kind, int count) {
         writeFaults().failNext(kind, count);
     }
@@ -388,24 +421,24 @@ public final class RaftStorage {
         return result;
     }
 
-    /** Why nothing can be written, or null. */
+    /** Returns the error with which all writes fail, or null. */
     public @Nullable String writeError() {
         return writeFaults == null ? null : writeFaults.error;
     }
 
-    /** Whether no write fails. */
+    /** Returns whether no write failure is active or pending. */
     public boolean hasNoWriteFaults() {
         return writeFaults == null || writeFaults.isClear();
     }
 
-    /** A write of that kind is made, after which none is if it fails. */
+    /** Attempts a write of the given kind. If it fails, all later writes fail too. */
     public void attemptWrite(WriteKind kind) {
         if (writeFaults != null) {
             writeFaults.attempt(kind);
         }
     }
 
-    /** Whether a write of that kind that is made now fails. */
+    /** Returns whether a write of the given kind fails now, consuming one injected failure. */
     public boolean nextWriteFails(WriteKind kind) {
         return writeFaults != null && writeFaults.fails(kind);
     }

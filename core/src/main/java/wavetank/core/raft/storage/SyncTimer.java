@@ -2,20 +2,22 @@ package wavetank.core.raft.storage;
 
 import static wavetank.core.kernel.Micros.NEVER;
 
-/** The sync timer of one store, without a timer: whoever writes to the store, or asks what is durable, asks first what has come due. */
+/**
+ * The periodic sync timer of one store. It schedules no events: the store polls it before each write and each
+ * durability query. All times are virtual µs.
+ */
 public final class SyncTimer {
     /**
-     * The next time it runs out; those after it follow every {@link #interval}. Below 0: the process is stopped, but not gone, so that the timer runs out at
-     * {@code ~next}, but does nothing.
+     * The time of the next sync. While the process is paused, the value is complemented and the timer does not fire.
      */
     private long next = NEVER;
 
     private long interval = NEVER;
 
-    /** How many more syncs succeed and do nothing. */
+    /** The number of upcoming syncs that report success without persisting anything. */
     private int syncsToLose;
 
-    /** From {@code now} on it runs so. */
+    /** Replaces the schedule from {@code now} on. */
     public void set(long now, SyncSchedule schedule) {
         interval = schedule.interval();
         next = schedule.nextAfter(now);
@@ -29,24 +31,26 @@ public final class SyncTimer {
         return next < 0;
     }
 
-    /** What has run out meanwhile fires now, and from then on anew. */
+    /** Resumes after a pause. An overdue sync fires now and starts a new period. */
     public void resume(long now) {
         next = Math.max(now, isPaused() ? ~next : next);
     }
 
-    /** The next {@code count} syncs that have something to do report success, and do nothing. */
+    /** Makes the next {@code count} syncs of dirty data report success without persisting it. */
     public void loseNext(int count) {
         syncsToLose += count;
     }
 
-    /** Whether the timer runs and has run out. */
+    /** Returns whether a sync is due and the timer is not paused. */
     public boolean isDue(long now) {
         return now >= next && !isPaused();
     }
 
     /**
-     * Whether the store has been synced since this was last asked: all that was written before is durable. To be asked before each write. {@code dirty}: whether there
-     * is something to sync.
+     * Advances the timer and returns whether a sync since the last call made all earlier writes durable. Must be called
+     * before each write.
+     *
+     * @param dirty whether the store has unsynced data
      */
     public boolean poll(long now, boolean dirty) {
         if (!isDue(now)) {
@@ -57,7 +61,7 @@ public final class SyncTimer {
         return synced;
     }
 
-    /** Whether, of the syncs that were due until now, one did something. */
+    /** Returns whether at least one of the syncs due by {@code now} was not lost. */
     private boolean consumeLostSyncs(long now) {
         long due = interval == 0 ? 1 : 1 + (now - next) / interval;
         boolean synced = due > syncsToLose;
@@ -65,17 +69,17 @@ public final class SyncTimer {
         return synced;
     }
 
-    /** Whether the next sync does nothing. */
+    /** Returns whether the next sync will be lost. */
     public boolean losesNextSync() {
         return syncsToLose > 0;
     }
 
-    /** Whether each write is synced at once. */
+    /** Returns whether every write is synced immediately. */
     public boolean syncsEveryWrite() {
         return interval == 0;
     }
 
-    /** When it runs out next, as {@link #restore} takes it. */
+    /** Returns the encoded time of the next sync, for {@link #restore}. */
     public long next() {
         return next;
     }
@@ -84,7 +88,7 @@ public final class SyncTimer {
         return interval;
     }
 
-    /** It goes on where another one was that lost no syncs. */
+    /** Restores the saved state of a timer that had no lost syncs pending. */
     public void restore(long savedNext, long savedInterval) {
         next = savedNext;
         interval = savedInterval;

@@ -5,12 +5,18 @@ import java.nio.ByteOrder;
 import java.util.function.DoubleSupplier;
 import wavetank.core.raft.RaftView;
 
-/** What stands in the file with term and vote (NATS {@code tav.idx}): 8 bytes for the term, 8 more if there is a vote, and no checksum. */
+/**
+ * Contents of the term and vote file (NATS {@code tav.idx}): 8 bytes for the term and, if the node has voted, 8 bytes
+ * for the vote. The file has no checksum.
+ */
 public record TermVoteFile(long term, byte vote) {
-    /** A vote for an id that nobody has. */
+    /** A vote whose peer id was corrupted and matches no server. */
     public static final byte UNKNOWN_PEER = -2;
 
-    /** How it reads after that (NATS {@code readTermVote}). The highest bit of the term stays: a run would be over with it, for nothing comes after that. */
+    /**
+     * Returns the term and vote that are read back after the corruption (NATS {@code readTermVote}). The sign bit of
+     * the term is never flipped, because no later term could exceed the result.
+     */
     TermVoteFile corrupt(FileCorruption corruption, DoubleSupplier random) {
         ByteBuffer file = ByteBuffer.allocate(Long.BYTES + (vote == RaftView.NO_PEER ? 0 : Long.BYTES))
                 .order(ByteOrder.LITTLE_ENDIAN)

@@ -2,18 +2,21 @@ package wavetank.core.raft.storage;
 
 import wavetank.core.kernel.RandomSource;
 
-/** What becomes of writes that are not synced when the power fails (fault model, section 4.4). */
+/** The fate of unsynced writes in a power failure. */
 public enum UnsyncedWritePolicy {
-    /** They are lost. */
+    /** All are lost. */
     LOSE,
-    /** The operating system had written them. */
+    /** All survive, because the operating system had already written them. */
     KEEP,
-    /** The first few of them, in order, had been written. */
+    /** A random prefix survives. */
     PREFIX,
-    /** As {@link #PREFIX}, but the last of those cannot be read. */
+    /** Like {@link #PREFIX}, but the last surviving write is unreadable. */
     TORN;
 
-    /** How many of so many writes, the first ones, had reached the disk; a torn one among them. {@code randomBits}: random bits. */
+    /**
+     * Returns how many of the {@code pending} writes, counted from the oldest, reached the disk. A torn write is
+     * included.
+     */
     public long survivingWrites(long pending, long randomBits) {
         return switch (this) {
             case LOSE -> 0;

@@ -2,16 +2,16 @@ package wavetank.core.raft.storage;
 
 import org.jspecify.annotations.Nullable;
 
-/** Writes of one member that fail, or have failed. */
+/** Injected write failures of one member. */
 final class WriteFaults {
-    /** What a write says that fails by itself. */
+    /** The error of a write that fails through {@link #failNext}. */
     private static final String IO_ERROR = "input/output error";
 
-    /** Why nothing can be written, or null. */
+    /** The error with which all writes fail, or null. */
     @Nullable
     String error;
 
-    /** What fails to be written the next few times. */
+    /** The kind of write that fails next, or null. */
     private @Nullable WriteKind failingKind;
 
     private int remainingFailures;
@@ -21,19 +21,19 @@ final class WriteFaults {
         remainingFailures = count;
     }
 
-    /** Whether no write fails. */
+    /** Returns whether no failure is active or pending. */
     boolean isClear() {
         return error == null && remainingFailures == 0;
     }
 
-    /** A write of that kind is made, after which none is if it fails. */
+    /** Attempts a write of the given kind. If it fails, all later writes fail too. */
     void attempt(WriteKind kind) {
         if (error == null && fails(kind)) {
             error = IO_ERROR;
         }
     }
 
-    /** Whether a write of that kind that is made now fails. */
+    /** Returns whether a write of the given kind fails now, consuming one injected failure. */
     boolean fails(WriteKind kind) {
         if (failingKind != kind || remainingFailures == 0) {
             return error != null;

@@ -1,11 +1,11 @@
 package wavetank.core.raft.storage;
 
-/** What a node writes to its disk, where a crash just before and one just after leave different things behind. */
+/** The kinds of disk write at which crashes and I/O errors can be injected. */
 public enum WriteKind {
-    /** An entry of the log. */
+    /** A log entry. */
     LOG,
-    /** Term and vote. */
+    /** The term and vote. */
     VOTE,
-    /** A snapshot: a file of another name first, which is nothing yet, then renamed. */
+    /** A snapshot, which is written to a temporary file and then renamed. */
     SNAPSHOT
 }

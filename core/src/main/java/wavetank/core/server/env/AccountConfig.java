@@ -2,5 +2,5 @@ package wavetank.core.server.env;
 
 import wavetank.core.api.AccountLimits;
 
-/** An account as all servers are configured with it. */
+/** Configuration of one account. Every server has the same accounts. */
 public record AccountConfig(String name, boolean jetStream, AccountLimits limits) {}

@@ -18,13 +18,13 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.core.kernel.WallClock;
 
 /**
- * What this server tells without being asked (NATS {@code jetstream_events.go}; section 14 of the spec): built only where somebody listens, so that
- * nothing else depends on who does.
+ * Publishes this server's advisories (NATS {@code jetstream_events.go}). An advisory is built only if its subject has a
+ * subscriber, and its id comes from a separate counter, so subscribing does not affect the rest of a run.
  */
 public final class AdvisoryPublisher {
     public static final String SYSTEM_ACCOUNT = "$SYS";
 
-    /** Coordinate of the draws of ids: no other draws of this purpose have it. */
+    /** Key that separates advisory ids from the other ids drawn from the same random stream. */
     private static final int ID_DRAW_KEY = 7;
 
     private final ServerSpec spec;
@@ -32,7 +32,7 @@ public final class AdvisoryPublisher {
     private final WallClock clock;
     private final RandomSource random;
 
-    /** Number of the last id; a process that is started again begins with numbers that the one before has not reached. */
+    /** Counter for ids. It starts at the current virtual time, so a restarted process does not repeat earlier ids. */
     private long idCounter;
 
     public AdvisoryPublisher(ServerSpec spec, ServerRuntime runtime, WallClock clock, RandomSource random) {
@@ -43,7 +43,9 @@ public final class AdvisoryPublisher {
         this.idCounter = runtime.now();
     }
 
-    /** The world's outbox, but for answers to be audited, which are. */
+    /**
+     * Returns an outbox that delegates to the runtime and also publishes an audit advisory for each audited response.
+     */
     public Outbox auditingOutbox() {
         return new Outbox() {
             @Override
@@ -174,19 +176,22 @@ public final class AdvisoryPublisher {
                 new Advisory.ServerOutOfSpace(spec.name(), spec.id(), stream, spec.cluster(), spec.domain()));
     }
 
-    /** Tells an account what is known already. */
+    /** Publishes an advisory in an account if the subject has a subscriber there. */
     public void publish(String account, Advisory advisory) {
         if (runtime.hasInterest(account, advisory.subject())) {
             runtime.publish(account, notice(advisory));
         }
     }
 
-    /** The same for one who has asked. */
+    /** Wraps an advisory with a new id and the current time. */
     public Advisory.Event notice(Advisory advisory) {
         return notice(nextId(), advisory);
     }
 
-    /** Under one id: the system account, to which the asset's account is named, and the asset's own. */
+    /**
+     * Publishes an advisory under one id in both the asset's account and the system account. Only the system account's
+     * version names the asset's account.
+     */
     private void publishToBothAccounts(
             String account,
             Supplier<List<PeerInfo>> replicas,
@@ -211,7 +216,7 @@ public final class AdvisoryPublisher {
         return new Advisory.Event(id, clock.at(runtime.now()), advisory);
     }
 
-    /** 22 letters and digits, as the real server's. */
+    /** Returns a new id of 22 letters and digits, the format of a NATS NUID. */
     public String nextId() {
         idCounter++;
         return idPart(10, 0) + idPart(10, 1) + idPart(2, 2);

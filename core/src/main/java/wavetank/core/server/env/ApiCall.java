@@ -5,11 +5,11 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.common.ClientInfo;
 
 /**
- * A request as it reaches a server.
+ * An API request as received by a server.
  *
- * @param system whether it comes straight from the system account
+ * @param system whether the client is connected to the system account
  * @param entryServer index of the server that the client is connected to
- * @param requiredLevel what the header {@code Nats-Required-Api-Level} says, or empty
+ * @param requiredLevel value of the {@code Nats-Required-Api-Level} header, or empty
  */
 public record ApiCall(
         String subject,

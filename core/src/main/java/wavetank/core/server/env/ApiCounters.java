@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import wavetank.core.api.monitor.ApiStats;
 
-/** Requests that a server has answered, in all and by account. */
+/** Counts of the API responses that a server has sent, in total and per account. */
 public final class ApiCounters {
     private static final class Count {
         long total;
@@ -16,7 +16,7 @@ public final class ApiCounters {
     private final Count server = new Count();
     private final Map<String, Count> accounts = new HashMap<>();
 
-    /** {@code onChange}: runs after each call. */
+    /** Creates counters that run {@code onChange} after each recorded response. */
     public ApiCounters(int level, Runnable onChange) {
         this.level = level;
         this.onChange = onChange;
@@ -37,7 +37,7 @@ public final class ApiCounters {
         return new ApiStats(level, server.total, server.errors, 0);
     }
 
-    /** An account's; the level of the API is that of the server. */
+    /** Returns the counts of one account, with the server's API level. */
     public ApiStats accountStats(String account) {
         Count accountCount = accounts.getOrDefault(account, new Count());
         return new ApiStats(level, accountCount.total, accountCount.errors, 0);

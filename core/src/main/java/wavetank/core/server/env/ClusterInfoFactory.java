@@ -16,9 +16,9 @@ import wavetank.core.meta.GroupAssignment;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 
-/** The {@code cluster} blocks of infos (NATS {@code clusterInfo}; section 17.3 of the spec). */
+/** Builds the {@code cluster} block of stream and consumer info responses (NATS {@code clusterInfo}). */
 public final class ClusterInfoFactory {
-    /** A replica silent for so long is not current, whatever else is known. */
+    /** A replica that has been silent for longer than this is never reported as current. */
     private static final long STALE_AFTER = 10 * SECOND;
 
     private final ServerSpec spec;
@@ -33,17 +33,21 @@ public final class ClusterInfoFactory {
         this.directory = directory;
     }
 
-    /** Of an asset without RAFT node: who answers leads. Null where there is no cluster to speak of. */
+    /** Returns the block for an asset without a Raft node, or null on a standalone server. */
     public @Nullable ClusterInfo forUnreplicated() {
         return spec.isClustered() ? withSelfAsLeader() : null;
     }
 
-    /** Without anything but the leader: this server. */
+    /** Returns a block that only names this server as the leader. */
     public ClusterInfo withSelfAsLeader() {
         return new ClusterInfo(spec.cluster(), "", spec.name(), ApiTime.ZERO, false, "", List.of());
     }
 
-    /** Of a replicated asset. {@code catchupLag}: messages that a stream's catch-up has still to send to a peer. */
+    /**
+     * Returns the block for a replicated asset.
+     *
+     * @param catchupLag number of messages that the stream's catch-up still has to send, by peer
+     */
     public ClusterInfo forReplicated(RaftMember member, GroupAssignment group, IntToLongFunction catchupLag) {
         RaftView view = member.view();
         int leader = view.leader();
@@ -56,12 +60,15 @@ public final class ClusterInfoFactory {
         return new ClusterInfo(spec.cluster(), member.group(), leaderName(view), since, true, "$SYS", replicas);
     }
 
-    /** The other members of the meta group. */
+    /** Returns the other members of the meta group. */
     public List<PeerInfo> metaReplicas(RaftView view) {
         return peerInfos(view, view.peers() & ~(1L << spec.index()), peer -> 0);
     }
 
-    /** All members as advisories list them, itself included and always current (NATS {@code replicas}; captured). */
+    /**
+     * Returns all members as advisories list them, including this server, which is always current (NATS
+     * {@code replicas}).
+     */
     public List<PeerInfo> members(RaftView view) {
         List<PeerInfo> members = new ArrayList<>(peerInfos(view, view.peers() & ~(1L << spec.index()), peer -> 0));
         if ((view.peers() & (1L << spec.index())) != 0) {
@@ -73,12 +80,12 @@ public final class ClusterInfoFactory {
         return List.copyOf(members);
     }
 
-    /** Name of the known leader, empty when there is none. */
+    /** Returns the name of the leader, or an empty string if none is known. */
     public String leaderName(RaftView view) {
         return view.leader() == RaftView.NO_PEER || nodes.get(view.leader()) == null ? "" : nodes.nameOf(view.leader());
     }
 
-    /** Of an asset all of whose servers are offline. */
+    /** Returns the block for an asset whose servers are all offline. */
     public ClusterInfo forOffline(GroupAssignment group) {
         List<PeerInfo> replicas = new ArrayList<>();
         for (int peer : group.peers()) {
@@ -100,7 +107,7 @@ public final class ClusterInfoFactory {
     private PeerInfo peerInfo(RaftView view, int peer, IntToLongFunction catchupLag) {
         long now = env.now();
         long lastContact = view.lastContact(peer);
-        long active = lastContact < 0 ? 0 : Math.max(1, now - lastContact); // 0: never.
+        long active = lastContact < 0 ? 0 : Math.max(1, now - lastContact); // 0 means never
         boolean known = nodes.get(peer) != null;
         boolean current = view.isPeerCurrent(peer, now) && active <= STALE_AFTER;
         long lag = known ? view.lag(peer) : 0;

@@ -6,11 +6,11 @@ import wavetank.core.api.monitor.JetStreamConfig;
 import wavetank.core.api.monitor.JetStreamUsage;
 
 /**
- * What a server knows of a server (NATS {@code nodeInfo}).
+ * One server's record of another server (NATS {@code nodeInfo}).
  *
- * @param config its JetStream configuration, null until its first report
- * @param stats its JetStream usage, null until its first report
- * @param lastSeenAt time of its last report or connection, virtual µs
+ * @param config its JetStream configuration, or null before its first report
+ * @param stats its JetStream usage, or null before its first report
+ * @param lastSeenAt virtual time (µs) of its last report or connection
  */
 public record NodeInfo(
         int peer,

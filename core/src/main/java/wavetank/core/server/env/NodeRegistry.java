@@ -10,24 +10,24 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.monitor.JetStreamConfig;
 import wavetank.core.api.monitor.JetStreamUsage;
 
-/** One server's table of the servers that it has heard of, itself included (NATS {@code nodeToInfo}; section 2 of the spec). */
+/** One server's table of the servers that it knows, including itself (NATS {@code nodeToInfo}). */
 public final class NodeRegistry {
-    /** A server that has not reported for so long is called offline, NATS {@code orphMax}. */
+    /** A server that has not reported for this long is marked offline (NATS {@code orphMax}). */
     static final long ORPHAN_AFTER = 150 * SECOND;
 
-    /** How often that is looked for, NATS {@code chkOrph}. */
+    /** Interval of the check for such servers (NATS {@code chkOrph}). */
     public static final long SWEEP_PERIOD = 90 * SECOND;
 
     private final ServerDirectory directory;
     private @Nullable NodeInfo[] nodes;
 
     /**
-     * When each process reported last, by its server's id, until it takes its leave: a server that was killed and came back has a new one, and both count
-     * until the old one is an orphan (NATS {@code sys.servers}).
+     * Time of the last report by server id (NATS {@code sys.servers}). A graceful shutdown removes the entry. A killed
+     * server restarts with a new id, so it counts twice until the old id expires.
      */
     private final SortedMap<String, Long> lastReportById = new TreeMap<>();
 
-    /** Who is connected to this server, a bit each. */
+    /** Bit set of the connected peers. */
     private long connections;
 
     public NodeRegistry(ServerDirectory directory) {
@@ -35,7 +35,7 @@ public final class NodeRegistry {
         this.nodes = new NodeInfo[directory.size()];
     }
 
-    /** The entry of a server, or null if it has never been heard of. */
+    /** Returns the entry of a server, or null if the server is unknown. */
     public @Nullable NodeInfo get(int peer) {
         return peer < nodes.length ? nodes[peer] : null;
     }
@@ -47,17 +47,19 @@ public final class NodeRegistry {
         nodes[node.peer()] = node;
     }
 
-    /** The server's own entry, from its configuration. */
+    /** Updates this server's own entry. */
     public void updateSelf(ServerSpec spec, JetStreamConfig config, @Nullable JetStreamUsage stats, long now) {
         put(new NodeInfo(spec.index(), spec.name(), spec.cluster(), spec.tags(), config, stats, false, now));
     }
 
-    /** A route has come up: the entry is made anew, without what only reports tell. */
+    /**
+     * Resets a server's entry when a route connects. Its tags, configuration and usage are unknown until its next
+     * report.
+     */
     public void onRouteUp(int peer, String cluster, long now) {
         put(new NodeInfo(peer, directory.name(peer), cluster, List.of(), null, null, false, now));
     }
 
-    /** Whether there is a connection to it. */
     public void setConnected(int peer, boolean up) {
         connections = up ? connections | 1L << peer : connections & ~(1L << peer);
     }
@@ -66,7 +68,7 @@ public final class NodeRegistry {
         return (connections & 1L << peer) != 0;
     }
 
-    /** A report; returns true if the server was not known before. */
+    /** Records a STATSZ report, and returns true if the server was unknown. */
     public boolean onStatsz(int peer, SystemMessage.Statsz report, long now) {
         boolean isNew = get(peer) == null;
         put(new NodeInfo(
@@ -75,7 +77,11 @@ public final class NodeRegistry {
         return isNew;
     }
 
-    /** A server has said that it stops; {@code id}: of its process. */
+    /**
+     * Marks a server offline because it announced its shutdown.
+     *
+     * @param id server id of the stopping process
+     */
     public void onShutdown(int peer, String id) {
         markOffline(peer);
         lastReportById.remove(id);
@@ -88,7 +94,7 @@ public final class NodeRegistry {
         }
     }
 
-    /** Calls offline who has been silent too long. */
+    /** Marks the servers offline that have been silent for longer than {@link #ORPHAN_AFTER}. */
     public void markOrphansOffline(int self, long now) {
         for (NodeInfo node : nodes.clone()) {
             if (node != null && node.peer() != self && now - node.lastSeenAt() > ORPHAN_AFTER) {
@@ -98,13 +104,13 @@ public final class NodeRegistry {
         lastReportById.values().removeIf(lastSeenAt -> now - lastSeenAt > ORPHAN_AFTER);
     }
 
-    /** Whether reports should say that it is offline: marked so, or never heard of. */
+    /** Returns whether a server is marked offline or unknown. */
     public boolean isOffline(int peer) {
         NodeInfo node = get(peer);
         return node == null || node.offline();
     }
 
-    /** The servers that are not called offline, as a set of bits. */
+    /** Returns the bit set of the known servers that are not marked offline. */
     public long online() {
         long online = 0;
         for (NodeInfo node : nodes) {
@@ -115,7 +121,7 @@ public final class NodeRegistry {
         return online;
     }
 
-    /** How many servers are known, itself included. */
+    /** Returns the number of known servers, including this one. */
     int size() {
         int size = 0;
         for (NodeInfo node : nodes) {
@@ -124,12 +130,12 @@ public final class NodeRegistry {
         return size;
     }
 
-    /** The servers that count as running, this one included (NATS {@code active_servers}). */
+    /** Returns the number of running servers, including this one (NATS {@code active_servers}). */
     public int activeServerCount() {
         return lastReportById.size() + 1;
     }
 
-    /** The name to print for a peer. */
+    /** Returns a peer's name, or the NATS placeholder text if the peer is unknown. */
     public String nameOf(int peer) {
         NodeInfo node = get(peer);
         return node == null ? "Server name unknown at this time (peerID: " + directory.id(peer) + ")" : node.name();

@@ -4,10 +4,11 @@ import java.util.List;
 import wavetank.core.raft.RaftView;
 
 /**
- * What takes the place of the meta leader's chance while a scenario sets its scene: the real server has no such thing.
+ * Replaces a server's random placement choices while a scenario is set up. Real servers have no equivalent.
  *
- * @param servers where new streams go, in order; empty = by chance
- * @param leader who leads new groups first, and takes over from leaders that name nobody; {@link RaftView#NO_PEER} = by chance
+ * @param servers the servers for new streams, in order; empty for a random choice
+ * @param leader the first leader of new groups, and the successor for step-downs that name none;
+ *     {@link RaftView#NO_PEER} for a random choice
  */
 public record PlacementOverride(List<Integer> servers, int leader) {
     public static final PlacementOverride NONE = new PlacementOverride(List.of(), RaftView.NO_PEER);

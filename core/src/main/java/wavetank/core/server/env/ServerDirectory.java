@@ -5,7 +5,10 @@ import java.util.Collections;
 import java.util.List;
 import wavetank.core.kernel.NameHash;
 
-/** The names behind peer indices. Only who has heard of a server may use its name; its id is a function of the name. */
+/**
+ * Maps peer indexes to server names and peer ids. A peer id is a hash of the name. A server may show another server's
+ * name only if that server is in its {@link NodeRegistry}.
+ */
 public final class ServerDirectory {
     private final List<String> names;
     private final List<String> ids;
@@ -16,13 +19,13 @@ public final class ServerDirectory {
         names.forEach(this::add);
     }
 
-    /** One server more, behind the next index. */
+    /** Adds a server with the next free index. */
     public void add(String name) {
         names.add(name);
         ids.add(NameHash.of(name));
     }
 
-    /** The names by index; grows with the directory. */
+    /** Returns a live, read-only list of the names, by index. */
     public List<String> names() {
         return Collections.unmodifiableList(names);
     }
@@ -35,17 +38,17 @@ public final class ServerDirectory {
         return names.get(peer);
     }
 
-    /** The 8-character peer id. */
+    /** Returns the 8-character peer id. */
     public String id(int peer) {
         return ids.get(peer);
     }
 
-    /** The peer whose id that is, or −1. */
+    /** Returns the index of the server with this peer id, or -1. */
     public int indexOfId(String id) {
         return ids.indexOf(id);
     }
 
-    /** The peer of that name, or −1. */
+    /** Returns the index of the server with this name, or -1. */
     public int indexOfName(String name) {
         return names.indexOf(name);
     }

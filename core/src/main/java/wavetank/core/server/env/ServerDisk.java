@@ -27,9 +27,12 @@ import wavetank.core.raft.storage.UnsyncedWritePolicy;
 import wavetank.core.stream.store.MessageBlockCorruption;
 import wavetank.core.stream.store.StreamStore;
 
-/** The streams and consumers in a server's store directory. It outlives the process. */
+/**
+ * The stream and consumer files in a server's store directory, with the faults that can affect them. It survives
+ * process restarts.
+ */
 public final class ServerDisk {
-    /** A stream's messages and its consumers' states. */
+    /** The files of one stream: its messages and the states of its consumers. */
     public static final class StreamFiles implements NameIndex.Item {
         /** See {@link ServerDisk#key}. */
         private final String name;
@@ -37,20 +40,23 @@ public final class ServerDisk {
         private StreamStore store;
         private final MessageBlockCorruption blocks = new MessageBlockCorruption();
 
-        /** Whether the index of the blocks was written when the process ended, and can be read. */
+        /** Whether a readable block index was written when the process last exited. */
         private boolean indexed;
 
-        /** The configuration that the file with it does not say any more; null: it is whole. */
+        /**
+         * The configuration whose metadata file is corrupted, or null. Rewriting the file with a new configuration
+         * repairs it.
+         */
         private @Nullable StreamConfig corruptedConfig;
 
-        /** Whether the power failure took messages. */
+        /** Whether a power failure has lost messages. */
         private boolean truncated;
 
         private final Storage storage;
         private AssetIdentity identity;
         private final SortedMap<String, ConsumerFiles> consumers = new TreeMap<>();
 
-        /** How many came before it on this disk. */
+        /** Creation order on this disk, which keys the store's random draws. */
         private final long number;
 
         StreamFiles(StreamAssignment stream, StreamStore store, long number) {
@@ -70,7 +76,10 @@ public final class ServerDisk {
             return store;
         }
 
-        /** The state of a consumer: what is there, unless that is of another one of its name. */
+        /**
+         * Returns the stored state of a consumer, or a new state if there is none or it belongs to an earlier consumer
+         * of the same name.
+         */
         public ConsumerState open(ConsumerAssignment consumer) {
             ConsumerFiles existing = consumers.get(consumer.name());
             if (existing == null || consumer.identity().isDifferentAsset(existing.identity)) {
@@ -84,7 +93,7 @@ public final class ServerDisk {
             return existing.state;
         }
 
-        /** The groups of the stream, and of those consumers that nobody else has the state of. */
+        /** Adds the group names of the stream and of its unreplicated consumers. */
         private void listGroups(List<String> names) {
             names.add(identity.group());
             listConsumers(names);
@@ -106,7 +115,7 @@ public final class ServerDisk {
             }
         }
 
-        /** A server starts; what it says of consumers that it cannot read goes to {@code warnings}. */
+        /** Reads the consumer states at startup, and reports unreadable ones to {@code warnings}. */
         private void recoverConsumers(boolean discards, String stream, Consumer<String> warnings) {
             consumers.forEach((name, files) -> {
                 ConsumerStateFile corrupted = files.corrupted;
@@ -122,8 +131,8 @@ public final class ServerDisk {
         }
 
         /**
-         * The stream may have lost for good what consumers have given out already: those that are alone with it shall not miss what comes in its place. One with
-         * replicas gets its end back from them.
+         * Rewinds unreplicated consumers that are ahead of a stream that lost messages, so that they do not skip new
+         * messages with the same sequences. Replicated streams recover the lost messages instead.
          */
         private void rewindConsumers(String stream, Consumer<String> warnings) {
             consumers.forEach((name, files) -> {
@@ -137,8 +146,11 @@ public final class ServerDisk {
         }
 
         /**
-         * What is in memory is gone; when something was last given out or acknowledged is in no file, only in the log of those with replicas. {@code killedAt}: virtual µs, or
-         * never; the groups of those whose files were behind then go to {@code affectedGroups}.
+         * Drops the consumer state that does not survive a process exit: memory-based consumers, and the activity times
+         * of unreplicated ones.
+         *
+         * @param killedAt virtual time (µs) of the kill, or {@link Micros#NEVER} after a clean exit
+         * @param affectedGroups receives the groups of the consumers that lost unwritten state
          */
         private void dropVolatileConsumerState(long killedAt, List<String> affectedGroups) {
             consumers.values().removeIf(consumer -> consumer.storage == Storage.MEMORY);
@@ -152,23 +164,24 @@ public final class ServerDisk {
             }
         }
 
-        /** The meta group says something else of the stream: a scale-up renames its group. */
+        /** Records the current group name, which a scale-up changes. */
         public void updateIdentity(StreamAssignment stream) {
             identity = new AssetIdentity(identity.created(), stream.group().name());
         }
 
-        /** The consumer is deleted. Gives whether there was anything of it. */
+        /** Deletes a consumer's state, and returns whether it existed. */
         public boolean remove(String consumer) {
             return consumers.remove(consumer) != null;
         }
 
-        /** Those of which something lies here. */
+        /** Returns the names of the consumers with stored state. */
         public List<String> consumers() {
             return List.copyOf(consumers.keySet());
         }
 
         /**
-         * Whether a consumer that is none of {@code known} would get a message of that subject: a server that starts reads its consumers before the meta group tells of them, or that they are gone.
+         * Returns whether a stored consumer that is not in {@code known} matches the subject. A restarted server loads
+         * its consumers before it recovers their assignments.
          */
         public boolean hasInterest(String subject, Set<String> known) {
             return consumers.entrySet().stream()
@@ -176,7 +189,10 @@ public final class ServerDisk {
                             && Subjects.matchesAny(c.getValue().config.filters(), subject));
         }
 
-        /** As {@link #hasInterest}, of one message: whether it is open there, or still to come. */
+        /**
+         * Returns whether a stored consumer that is not in {@code known} has yet to deliver the message or to get its
+         * acknowledgment.
+         */
         public boolean needs(String subject, long seq, Set<String> known) {
             return consumers.entrySet().stream()
                     .anyMatch(c -> !known.contains(c.getKey())
@@ -202,19 +218,19 @@ public final class ServerDisk {
         }
     }
 
-    /** When a store is synced from {@code now} on. */
+    /** Source of the sync times of each message store, from virtual time {@code now} (µs) on. */
     public interface StoreSyncPolicy {
         SyncSchedule find(long number, long now);
     }
 
-    /** Uniform in [0, 1). */
+    /** Source of uniform random numbers in [0, 1), keyed by store number and draw number. */
     public interface FaultRandom {
         double find(long store, long draw);
     }
 
     private static final String SEPARATOR = " > ";
 
-    /** What a write to a full disk says. */
+    /** Error text of a write to a full disk. */
     public static final String NO_SPACE = "no space left on device";
 
     private final NameIndex<StreamFiles> streams = new NameIndex<>();
@@ -222,7 +238,7 @@ public final class ServerDisk {
     private StoreSyncPolicy syncPolicy = (number, now) -> SyncSchedule.NONE;
     private long storesCreated;
 
-    /** By {@link #key}. */
+    /** Returns the files of all streams, by {@link #key}. */
     public NameIndex<StreamFiles> streams() {
         return streams;
     }
@@ -231,12 +247,12 @@ public final class ServerDisk {
         return account + SEPARATOR + stream;
     }
 
-    /** Whether there is something of a stream of that name. */
+    /** Returns whether there are files of any stream with this name. */
     public boolean contains(String account, String stream) {
         return streams.get(key(account, stream)) != null;
     }
 
-    /** Whether there are files of that very stream. */
+    /** Returns whether there are files of this stream, as opposed to an earlier stream of the same name. */
     public boolean contains(StreamAssignment stream) {
         return find(stream) != null;
     }
@@ -246,7 +262,12 @@ public final class ServerDisk {
         return existing == null || stream.identity().isDifferentAsset(existing.identity) ? null : existing;
     }
 
-    /** The files of a stream: what is there, or new ones if that is nothing or another stream's of its name. {@code clock}: virtual µs. */
+    /**
+     * Returns the files of a stream. Creates them if there are none or they belong to an earlier stream of the same
+     * name.
+     *
+     * @param clock virtual time in µs
+     */
     public StreamFiles open(StreamAssignment stream, LongSupplier clock) {
         StreamFiles existing = find(stream);
         if (existing != null) {
@@ -266,7 +287,6 @@ public final class ServerDisk {
         files.store.setSyncTimes(syncPolicy.find(files.number, clock.getAsLong()));
     }
 
-    /** Whether nothing more fits on it. */
     public void setFull(boolean isFull) {
         full = isFull;
     }
@@ -275,7 +295,7 @@ public final class ServerDisk {
         return full;
     }
 
-    /** From {@code now} on the stores are synced so. */
+    /** Applies a sync schedule to all current and future stores, from virtual time {@code now} (µs) on. */
     public void setSyncPolicy(long now, StoreSyncPolicy times) {
         syncPolicy = times;
         for (StreamFiles files : streams.sorted()) {
@@ -283,17 +303,20 @@ public final class ServerDisk {
         }
     }
 
-    /** The process that syncs is paused. */
+    /** Suspends syncs while the process is paused. */
     public void pauseSyncs() {
         streams.sorted().forEach(files -> files.store.pauseSyncs());
     }
 
-    /** It goes on: syncs that were due meanwhile are made now. */
+    /** Resumes syncs, and performs those that fell due during the pause. */
     public void resumeSyncs() {
         streams.sorted().forEach(files -> files.store.resumeSyncs());
     }
 
-    /** The groups of streams, and of consumers without replicas, that are gone with the process. */
+    /**
+     * Returns the groups of the memory-based streams and unreplicated consumers, whose data is lost when the process
+     * exits.
+     */
     public List<String> groupsInMemory() {
         List<String> names = new ArrayList<>();
         for (StreamFiles files : streams.sorted()) {
@@ -307,9 +330,10 @@ public final class ServerDisk {
     }
 
     /**
-     * The process has ended: what was in memory is gone. {@code clean}: it had the time to write what was in its buffers.
+     * Drops everything that was held in memory.
      *
-     * @return the groups of consumers that have lost something
+     * @param clean whether the process flushed its buffers before it exited
+     * @return the groups of the consumers that lost state
      */
     public List<String> onProcessExit(boolean clean, long now) {
         List<String> affectedGroups = new ArrayList<>();
@@ -327,10 +351,11 @@ public final class ServerDisk {
     }
 
     /**
-     * The power has failed, after the process has ended. Consumer states are never synced (fault model, section 4.1), unless each write is.
-     * {@code random}: random bits, by the number of a store.
+     * Applies a power failure. Call it after {@link #onProcessExit}. Consumer states are synced only if every write is.
      *
-     * @return the groups of the streams and consumers that have lost something
+     * @param syncAlways whether every write is synced
+     * @param random random bits by store number
+     * @return the groups of the streams and consumers that lost data
      */
     public List<String> powerOff(UnsyncedWritePolicy mode, boolean syncAlways, LongUnaryOperator random) {
         List<String> affectedGroups = new ArrayList<>();
@@ -348,10 +373,9 @@ public final class ServerDisk {
     }
 
     /**
-     * Something happens to the files that messages lie in.
+     * Corrupts the message blocks of every file-based stream.
      *
-     * @param random numbers in [0, 1), by the number of a store and their own
-     * @return the groups of the streams that may be hit
+     * @return the groups that may be affected
      */
     public List<String> corruptMessages(FileCorruption corruption, FaultRandom random) {
         List<String> affectedGroups = new ArrayList<>();
@@ -366,9 +390,9 @@ public final class ServerDisk {
     }
 
     /**
-     * Something happens to the files that consumers' states lie in.
+     * Corrupts the state files of the consumers of every file-based stream.
      *
-     * @return the groups of these consumers and of their streams
+     * @return the groups of those consumers and of their streams
      */
     public List<String> corruptConsumerStates(FileCorruption corruption, FaultRandom random) {
         List<String> affectedGroups = new ArrayList<>();
@@ -386,17 +410,17 @@ public final class ServerDisk {
         return affectedGroups;
     }
 
-    /** The files with the configurations of streams do not match their checksums any more. */
+    /** Corrupts the streams' metadata files, so that their checksums no longer match. */
     public void corruptStreamConfigs() {
         streams.sorted().forEach(files -> files.corruptedConfig = files.store.config());
     }
 
-    /** The indexes of the files that messages lie in cannot be read; a running process writes them anew when it ends. */
+    /** Corrupts the block indexes. A running process rewrites them when it exits cleanly. */
     public void corruptIndexes() {
         streams.sorted().forEach(files -> files.indexed = false);
     }
 
-    /** Bytes of messages that a process has to go through when it starts. */
+    /** Returns the message bytes that a starting process must scan because they have no valid index. */
     public long bytesWithoutIndex() {
         long sum = 0;
         for (StreamFiles files : streams.sorted()) {
@@ -405,7 +429,7 @@ public final class ServerDisk {
         return sum;
     }
 
-    /** What there is, of all accounts. */
+    /** Totals over all accounts. */
     public record DiskSummary(int streams, int consumers, long messages, long bytes) {
         public static final DiskSummary EMPTY = new DiskSummary(0, 0, 0, 0);
     }
@@ -423,7 +447,7 @@ public final class ServerDisk {
         return new DiskSummary(all.size(), consumers, messages, bytes);
     }
 
-    /** Bytes of messages, by account. */
+    /** Returns the stored message bytes, by account. */
     public SortedMap<String, Long> bytes() {
         SortedMap<String, Long> bytes = new TreeMap<>();
         for (StreamFiles files : streams.sorted()) {
@@ -433,14 +457,14 @@ public final class ServerDisk {
         return bytes;
     }
 
-    /** The groups of all streams, and of those consumers that nobody else has the state of. */
+    /** Returns the groups of all streams and unreplicated consumers. */
     public List<String> groups() {
         List<String> names = new ArrayList<>();
         streams.sorted().forEach(files -> files.listGroups(names));
         return names;
     }
 
-    /** The groups of such consumers of these streams, which are groups, too. */
+    /** Returns the groups of the unreplicated consumers of the given stream groups. */
     public List<String> consumerGroupsOf(List<String> streamGroups) {
         List<String> names = new ArrayList<>();
         for (StreamFiles files : streams.sorted()) {
@@ -451,7 +475,7 @@ public final class ServerDisk {
         return names;
     }
 
-    /** The next {@code count} syncs of the files that messages lie in report success, and do nothing. */
+    /** Makes the next {@code count} syncs of each message store report success without persisting anything. */
     public void loseSyncs(int count) {
         for (StreamFiles files : streams.sorted()) {
             files.store.loseSyncs(count);
@@ -459,10 +483,11 @@ public final class ServerDisk {
     }
 
     /**
-     * A process of that version starts and reads the files. A careful one gives up what is damaged as a whole, if there are others to get it from.
+     * Reads the files as a starting process does. In the {@code textbook} profile, a damaged replica of a replicated
+     * stream is discarded entirely.
      *
-     * @param warnings are told what it finds damaged besides messages
-     * @return the groups of the streams that it has given up
+     * @param warnings receives log lines about corrupted metadata and consumer state
+     * @return the groups of the discarded streams
      */
     public List<String> recover(RaftProfile profile, LongSupplier clock, Consumer<String> warnings) {
         boolean discards = profile.discardsCorruptReplicas();
@@ -485,7 +510,7 @@ public final class ServerDisk {
         return discarded;
     }
 
-    /** The store directory is deleted. */
+    /** Deletes all streams and consumers. */
     public void wipe() {
         streams.clear();
     }

@@ -1,13 +1,16 @@
 package wavetank.core.server.env;
 
-/** Which version a server says it has, and what a client may ask of it; what it does differently is in its {@link wavetank.core.raft.RaftProfile}. */
+/**
+ * The version and API level that a server reports. Differences in behaviour are in
+ * {@link wavetank.core.raft.RaftProfile}.
+ */
 public enum ServerRelease {
     V2_12_1("2.12.1", 2),
     V2_14_5("2.14.5", 4);
 
     private final String number;
 
-    /** NATS {@code JSApiLevel}: what a stream or request may need. */
+    /** The highest API level that a request or configuration may require (NATS {@code JSApiLevel}). */
     public final int apiLevel;
 
     ServerRelease(String number, int apiLevel) {
@@ -15,7 +18,7 @@ public enum ServerRelease {
         this.apiLevel = apiLevel;
     }
 
-    /** As people write it: {@code 2.14.5}. */
+    /** Returns the version number, such as {@code 2.14.5}. */
     @Override
     public String toString() {
         return number;

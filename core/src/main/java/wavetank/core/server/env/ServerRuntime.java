@@ -10,32 +10,34 @@ import wavetank.core.kernel.Scheduler;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftHost;
 
-/** The world as one server sees it: timers, clients, its RAFT nodes, the other servers. */
+/**
+ * The services that the simulator provides to one server: timers, client messaging, Raft nodes and messaging to other
+ * servers.
+ */
 public interface ServerRuntime extends Scheduler, Outbox, RaftHost {
-    /** To every server that can be reached. */
+    /** Sends a message to every other reachable server. */
     void broadcast(SystemMessage message);
 
-    /** To one server; lost if it cannot be reached. */
+    /** Sends a message to one server. The message is lost if the server is unreachable. */
     void send(int server, SystemMessage message);
 
-    /** A mirror or source here has asked for the consumer that is to feed it: clients may listen to that. */
+    /** Publishes the consumer create request of a mirror or source to any client subscribed to its subject. */
     void onSourceConsumerRequested(String account, ApiRequest.ConsumerCreate request);
 
-    /** A mirror or source that listens on that subject has been sent something: clients may listen there, too. */
+    /** Publishes a delivery for a mirror or source to any client subscribed to the deliver subject. */
     void onSourceDelivery(String account, String deliverSubject, Delivery delivery);
 
-    /** What backups of streams look like. */
+    /** Returns the codec for stream backups. */
     BackupFormat backupFormat();
 
-    /** Its connections. */
     ServerSockets sockets();
 
-    /** A line of the server's log. */
+    /** Writes a line to the server log. */
     void log(LogLevel level, String line);
 
-    /** A stream that is led here has begun to listen on these subjects, or has ceased to. */
+    /** Signals that a stream on this server has started or stopped subscribing to these subjects. */
     void onInterestChanged(String account, List<String> subjects);
 
-    /** A report that nobody has asked for, to the clients of an account that listen. */
+    /** Publishes an unsolicited report to the subscribers in an account. */
     void publish(String account, String subject, ApiResponse report);
 }

@@ -4,9 +4,9 @@ import java.util.List;
 import wavetank.core.api.monitor.DataStats;
 import wavetank.core.api.subject.Subjects;
 
-/** The connections of a server's process, as its machine sees them. Times are virtual µs. */
+/** The network connections of a server process. Times are in virtual µs. */
 public interface ServerSockets {
-    /** A server without any. */
+    /** A server without connections. */
     ServerSockets NONE = new ServerSockets() {
         @Override
         public List<Client> clients() {
@@ -55,11 +55,11 @@ public interface ServerSockets {
     };
 
     /**
-     * A client that is connected.
+     * A client connection.
      *
-     * @param id number of its connection
-     * @param name what its library calls itself, may be empty; so may language and version
-     * @param subscriptions in the order in which they were made
+     * @param id connection id
+     * @param name name sent by the client library; like {@code lang} and {@code version}, it may be empty
+     * @param subscriptions in creation order
      */
     record Client(
             long id,
@@ -75,52 +75,52 @@ public interface ServerSockets {
             DataStats in,
             DataStats out,
             List<Subscription> subscriptions) {
-        /** Whether it listens to a subject that the filter has in it. */
+        /** Returns whether any subscription matches the subject. */
         public boolean subscribesTo(String filter) {
             return subscriptions.stream().anyMatch(subscription -> Subjects.matches(subscription.subject(), filter));
         }
     }
 
     /**
-     * What a client listens to.
+     * A client subscription.
      *
-     * @param queue empty: by itself
-     * @param sid the client's name for it
-     * @param msgs how many messages it has got
-     * @param max how many it gets before it ends; 0: without end
+     * @param queue queue group, or empty
+     * @param sid subscription id chosen by the client
+     * @param msgs number of messages delivered
+     * @param max auto-unsubscribe limit, or 0 for none
      */
     record Subscription(String subject, String queue, String sid, long msgs, long max) {}
 
-    /** A client as it was when its connection ended, when that was, and why in NATS's words ({@code ClosedState}). */
+    /** A closed client connection, with its stop time and the reason as NATS words it ({@code ClosedState}). */
     record ClosedClient(Client client, long stop, String reason) {}
 
-    /** Another server that is connected. */
+    /** A connection to another server. */
     record Peer(int index, String id, long since, long rttMicros) {}
 
-    /** Its clients, in order of their numbers. */
+    /** Returns the open client connections, sorted by id. */
     List<Client> clients();
 
-    /** Those that are gone, the latest last; after very many the first ones are forgotten. */
+    /** Returns the most recently closed client connections, oldest first. */
     List<ClosedClient> closed();
 
-    /** How many clients have connected since the process started. */
+    /** Returns the number of client connections since the process started. */
     long totalConnections();
 
-    /** What clients that are gone had sent. */
+    /** Returns the traffic received on closed client connections. */
     DataStats closedClientsIn();
 
-    /** The same of one account's. */
+    /** Returns the same traffic for one account only. */
     DataStats closedClientsIn(String account);
 
-    /** What clients that are gone had got. */
+    /** Returns the traffic sent on closed client connections. */
     DataStats closedClientsOut();
 
-    /** The same of one account's. */
+    /** Returns the same traffic for one account only. */
     DataStats closedClientsOut(String account);
 
-    /** The servers that it has a connection to, in order of their indices. */
+    /** Returns the connections to other servers, sorted by index. */
     List<Peer> peers();
 
-    /** Breaks a client's connection; returns false if there is none. */
+    /** Closes a client connection. Returns false if there is no connection with this id. */
     boolean kick(long client);
 }

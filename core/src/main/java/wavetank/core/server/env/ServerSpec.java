@@ -4,19 +4,19 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * How a server is configured.
+ * Configuration of one server process.
  *
- * @param index its number in the simulation, 0 to 63; its peer index in every group
- * @param release its version
- * @param cluster empty for a server alone, whose JetStream is not clustered; here it is a meta group of one, which nobody sees
- * @param expectedMetaSize members that the first meta election counts with: routes and gateways configured
- * @param maxMemory JetStream's memory, bytes
- * @param maxStorage JetStream's file storage, bytes
- * @param syncIntervalNanos time between syncs of message stores
- * @param maxHaAssets RAFT nodes that it may run, 0 = no limit
- * @param metaCompact entries applied above which the meta group's log is compacted, 0 = always
- * @param metaCompactSize bytes of them, likewise
- * @param started when the process started, its own wall time
+ * @param index the server's index in the simulation, 0 to 63, which is also its peer index in every group
+ * @param release the version that it reports
+ * @param cluster cluster name; empty for a standalone server, which is simulated as a hidden meta group of one
+ * @param expectedMetaSize cluster size assumed for the first meta election, from the configured routes and gateways
+ * @param maxMemory JetStream memory limit in bytes
+ * @param maxStorage JetStream file storage limit in bytes
+ * @param syncIntervalNanos interval between syncs of message stores
+ * @param maxHaAssets maximum number of Raft nodes, or 0 for no limit
+ * @param metaCompact number of applied entries above which the meta log is compacted, or 0 for no threshold
+ * @param metaCompactSize the same threshold in bytes
+ * @param started start time of the process on its own wall clock
  */
 public record ServerSpec(
         int index,

@@ -6,7 +6,7 @@ import static wavetank.core.kernel.Micros.SECOND;
 
 import wavetank.core.api.ServerContext;
 
-/** A server's regular reports on itself (section 2.4 of the spec): 250 ms after its start, then at intervals that double up to 10 s. */
+/** Schedules a server's STATSZ reports: the first 250 ms after startup, then at intervals that double up to 10 s. */
 public final class StatszScheduler {
     private static final long INITIAL_INTERVAL = 250 * MILLISECOND;
     private static final long MAX_INTERVAL = 10 * SECOND;
@@ -32,7 +32,7 @@ public final class StatszScheduler {
         stopped = true;
     }
 
-    /** Something has changed that the others should know soon; at most one report a second. */
+    /** Sends a report as soon as the rate limit of one per second allows. */
     public void sendSoon() {
         long minInterval = Math.min(MIN_INTERVAL, interval);
         if (env.now() - sentAt >= minInterval) {
@@ -42,7 +42,7 @@ public final class StatszScheduler {
         }
     }
 
-    /** A direct question is answered at once. */
+    /** Sends a report immediately, ignoring the rate limit. */
     public void sendNow() {
         if (!stopped) {
             sentAt = env.now();

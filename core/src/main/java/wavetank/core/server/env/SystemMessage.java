@@ -13,9 +13,12 @@ import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.source.SourceMessage;
 import wavetank.core.stream.catchup.StreamSync;
 
-/** What servers say to each other outside of RAFT. */
+/** A message between servers that is not part of the Raft protocol. */
 public sealed interface SystemMessage {
-    /** A server's regular report on itself ({@code $SYS.SERVER.<id>.STATSZ}); no configuration = JetStream is off. */
+    /**
+     * A server's periodic report ({@code $SYS.SERVER.<id>.STATSZ}). {@code config} and {@code stats} are null if
+     * JetStream is disabled.
+     */
     record Statsz(
             String name,
             String id,
@@ -25,31 +28,37 @@ public sealed interface SystemMessage {
             @Nullable JetStreamUsage stats)
             implements SystemMessage {}
 
-    /** Everybody is asked for a report: a new meta leader wants to know. */
+    /** A new meta leader's request for a report from every server. */
     record StatszPing() implements SystemMessage {}
 
-    /** The sender stops in good order; {@code id}: of its process. */
+    /** Notice that the server process with this id is shutting down. */
     record Shutdown(String id) implements SystemMessage {}
 
-    /** The sender goes into lame-duck mode; {@code id}: of its process. */
+    /** Notice that the server process with this id has entered lame-duck mode. */
     record LameDuck(String id) implements SystemMessage {}
 
-    /** A member could not create or update an asset: the meta leader answers for it. {@code consumer} empty: the stream. */
+    /**
+     * Notice that a member could not create or update an asset; the meta leader responds to the client.
+     * {@code consumer} is empty for a stream.
+     */
     record AssignmentFailed(String account, String stream, String consumer, ApiError error, boolean update, Inbox reply)
             implements SystemMessage {}
 
-    /** Whoever leads one of these shall tell its state; {@code parentStream} empty: {@code names} are streams. */
+    /**
+     * Request for the infos of the named assets from their leaders. The names are streams if {@code parentStream} is
+     * empty, otherwise consumers of that stream.
+     */
     record InfoQuery(long id, String account, String parentStream, List<String> names) implements SystemMessage {}
 
     record InfoResponse(long id, List<StreamInfo> streams, List<ConsumerInfo> consumers) implements SystemMessage {}
 
-    /** Members of a stream copy messages. */
+    /** A catch-up message between replicas of a stream. */
     record Catchup(String account, String stream, StreamSync message) implements SystemMessage {}
 
-    /** What a stream's copies and those who feed them say; {@code stream}: the one that shall hear it. */
+    /** A mirroring or sourcing message. {@code stream} names the recipient. */
     record Source(String account, String stream, SourceMessage message) implements SystemMessage {}
 
-    /** Bytes that the sender stores for each account, memory and file, and the API calls that it has answered to it. */
+    /** The sender's memory bytes, file bytes and API call counts, each by account. */
     record AccountUsage(
             SortedMap<String, Long> memory, SortedMap<String, Long> storage, SortedMap<String, ApiStats> calls)
             implements SystemMessage {}

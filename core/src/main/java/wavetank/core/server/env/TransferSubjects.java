@@ -6,16 +6,19 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.common.Payload;
 
-/** Subjects that this server listens to as long as a backup is under way: chunks of one that comes, acknowledgments of one that is sent. */
+/**
+ * The temporary subscriptions of backups and restores in progress: incoming chunks for a restore, acknowledgments for a
+ * backup.
+ */
 public final class TransferSubjects {
-    /** Who gets what is sent there. */
+    /** Handler for the messages on one subscription. */
     public interface TransferHandler {
         void onMessage(Payload payload, Inbox reply);
     }
 
     private final SortedMap<String, TransferHandler> handlers = new TreeMap<>();
 
-    /** {@code subject}: itself, or what is followed by two more tokens. */
+    /** Subscribes to {@code subject} and to {@code subject.*.*}. */
     public void subscribe(String account, String subject, TransferHandler handler) {
         handlers.put(key(account, subject), handler);
     }

@@ -29,11 +29,11 @@ import wavetank.core.server.meta.MetaController;
 import wavetank.core.server.replica.AssetInfoFactory;
 import wavetank.core.server.replica.StreamManager;
 
-/** What all request handlers of a server share. */
+/** Dependencies and common checks shared by the request handlers of a server. */
 public final class ApiContext {
     public static final String SYSTEM_ACCOUNT = "$SYS";
 
-    /** How long a server that knows less waits for one that knows more. */
+    /** Delay of an error response that a better informed server may pre-empt, in virtual µs. */
     static final long DELAYED_RESPONSE_WAIT = 500 * MILLISECOND;
 
     public final ServerSpec spec;
@@ -90,7 +90,10 @@ public final class ApiContext {
         respond(call, new ApiResponse.Failed(type, error, page));
     }
 
-    /** Answers in half a second, unless the node that made it leaderless stops before. */
+    /**
+     * Sends an error response after {@link #DELAYED_RESPONSE_WAIT}, unless the Raft node {@code unlessStopped} has been closed
+     * by then.
+     */
     void failLater(ApiCall call, String type, ApiError error, @Nullable Page page, @Nullable RaftMember unlessStopped) {
         env.scheduler().schedule(DELAYED_RESPONSE_WAIT, () -> {
             if (unlessStopped == null || unlessStopped.view().role() != Role.CLOSED) {
@@ -99,20 +102,23 @@ public final class ApiContext {
         });
     }
 
-    /** Checks that every handler makes first of a body that must be empty. Returns the error or null. */
+    /** Returns an error if the request has a body, otherwise null. */
     @Nullable
     ApiError emptyBodyError(ApiCall call) {
         return call.request() instanceof ApiRequest.Empty ? null : ApiErrors.NOT_EMPTY_REQUEST;
     }
 
-    /** The error of a body that could not be read, or null. */
+    /** Returns an error if the request body could not be parsed, otherwise null. */
     public @Nullable ApiError malformedError(ApiCall call) {
         return call.request() instanceof ApiRequest.Malformed malformed
                 ? ApiErrors.invalidJson(malformed.error())
                 : null;
     }
 
-    /** The error of a client that needs a newer server, or null (NATS {@code errorOnRequiredApiLevel}). */
+    /**
+     * Returns an error if the request requires a higher API level, otherwise null (NATS
+     * {@code errorOnRequiredApiLevel}).
+     */
     public @Nullable ApiError levelError(ApiCall call) {
         String required = call.requiredLevel();
         if (required.isEmpty()) {
@@ -123,14 +129,19 @@ public final class ApiContext {
         return supported ? null : ApiErrors.REQUIRED_API_LEVEL;
     }
 
-    /** What is wrong with a request whoever it is for, or null. */
+    /** Returns the API level error or parse error of a request, or null if it has neither. */
     @Nullable
     ApiError requestError(ApiCall call) {
         ApiError level = levelError(call);
         return level == null ? malformedError(call) : level;
     }
 
-    /** Whether the meta leader's handlers go on here; a leaderless server says so instead. {@code page}: what a refusal says of the list that is asked for. */
+    /**
+     * Returns whether this server is the meta leader and the request passes the common checks. Sends the error response
+     * if a check fails or the meta group is leaderless; other followers stay silent.
+     *
+     * @param page paging fields to include in an error response, or null
+     */
     boolean checkMetaLeader(ApiCall call, String type, @Nullable Page page) {
         if (meta.isLeaderless()) {
             fail(call, type, ApiErrors.NOT_AVAILABLE, page);
@@ -150,7 +161,7 @@ public final class ApiContext {
         return error == null;
     }
 
-    /** Where a list with details stands. In a cluster it says of an empty page that there is nothing at all. */
+    /** Returns the paging fields of a list response. A clustered server reports all zeros for an empty page. */
     Page detailsPage(Page page) {
         return spec.isClustered() ? page.withZeroTotalIfEmpty() : page;
     }
@@ -169,7 +180,10 @@ public final class ApiContext {
         return group != null && isLeaderless(group.view());
     }
 
-    /** NATS {@code isGroupLeaderless}: a member of a group that knows no leader and has had time to find one. */
+    /**
+     * Returns whether a Raft node knows no leader although it has had time to find one (NATS
+     * {@code isGroupLeaderless}).
+     */
     public boolean isLeaderless(RaftView group) {
         if (group.leader() != RaftView.NO_PEER) {
             return false;
@@ -180,7 +194,10 @@ public final class ApiContext {
         return old || (group.hadLeader() && now - startedAt > grace);
     }
 
-    /** Whether this server shall lead a group that has not had a leader yet: it may speak for that already. */
+    /**
+     * Returns whether this server is the preferred leader of a new group that has not elected one yet. It may then
+     * respond for the group.
+     */
     boolean isPreferredLeaderOfNewGroup(GroupAssignment group, @Nullable RaftMember member) {
         return member != null
                 && !member.view().hadLeader()
@@ -188,9 +205,9 @@ public final class ApiContext {
                 && env.now() - member.view().startedAt() < 10 * SECOND;
     }
 
-    /** When JetStream started here, virtual µs. */
+    /** Virtual time (µs) at which JetStream started on this server. */
     public long startedAt;
 
-    /** Shutting down or in lame-duck mode: it takes no more clients. */
+    /** Whether the server is shutting down or in lame-duck mode, and so accepts no more clients. */
     public boolean stopping;
 }

@@ -7,10 +7,10 @@ import wavetank.core.server.env.ApiCall;
 import wavetank.core.server.monitor.ConnectionEvents;
 import wavetank.core.server.replica.RestoreManager;
 
-/** Finds the handler of a request by its subject. */
+/** Routes each API request to its handler by subject. */
 public final class ApiDispatcher {
     private static final String API_PREFIX = "$JS.API.";
-    /** After that, news that are on their way through the log are applied, or the next look tells. */
+    /** Delay before a request is dispatched again if it had to wait for the meta read barrier, in virtual µs. */
     private static final long BARRIER_RETRY_DELAY = 5 * MILLISECOND;
 
     public static final String SERVER_PREFIX = "$SYS.REQ.SERVER.";
@@ -85,7 +85,9 @@ public final class ApiDispatcher {
         }
     }
 
-    /** Whether somebody here answers, or would if the filter let it. */
+    /**
+     * Returns whether this server subscribes to a {@code $SYS.REQ} subject, regardless of any filter in the request.
+     */
     public boolean hasService(String subject) {
         int dot = subject.lastIndexOf('.');
         String service = subject.substring(dot + 1);
@@ -145,7 +147,7 @@ public final class ApiDispatcher {
         }
     }
 
-    /** A call names one stream; where there are more tokens nobody answers. */
+    /** Dispatches a stream request. A subject with extra tokens after the stream name gets no response. */
     private void onStream(ApiCall call, String suffix) {
         int dot = suffix.lastIndexOf('.');
         String stream = suffix.substring(dot + 1);
@@ -174,7 +176,7 @@ public final class ApiDispatcher {
         }
     }
 
-    /** Only who creates a consumer may say more than its stream and its name. */
+    /** Dispatches a consumer request. Only a create subject may have tokens after the stream and consumer names. */
     private void onConsumer(ApiCall call, String suffix) {
         int dot = suffix.lastIndexOf('.');
         int previousDot = suffix.lastIndexOf('.', dot - 1);

@@ -27,7 +27,7 @@ import wavetank.core.server.replica.HostedStream;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
-/** Sends backups of the streams that are led here to clients (NATS {@code jsStreamSnapshotRequest}). */
+/** Handler that sends clients a backup of a stream led by this server (NATS {@code jsStreamSnapshotRequest}). */
 public final class BackupApi {
     private static final String TYPE = "stream_snapshot_response";
     private static final String ACK_PREFIX = "$JS.SNAPSHOT.ACK.";
@@ -36,7 +36,7 @@ public final class BackupApi {
     private final AdvisoryPublisher advisories;
     private final TransferSubjects transferSubjects;
 
-    /** Streams of which one is under way, as {@link ServerDisk#key}: there is one at a time. */
+    /** Keys ({@link ServerDisk#key}) of the streams being backed up. A stream allows one backup at a time. */
     private final SortedSet<String> inProgress = new TreeSet<>();
 
     public BackupApi(ApiContext api, AdvisoryPublisher advisories, TransferSubjects transferSubjects) {
@@ -45,7 +45,10 @@ public final class BackupApi {
         this.transferSubjects = transferSubjects;
     }
 
-    /** Only the leader answers: in a cluster, nobody says that there is no such stream. */
+    /**
+     * Handles a backup request. Only the stream leader responds, so in a cluster a request for an unknown stream times
+     * out.
+     */
     void backUp(ApiCall call, String name) {
         HostedStream hosted = api.streamManager.stream(call.client().account(), name);
         boolean isLeader = hosted != null && hosted.node.isLeader();
@@ -137,7 +140,7 @@ public final class BackupApi {
                 withConsumers ? consumers(hosted) : List.of());
     }
 
-    /** Those with files: what others know is gone with their process. */
+    /** Returns the file-based consumers. Memory-based consumers are not backed up. */
     private static List<StreamBackup.Consumer> consumers(HostedStream hosted) {
         List<StreamBackup.Consumer> consumers = new ArrayList<>();
         hosted.consumers.forEach((name, consumer) -> {

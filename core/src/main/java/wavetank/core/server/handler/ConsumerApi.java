@@ -24,7 +24,7 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.server.env.ApiCall;
 import wavetank.core.server.replica.HostedConsumer;
 
-/** Requests about consumers (sections 4.3, 8, 12, 17.2 of the spec). */
+/** Handler for requests that create, delete, list and query consumers, and for pull and step-down requests. */
 public final class ConsumerApi {
     private static final int NAMES_PAGE = 1_024;
     private static final int LIST_PAGE = 256;
@@ -63,7 +63,10 @@ public final class ConsumerApi {
         }
     }
 
-    /** A copy of a stream whose messages go when they are acknowledged wants a consumer, or wants its own to deliver elsewhere. */
+    /**
+     * Creates or redirects the durable consumer that a mirror or source needs on an interest or work-queue stream. Does
+     * nothing unless this server is the meta leader.
+     */
     public void createSourcingConsumer(String account, String stream, ConsumerConfig durable) {
         StreamAssignment origin = api.meta.isLeader() ? api.meta.inflight().stream(account, stream) : null;
         if (origin == null || origin.config().retention() == Retention.LIMITS) {
@@ -82,7 +85,10 @@ public final class ConsumerApi {
         }
     }
 
-    /** Whoever leads the copy next wants to go on elsewhere; the consumer keeps what it was made with [measured]. */
+    /**
+     * Returns {@code next} with the start position of {@code old}. A new mirror leader may request another position,
+     * but on real servers the consumer keeps its original one.
+     */
     private static ConsumerConfig withStartPositionOf(ConsumerConfig old, ConsumerConfig next) {
         ConsumerConfig.Builder builder = next.toBuilder();
         builder.deliverPolicy = old.deliverPolicy();
@@ -130,7 +136,7 @@ public final class ConsumerApi {
         }
     }
 
-    /** Whether the consumer is there and none of its servers is. */
+    /** Returns whether the consumer exists and all its servers are offline. */
     private boolean isOffline(String account, ApiRequest.ConsumerCreate request) {
         String name = request.config().effectiveName();
         ConsumerAssignment existing = api.meta.inflight().consumer(account, request.stream(), name);
@@ -211,7 +217,10 @@ public final class ConsumerApi {
         });
     }
 
-    /** Section 17.2 of the spec. */
+    /**
+     * Handles {@code CONSUMER.INFO}. The consumer leader responds; other servers report only that the consumer is
+     * unknown, offline or leaderless.
+     */
     void info(ApiCall call, String stream, String consumer) {
         String type = "consumer_info_response";
         String account = call.client().account();
@@ -249,7 +258,10 @@ public final class ConsumerApi {
         }
     }
 
-    /** No server could make it: who should have led it knows of its group, if there should have been one, and takes it for new. */
+    /**
+     * Responds for a consumer that no server could create. The preferred leader of a replicated consumer reports it as
+     * new; the server of an unreplicated one reports it as not found.
+     */
     private void respondForFailedConsumer(ApiCall call, String type, ConsumerAssignment assignment) {
         if (assignment.group().isSoleMember(api.spec.index())) {
             api.fail(call, type, ApiErrors.CONSUMER_NOT_FOUND);
@@ -274,7 +286,7 @@ public final class ConsumerApi {
         }
     }
 
-    /** Section 12 of the spec. */
+    /** Handles {@code CONSUMER.LEADER.STEPDOWN}. */
     void stepDown(ApiCall call, String stream, String consumer) {
         String type = "consumer_leader_stepdown_response";
         if (api.meta.isLeaderless()) {
@@ -315,7 +327,7 @@ public final class ConsumerApi {
         }
     }
 
-    /** A pull request; only the consumer's leader hears it. */
+    /** Handles a pull request. Only the consumer leader subscribes to these. */
     void next(ApiCall call, String stream, String consumer) {
         HostedConsumer hosted = api.streamManager.consumer(call.client().account(), stream, consumer);
         if (hosted == null || !hosted.node.isLeader()) {

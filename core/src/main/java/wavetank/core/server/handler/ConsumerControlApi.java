@@ -14,7 +14,10 @@ import wavetank.core.meta.MetaEntry;
 import wavetank.core.server.env.ApiCall;
 import wavetank.core.server.replica.HostedConsumer;
 
-/** Requests that steer a consumer: rest until then, begin again, let go of a client (NATS {@code jsConsumerPauseRequest}, {@code processResetReq}, {@code jsConsumerUnpinRequest}). */
+/**
+ * Handler for consumer pause, reset and unpin requests (NATS {@code jsConsumerPauseRequest}, {@code processResetReq},
+ * {@code jsConsumerUnpinRequest}).
+ */
 final class ConsumerControlApi {
     private static final String GROUP_NAME_PATTERN = "[a-zA-Z0-9/_=-]{1,16}";
 
@@ -24,7 +27,10 @@ final class ConsumerControlApi {
         this.api = api;
     }
 
-    /** The meta leader answers at once; the consumer's leader follows when the group has agreed, and answers once more to who created it. */
+    /**
+     * Handles a pause request. The meta leader responds immediately. When the entry commits, the consumer leader pauses
+     * and responds again to the client that created the consumer.
+     */
     void pause(ApiCall call, String stream, String consumer) {
         String type = "consumer_pause_response";
         ApiError malformed = api.malformedError(call);
@@ -64,7 +70,7 @@ final class ConsumerControlApi {
         return api.meta.state().consumer(account, stream, consumer) == null ? ApiErrors.CONSUMER_NOT_FOUND : null;
     }
 
-    /** Only the consumer's leader hears it, and does nothing for who does not want to know. */
+    /** Handles a reset request on the consumer leader. A request without a reply subject is ignored. */
     void reset(ApiCall call, String stream, String consumer) {
         String type = "consumer_reset_response";
         HostedConsumer hosted = api.streamManager.consumer(call.client().account(), stream, consumer);
@@ -88,7 +94,7 @@ final class ConsumerControlApi {
         String account = call.client().account();
         ApiError error = unpinError(call);
         if (error != null && !api.spec.isClustered()) {
-            api.fail(call, type, error); // it reads the request before it looks for the consumer
+            api.fail(call, type, error); // a standalone server validates the request before it looks up the consumer
             return;
         }
         if (api.meta.state().consumer(account, stream, consumer) == null) {

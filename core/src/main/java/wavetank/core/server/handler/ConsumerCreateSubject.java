@@ -8,22 +8,25 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.meta.ApiResult;
 
 /**
- * What the subject of a request for a consumer says, and whether its body agrees (NATS {@code jsConsumerCreateRequest}).
+ * The parsed subject of a consumer create request (NATS {@code jsConsumerCreateRequest}).
  *
- * @param isDurable whether it is the older call for durable consumers
+ * @param isDurable whether the subject is the legacy {@code DURABLE.CREATE} form
  * @param stream name of the stream
- * @param consumer empty when the server is to make up a name
- * @param filter what the consumer is interested in, or empty
+ * @param consumer name of the consumer, or empty if the server should generate one
+ * @param filter filter subject, or empty
  */
 record ConsumerCreateSubject(boolean isDurable, String stream, String consumer, String filter) {
-    /** Reads {@code <stream>[.<consumer>[.<filter>]]}. */
+    /** Parses {@code <stream>[.<consumer>[.<filter>]]}. */
     static ConsumerCreateSubject parse(String suffix) {
         String[] tokens = suffix.split("\\.", 3);
         return new ConsumerCreateSubject(
                 false, tokens[0], tokens.length > 1 ? tokens[1] : "", tokens.length > 2 ? tokens[2] : "");
     }
 
-    /** The request under the name that it has, or the first thing that does not agree. */
+    /**
+     * Checks that the request body agrees with the subject. Returns the request with the consumer name filled in, or
+     * the first mismatch.
+     */
     ApiResult<ApiRequest.ConsumerCreate> validate(ApiRequest.ConsumerCreate request) {
         ConsumerConfig config = request.config();
         if (!stream.equals(request.stream())) {

@@ -16,9 +16,9 @@ import wavetank.core.server.env.SystemMessage;
 import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 
-/** Asks the leaders of many assets for their state and collects what comes within 4 s (section 17.5 of the spec). */
+/** Scatter-gather query that collects stream or consumer infos from their leaders, with a default timeout of 4 s. */
 public final class InfoGatherer {
-    /** What came: infos by name, and the names of which nothing came. */
+    /** The infos received, by name, and the names for which no response arrived. */
     record GatherResult(
             SortedMap<String, StreamInfo> streams, SortedMap<String, ConsumerInfo> consumers, List<String> missing) {}
 
@@ -44,7 +44,12 @@ public final class InfoGatherer {
         this.api = api;
     }
 
-    /** {@code parentStream} empty: {@code names} are streams. */
+    /**
+     * Queries all servers and calls {@code callback} when every info has arrived or the timeout expires.
+     *
+     * @param parentStream the stream whose consumers {@code names} lists, or empty if it lists streams
+     * @param timeout timeout in virtual µs
+     */
     void gather(
             String account, String parentStream, List<String> names, long timeout, Consumer<GatherResult> callback) {
         PendingQuery pending = new PendingQuery(names, callback);
@@ -96,7 +101,10 @@ public final class InfoGatherer {
         pending.callback.accept(new GatherResult(pending.streams, pending.consumers, List.copyOf(pending.outstanding)));
     }
 
-    /** Answers a query with what this server leads; what is leaderless is answered half a second later, by every member. */
+    /**
+     * Responds to a query for the assets that this server leads. For a leaderless stream, every member responds after a
+     * delay.
+     */
     public void respond(SystemMessage.InfoQuery query, Consumer<SystemMessage.InfoResponse> sink) {
         List<StreamInfo> streams = new ArrayList<>();
         List<ConsumerInfo> consumers = new ArrayList<>();

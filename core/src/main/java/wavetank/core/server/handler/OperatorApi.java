@@ -18,8 +18,8 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.server.env.ApiCall;
 
 /**
- * Calls of operators on another account's assets, {@code $JS.API.ACCOUNT.…} (sections 2.7, 9.3 of the spec). Only the meta leader listens; calls
- * from an account that may not make them are not answered.
+ * Handler for {@code $JS.API.ACCOUNT.*}: account purge, stream move and move cancellation. Only the meta leader
+ * responds, and it ignores requests from accounts without permission.
  */
 final class OperatorApi {
     private final ApiContext api;
@@ -30,7 +30,11 @@ final class OperatorApi {
         this.moves = new StreamMovePlanner(api.clusterView, new StreamPlanner(api.clusterView));
     }
 
-    /** {@code suffix}: the subject behind {@code $JS.API.ACCOUNT.}. */
+    /**
+     * Handles a request.
+     *
+     * @param suffix the subject after {@code $JS.API.ACCOUNT.}
+     */
     void handle(ApiCall call, String suffix) {
         String[] tokens = suffix.split("\\.", -1);
         if (!api.meta.isLeader()) {
@@ -127,7 +131,7 @@ final class OperatorApi {
         return "[" + String.join(" ", names) + "]";
     }
 
-    /** All consumers and streams of an account are removed. */
+    /** Removes all streams and consumers of an account. */
     private void purge(ApiCall call, String account) {
         String type = "account_purge_response";
         if (api.meta.isRecovering()) {

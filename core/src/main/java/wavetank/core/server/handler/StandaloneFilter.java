@@ -3,7 +3,10 @@ package wavetank.core.server.handler;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.server.env.ApiCall;
 
-/** What a server without a cluster says to requests about clusters: those for assets are refused, those for servers are not heard. */
+/**
+ * Filters cluster-only requests on a standalone server. Stream and consumer requests get an error; meta group requests
+ * get no response.
+ */
 final class StandaloneFilter {
     private final ApiContext api;
 
@@ -11,7 +14,11 @@ final class StandaloneFilter {
         this.api = api;
     }
 
-    /** Whether nothing more is to be done; {@code suffix}: the subject after {@code $JS.API.}. */
+    /**
+     * Returns true if the request has been rejected or must be ignored.
+     *
+     * @param suffix the subject after {@code $JS.API.}
+     */
     boolean intercept(ApiCall call, String suffix) {
         if (api.spec.isClustered()) {
             return false;

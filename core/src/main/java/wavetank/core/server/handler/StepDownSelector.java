@@ -9,9 +9,9 @@ import wavetank.core.api.common.Placement;
 import wavetank.core.raft.RaftView;
 import wavetank.core.server.env.NodeInfo;
 
-/** Whom a leader is asked to hand over to (NATS {@code getStepDownPreferredPlacement}; section 12 of the spec). */
+/** Selects the successor for a leader step-down request (NATS {@code getStepDownPreferredPlacement}). */
 final class StepDownSelector {
-    /** A peer, {@link RaftView#NO_PEER} for any, or an error. */
+    /** The selected peer ({@link RaftView#NO_PEER} for any peer), or an error. */
     sealed interface Successor {
         record Peer(int peer) implements Successor {}
 

@@ -29,7 +29,7 @@ import wavetank.core.server.replica.HostedStream;
 import wavetank.core.stream.store.MessageSearch;
 import wavetank.core.stream.store.StoredMessage;
 
-/** Requests about streams: who answers which, and with what (sections 4.3, 6, 10, 12, 17 of the spec). */
+/** Handler for stream requests. Every server receives each request; the meta leader or the stream leader responds. */
 public final class StreamApi {
     private static final int NAMES_PAGE = 1_024;
     private static final int LIST_PAGE = 256;
@@ -48,7 +48,7 @@ public final class StreamApi {
         this.gatherer = gatherer;
     }
 
-    // ---- answered by the meta leader
+    // ---- handled by the meta leader
 
     void create(ApiCall call, String name) {
         String type = "stream_create_response";
@@ -219,7 +219,7 @@ public final class StreamApi {
         });
     }
 
-    /** Section 10 of the spec. The answer comes before the change. */
+    /** Handles {@code STREAM.PEER.REMOVE}. The response is sent before the new assignment commits. */
     void removePeer(ApiCall call, String name) {
         String type = "stream_remove_peer_response";
         if (!api.checkMetaLeader(call, type, null)) {
@@ -251,9 +251,9 @@ public final class StreamApi {
         }
     }
 
-    // ---- answered by the stream's leader
+    // ---- handled by the stream leader
 
-    /** Section 17.1 of the spec. */
+    /** Handles {@code STREAM.INFO}. The stream leader responds, or every member if the group is leaderless. */
     void info(ApiCall call, String name) {
         String type = "stream_info_response";
         String account = call.client().account();
@@ -308,7 +308,7 @@ public final class StreamApi {
         api.respond(call, new ApiResponse.Stream(type, info.withSubjectsPage(page), false, page));
     }
 
-    /** Section 12 of the spec. */
+    /** Handles {@code STREAM.LEADER.STEPDOWN}. */
     void stepDown(ApiCall call, String name) {
         String type = "stream_leader_stepdown_response";
         HostedStream hosted = requireMetaAndStreamLeader(call, type, name, api.levelError(call));
@@ -323,7 +323,7 @@ public final class StreamApi {
         stepDown(call, type, member);
     }
 
-    /** Only where there are replicas is the request read. */
+    /** Steps down the leader of a replicated stream or consumer. The request body is parsed only in this case. */
     void stepDown(ApiCall call, String type, RaftMember member) {
         ApiError malformed = api.malformedError(call);
         if (malformed != null) {
@@ -343,7 +343,7 @@ public final class StreamApi {
         }
     }
 
-    /** The stream if this server leads it; otherwise says what a server in its place says. Without a meta leader nobody does it. {@code requestError}: what is wrong with the request. */
+    /** Like {@link #requireStreamLeader}, but also fails the request if the meta group is leaderless. */
     private @Nullable HostedStream requireMetaAndStreamLeader(
             ApiCall call, String type, String name, @Nullable ApiError requestError) {
         if (api.meta.isLeaderless()) {
@@ -353,7 +353,12 @@ public final class StreamApi {
         return requireStreamLeader(call, type, name, requestError);
     }
 
-    /** The stream if this server leads it, with or without a meta leader; otherwise says what a server in its place says. */
+    /**
+     * Returns the stream if this server leads it and the request is valid. Otherwise sends the error response, if one
+     * is due from this server, and returns null.
+     *
+     * @param requestError the request's validation error, or null
+     */
     private @Nullable HostedStream requireStreamLeader(
             ApiCall call, String type, String name, @Nullable ApiError requestError) {
         String account = call.client().account();
@@ -361,7 +366,7 @@ public final class StreamApi {
             api.fail(
                     call,
                     type,
-                    requestError); // a server without a cluster reads the request before it looks for the stream
+                    requestError); // a standalone server validates the request before it looks up the stream
             return null;
         }
         if (api.meta.isLeader() && api.meta.state().stream(account, name) == null) {
@@ -384,13 +389,20 @@ public final class StreamApi {
         return hosted;
     }
 
-    /** {@code isValid}: whether the request makes sense once it is read. */
+    /**
+     * Returns the request's error, or null.
+     *
+     * @param isValid whether the parsed request is valid
+     */
     private @Nullable ApiError validate(ApiCall call, boolean isValid) {
         ApiError error = api.requestError(call);
         return error == null && !isValid ? ApiErrors.BAD_REQUEST : error;
     }
 
-    /** Section 4.3 of the spec: the leader purges without a meta leader too, though the others' refusal may be the first answer. */
+    /**
+     * Handles {@code STREAM.PURGE}. The stream leader purges even without a meta leader, although another server's
+     * error response may reach the client first.
+     */
     void purge(ApiCall call, String name) {
         String type = "stream_purge_response";
         ApiRequest.StreamPurge request =
@@ -462,7 +474,10 @@ public final class StreamApi {
                         api.env.clock().instant(message.timeMicros())));
     }
 
-    /** Several at once are for {@link wavetank.core.stream.DirectGetHandler}. */
+    /**
+     * Returns whether the options conflict or select nothing. Batch gets are supported only by
+     * {@link wavetank.core.stream.DirectGetHandler}.
+     */
     private static boolean isInvalidGet(ApiRequest.MessageGet get) {
         boolean wantsLast = !get.lastBySubject().isEmpty();
         boolean wantsNext = !get.nextBySubject().isEmpty();

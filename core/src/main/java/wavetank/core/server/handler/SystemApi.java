@@ -17,7 +17,7 @@ import wavetank.core.server.env.ServerSpec;
 import wavetank.core.server.monitor.MonitorService;
 import wavetank.core.server.monitor.ServerReporter;
 
-/** Requests of the system account: JSZ and STATSZ of every server, step-down and removal in the meta group (2.8, 11, 12 of the spec). */
+/** Handler for monitoring requests, account info, meta leader step-down and server removal. */
 public final class SystemApi {
     private static final int BAD_REQUEST = 400;
 
@@ -31,7 +31,7 @@ public final class SystemApi {
         this.monitor = monitor;
     }
 
-    /** {@code $SYS.REQ.SERVER.PING.JSZ} or one server's. */
+    /** Handles {@code $SYS.REQ.SERVER.PING.JSZ} and {@code $SYS.REQ.SERVER.<id>.JSZ}. */
     void jsz(ApiCall call) {
         if (rejectIfMalformed(call)) {
             return;
@@ -48,7 +48,7 @@ public final class SystemApi {
         }
     }
 
-    /** {@code $SYS.REQ.SERVER.PING}. */
+    /** Handles {@code $SYS.REQ.SERVER.PING} and the STATSZ subjects. */
     void statsz(ApiCall call) {
         if (rejectIfMalformed(call)) {
             return;
@@ -59,7 +59,10 @@ public final class SystemApi {
         }
     }
 
-    /** Every server answers a body that cannot be read, whomever it asks. */
+    /**
+     * Sends an error and returns true if the body cannot be parsed. Every server does so, because the filter is
+     * unreadable too.
+     */
     private boolean rejectIfMalformed(ApiCall call) {
         if (call.request() instanceof ApiRequest.Malformed malformed) {
             api.runtime.reply(
@@ -70,7 +73,7 @@ public final class SystemApi {
         return false;
     }
 
-    /** The other services of {@code $SYS.REQ.SERVER}. */
+    /** Handles the other {@code $SYS.REQ.SERVER} endpoints. */
     void monitor(ApiCall call) {
         if (!rejectIfMalformed(call)
                 && call.request() instanceof ApiRequest.Monitor request
@@ -80,7 +83,7 @@ public final class SystemApi {
         }
     }
 
-    /** {@code $SYS.REQ.ACCOUNT.<account>.<service>}; {@code PING} is every account. The body is that of the service. */
+    /** Handles {@code $SYS.REQ.ACCOUNT.<account>.<service>}. The account {@code PING} selects all accounts. */
     void accountService(ApiCall call, String account) {
         if (rejectIfMalformed(call)) {
             return;
@@ -106,7 +109,7 @@ public final class SystemApi {
         }
     }
 
-    /** Only where the accounts have connections somebody answers. */
+    /** Handles STATZ. A server responds only if it has statistics for a selected account. */
     private void statz(ApiCall call, MonitorOptions.Accstatz options) {
         MonitorService.MonitorResult result = monitor.query(options);
         boolean isEmpty = result instanceof MonitorService.MonitorResult.Success success
@@ -142,7 +145,7 @@ public final class SystemApi {
         return pattern.isEmpty() || (exact ? value.equals(pattern) : value.contains(pattern));
     }
 
-    /** {@code $JS.API.INFO}: the meta leader answers. */
+    /** Handles {@code $JS.API.INFO} on the meta leader. */
     void accountInfo(ApiCall call) {
         String type = "account_info_response";
         if (api.meta.isLeaderless()) {
@@ -162,7 +165,7 @@ public final class SystemApi {
         }
     }
 
-    /** {@code $JS.API.META.LEADER.STEPDOWN}. */
+    /** Handles {@code $JS.API.META.LEADER.STEPDOWN}. */
     void metaStepDown(ApiCall call) {
         String type = "meta_leader_stepdown_response";
         RaftMember meta = api.meta.memberOrNull();
@@ -184,7 +187,7 @@ public final class SystemApi {
         }
     }
 
-    /** {@code $JS.API.SERVER.REMOVE} (section 11.1). The answer comes when the removal is committed. */
+    /** Handles {@code $JS.API.SERVER.REMOVE}. The success response is sent when the removal commits. */
     void removeServer(ApiCall call) {
         String type = "meta_server_remove_response";
         RaftMember meta = api.meta.memberOrNull();
@@ -222,7 +225,10 @@ public final class SystemApi {
         return api.meta.isRemovalPending() ? ApiErrors.MEMBER_CHANGE_INFLIGHT : null;
     }
 
-    /** By id if one is given, else by the name of a server that has been heard of. */
+    /**
+     * Returns the meta group member with the requested id or, without an id, the known server with the requested name.
+     * Returns -1 if there is none.
+     */
     private int findPeer(ApiRequest.ServerRemove request, long members) {
         int peer = request.peerId().isEmpty()
                 ? api.directory.indexOfName(request.peer())
@@ -231,7 +237,10 @@ public final class SystemApi {
         return known && (members & (1L << peer)) != 0 ? peer : -1;
     }
 
-    /** Another {@code $JS.API} call straight from the system account (section 2.7): answered where the client is connected. */
+    /**
+     * Rejects any other {@code $JS.API} request from the system account. The server that the client is connected to
+     * responds.
+     */
     void rejectForSystemAccount(ApiCall call) {
         if (call.entryServer() == api.spec.index()) {
             api.fail(call, "system_response", ApiErrors.NOT_ENABLED_FOR_ACCOUNT);

@@ -15,8 +15,8 @@ import wavetank.core.server.replica.HostedStream;
 import wavetank.core.server.replica.StreamManager;
 
 /**
- * What the meta group has decided of streams and consumers (NATS {@code applyMetaEntries}): all servers know it then, and those concerned do it, once they have heard of all that
- * was decided before they started.
+ * Applies committed stream and consumer entries (NATS {@code applyMetaEntries}). Every server updates its assignments;
+ * the assigned servers also update their replicas, unless they are still recovering.
  */
 final class AssignmentApplier {
     private final StreamManager.ReplicaHost server;
@@ -65,7 +65,10 @@ final class AssignmentApplier {
         }
     }
 
-    /** Who cannot make a new consumer says so to the meta leader, once: later attempts fail in silence. */
+    /**
+     * Applies a consumer assignment. If the consumer cannot be created, its preferred leader reports that to the meta
+     * leader, but only for the first assignment.
+     */
     private void assignConsumer(ConsumerAssignment assignment) {
         ApiError creationError = assignment.creationError();
         boolean skipReport = creationError == null
@@ -97,7 +100,10 @@ final class AssignmentApplier {
         }
     }
 
-    /** NATS {@code processClusterDeleteStream}: who leads it answers; if nobody ever has, everybody; with all peers offline, the meta leader. */
+    /**
+     * Applies a stream deletion (NATS {@code processClusterDeleteStream}). The stream leader responds; if the group
+     * never had a leader, every member does; if all peers are offline, the meta leader does.
+     */
     private void removeStream(MetaEntry.RemoveStream op) {
         StreamAssignment removed = state.removeStream(op.account(), op.stream());
         if (removed == null || meta.isRecovering()) {
@@ -113,7 +119,10 @@ final class AssignmentApplier {
         }
     }
 
-    /** NATS {@code processClusterDeleteConsumer}: who led it answers, so nobody does without a leader; with all peers offline, the meta leader. */
+    /**
+     * Applies a consumer deletion (NATS {@code processClusterDeleteConsumer}). The consumer leader responds, so a
+     * leaderless consumer yields no response; if all peers are offline, the meta leader responds.
+     */
     private void removeConsumer(MetaEntry.RemoveConsumer op) {
         ConsumerAssignment found = state.consumer(op.account(), op.stream(), op.consumer());
         if (found == null || !found.group().name().equals(op.group())) {
@@ -131,7 +140,10 @@ final class AssignmentApplier {
         }
     }
 
-    /** Of a consumer that is not here: because nobody could make it, or because its servers are away. */
+    /**
+     * Returns whether this server responds for a consumer that it does not host, because creation failed or all its
+     * servers are offline.
+     */
     private boolean respondsForAbsent(ConsumerAssignment removed) {
         GroupAssignment group = removed.group();
         return removed.creationError() == null

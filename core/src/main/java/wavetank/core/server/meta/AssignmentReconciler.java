@@ -12,7 +12,10 @@ import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 import wavetank.core.server.replica.StreamManager;
 
-/** Makes what a server hosts what the assignments say, without answering anybody: after a start, and after a snapshot from others (section 3.10 of the spec). */
+/**
+ * Brings the local replicas in line with the assignments after a restart or a snapshot install. It sends no client
+ * responses.
+ */
 final class AssignmentReconciler {
     private final StreamManager.ReplicaHost server;
     private final MetaState state;
@@ -64,12 +67,12 @@ final class AssignmentReconciler {
         }
     }
 
-    /** Who shall lead first, and whether new peers wait for state, mattered only once. */
+    /** Clears the preferred leader and the scale-up flag, which apply only to the original assignment. */
     private static GroupAssignment asRecovered(GroupAssignment group) {
         return group.withPreferred(RaftView.NO_PEER).withScaleUp(false);
     }
 
-    /** Streams and consumers on disk that nobody knows are deleted. */
+    /** Deletes the files of streams and consumers that are no longer assigned. */
     void removeOrphans() {
         for (ServerDisk.StreamFiles files : server.disk().streams().sorted()) {
             String key = files.name();

@@ -21,7 +21,7 @@ import wavetank.core.server.env.ServerSpec;
 import wavetank.core.server.replica.HostedStream;
 import wavetank.core.server.replica.StreamManager;
 
-/** What this server, as meta leader, knows of its cluster. */
+/** The {@link ClusterView} of this server, built from its node registry and meta state. */
 public final class LeaderClusterView implements ClusterView {
     private final ServerSpec spec;
     private final ServerContext env;
@@ -29,7 +29,10 @@ public final class LeaderClusterView implements ClusterView {
     private final MetaController meta;
     private final StreamManager streamManager;
 
-    /** Number of the next draw; a process that is started again begins with numbers that the one before has not reached. */
+    /**
+     * Counter for random draws. It starts at the current virtual time, so a restarted process does not repeat earlier
+     * draws.
+     */
     private long drawCount;
 
     private PlacementOverride override = PlacementOverride.NONE;
@@ -44,7 +47,6 @@ public final class LeaderClusterView implements ClusterView {
         this.drawCount = env.now();
     }
 
-    /** From now on chance is helped by that wish. */
     public void setOverride(PlacementOverride newOverride) {
         override = newOverride;
     }
@@ -78,7 +80,7 @@ public final class LeaderClusterView implements ClusterView {
         return override.servers().isEmpty() ? servers : filterByOverride(servers);
     }
 
-    /** The members of the meta group by peer, without those that are about to leave. */
+    /** Returns the members of the meta group in peer order, excluding servers that are being drained. */
     public List<ServerView> serversInPeerOrder(Storage storage) {
         List<ServerView> servers = new ArrayList<>();
         long peers = meta.member().view().peers();
@@ -91,7 +93,7 @@ public final class LeaderClusterView implements ClusterView {
         return servers;
     }
 
-    /** Only the wished servers, in the order of the wish; the rules of placement still hold for them. */
+    /** Returns only the servers that the override names, in its order. The placement rules still apply to them. */
     private List<ServerView> filterByOverride(List<ServerView> servers) {
         List<ServerView> chosen = new ArrayList<>();
         for (int peer : override.servers()) {

@@ -37,21 +37,21 @@ import wavetank.core.server.env.SystemMessage;
 import wavetank.core.server.replica.StreamManager;
 
 /**
- * This server's member of the meta group (NATS {@code monitorCluster}): applies assignments to the hosting and, while it leads, proposes
- * them.
+ * State machine of this server's meta group node (NATS {@code monitorCluster}). It applies committed assignments and,
+ * on the leader, proposes new ones.
  */
 public final class MetaController implements StateMachine {
     public static final String GROUP = "_meta_";
 
-    /** A stream older than that is not removed for one member's failure. */
+    /** A stream older than this is not removed when one member fails to create it. */
     private static final long REJECTION_WINDOW_MILLIS = 5_000;
 
     private static final long ORPHAN_CHECK_AFTER = 30 * SECOND;
 
-    /** How long a meta node is given to find a leader before it is called leaderless. */
+    /** Time that a new meta node has to find a leader before it is reported as leaderless. */
     private static final long LEADERLESS_GRACE = 10 * SECOND;
 
-    /** So long a removed leader waits for another one before its streams stop. */
+    /** Time that a meta leader waits for the leadership transfer before it disables JetStream. */
     private static final long TRANSFER_TIME = 2 * SECOND;
 
     private final ServerContext env;
@@ -101,7 +101,7 @@ public final class MetaController implements StateMachine {
         this.applier = new AssignmentApplier(server, this, streamManager);
     }
 
-    /** Joins the meta group: over what is on disk, or as a first member of many (section 3.1 of the spec). */
+    /** Joins the meta group, recovering its state from disk or bootstrapping a new group. */
     public void start(PeerRemover newRemover) {
         remover = newRemover;
         boolean bootstrap = !runtime.hasStorage(GROUP);
@@ -112,16 +112,16 @@ public final class MetaController implements StateMachine {
         RaftMember started = runtime.startMember(start, this);
         member = started;
         if (!spec.isClustered()) {
-            started.campaignImmediately(); // a real one has no such group, and serves at once
+            started.campaignImmediately(); // a real standalone server has no meta group and serves immediately
         } else if (bootstrap) {
             started.campaign();
         }
         snapshots.start();
     }
 
-    // ---- what there is to see
+    // ---- state
 
-    /** The RAFT node, or null once JetStream is off here. */
+    /** Returns the Raft node, or null once JetStream is disabled on this server. */
     public @Nullable RaftMember memberOrNull() {
         return member;
     }
@@ -131,7 +131,6 @@ public final class MetaController implements StateMachine {
         return member;
     }
 
-    /** The cluster of this server. */
     public String cluster() {
         return spec.cluster();
     }
@@ -152,7 +151,7 @@ public final class MetaController implements StateMachine {
         return recovering;
     }
 
-    /** JetStream is off here, or the server stops. */
+    /** Returns whether JetStream is disabled or the server is stopping. */
     boolean hasStopped() {
         return stopped;
     }
@@ -161,7 +160,7 @@ public final class MetaController implements StateMachine {
         return snapshots;
     }
 
-    /** NATS {@code isLeaderless}: no leader known, and the node is old enough to know. */
+    /** Returns whether the node knows no leader although it has had time to find one (NATS {@code isLeaderless}). */
     public boolean isLeaderless() {
         RaftMember meta = member;
         return meta != null
@@ -171,7 +170,7 @@ public final class MetaController implements StateMachine {
 
     // ---- proposing
 
-    /** Proposes, in this leader's term, and remembers it as under way. */
+    /** Proposes entries in the current leader term and tracks them as in flight. */
     public void propose(List<MetaEntry> entries) {
         for (MetaEntry entry : entries) {
             if (member().propose(term, entry)) {
@@ -180,7 +179,7 @@ public final class MetaController implements StateMachine {
         }
     }
 
-    /** Hands an entry to whoever leads. */
+    /** Forwards an entry to the current meta leader. It may be lost. */
     public void forward(MetaEntry entry) {
         RaftMember meta = member;
         if (meta != null) {
@@ -188,7 +187,7 @@ public final class MetaController implements StateMachine {
         }
     }
 
-    /** Takes a server out of the cluster; the answer comes when that is committed. In a profile that is careful about it, others take its replicas first. */
+    /** Starts removing a server from the cluster. The response is sent when the removal commits. */
     public MembershipResult removePeer(int peer, Inbox reply) {
         if (member().view().profile().changesPeersOnlyThroughLog() && drainer.hasReplicas(peer)) {
             drainer.begin(peer, reply);
@@ -197,7 +196,7 @@ public final class MetaController implements StateMachine {
         return removeMember(peer, reply);
     }
 
-    /** Takes a server out of the group, whatever it holds. */
+    /** Proposes the removal of a server from the meta group, whether or not it has replicas. */
     MembershipResult removeMember(int peer, Inbox reply) {
         MembershipResult result = member().proposeRemovePeer(peer, nodes.online());
         if (result == MembershipResult.PROPOSED) {
@@ -211,7 +210,6 @@ public final class MetaController implements StateMachine {
         return readBarrier;
     }
 
-    /** Servers that leave the cluster as soon as others have their replicas. */
     ServerDrainer drainer() {
         return drainer;
     }
@@ -253,8 +251,10 @@ public final class MetaController implements StateMachine {
     }
 
     /**
-     * A member could not create a stream (section 3.9 of the spec) or a consumer: a new stream is removed again, a consumer stays. Returns whether the
-     * client is to be told: there is such a stream, and nobody told of it before.
+     * Handles a member's failure to create an asset. A new stream is removed again; a consumer stays assigned.
+     *
+     * @return whether the client should get an error response, which is false if the stream has already been
+     *     removed
      */
     public boolean onAssignmentRejected(SystemMessage.AssignmentFailed failed) {
         if (!failed.consumer().isEmpty()) {
@@ -281,7 +281,9 @@ public final class MetaController implements StateMachine {
 
     // ---- membership
 
-    /** NATS {@code processAddPeer}: streams that have lost a peer get the new one, if they were asked for from its cluster. */
+    /**
+     * Adds a new server to under-replicated streams that were requested from its cluster (NATS {@code processAddPeer}).
+     */
     private void onPeerAdded(int peer) {
         NodeInfo node = nodes.get(peer);
         if (!leader || recovering || node == null) {
@@ -314,7 +316,7 @@ public final class MetaController implements StateMachine {
         return entries;
     }
 
-    /** Section 11.3 of the spec: the removed server turns JetStream off; the leader places its streams anew. */
+    /** Applies a committed removal: the removed server disables JetStream, and the leader reassigns its streams. */
     private void onPeerRemoved(int peer) {
         if (recovering) {
             return;
@@ -343,7 +345,7 @@ public final class MetaController implements StateMachine {
         }
     }
 
-    /** Proposes what a removal makes of a stream; returns whether another server takes the place. */
+    /** Proposes a stream's new assignment after a peer removal, and returns whether a replacement peer was found. */
     public boolean remap(PeerRemover.Remap remap, StreamAssignment stream) {
         if (!remap.replaced()) {
             runtime.log(
@@ -355,14 +357,20 @@ public final class MetaController implements StateMachine {
         return remap.replaced();
     }
 
-    /** JetStream goes off on this server: it was removed. Meta state is deleted, streams' data stays. NATS {@code disableJetStream}. */
+    /**
+     * Disables JetStream because this server was removed. The meta state is deleted and stream data is kept (NATS
+     * {@code disableJetStream}).
+     */
     private void disable() {
         runtime.log(LogLevel.ERROR, "JetStream being DISABLED, our server was removed from the cluster");
         server.advisories().serverRemoved();
         shutDownJetStream(member(), RaftMember::delete);
     }
 
-    /** JetStream goes off on this server until its next start, because the disk is full; all state stays. NATS {@code handleOutOfSpace}. */
+    /**
+     * Disables JetStream until the next restart because the disk is full. All state is kept (NATS
+     * {@code handleOutOfSpace}).
+     */
     public void outOfSpace(String stream) {
         RaftMember meta = member;
         if (meta != null) {
@@ -447,7 +455,7 @@ public final class MetaController implements StateMachine {
         }
     }
 
-    /** Once the meta layer is healthy, it knows all streams. */
+    /** Removes orphaned files if the meta node is healthy, and therefore knows all assignments. */
     private void checkOrphans() {
         RaftMember meta = member;
         if (!stopped && meta != null && !isLeaderless() && meta.view().isHealthy(env.now())) {
@@ -493,7 +501,7 @@ public final class MetaController implements StateMachine {
                         : "JetStream cluster new metadata leader: " + directory.name(known) + "/" + node.cluster());
     }
 
-    /** If it leads, another server shall. */
+    /** Steps down if this server is the meta leader. */
     public void yieldLeadership() {
         RaftMember meta = member;
         if (meta != null && leader) {
@@ -501,7 +509,10 @@ public final class MetaController implements StateMachine {
         }
     }
 
-    /** The server stops in good order: leadership goes elsewhere, to {@code successor} if it can, and does not come back. */
+    /**
+     * Transfers leadership, preferably to {@code successor}, and makes the node an observer. Returns whether it was the
+     * leader.
+     */
     public boolean transferLeadership(int successor) {
         RaftMember meta = member;
         if (meta == null) {

@@ -9,7 +9,8 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.EntryBatch;
 
 /**
- * Waits until a server knows what the meta group has decided, in a profile whose groups change by their own logs alone; in others nobody waits.
+ * Read barrier on the meta log for the {@code textbook} profile, which holds back decisions that stale assignments
+ * would make unsafe.
  */
 public final class MetaReadBarrier {
     private static final long PERIOD = 100 * MILLISECOND;
@@ -22,7 +23,10 @@ public final class MetaReadBarrier {
         this.meta = meta;
     }
 
-    /** Who comes back alone with an asset may have been let go meanwhile: does that when it is known. */
+    /**
+     * Runs an action once this server has applied the whole log of a current leader. A restarted server needs this
+     * before it leads an unreplicated asset, which may have moved in the meantime.
+     */
     public void whenCurrent(Runnable action) {
         if (isCurrent()) {
             action.run();
@@ -42,7 +46,10 @@ public final class MetaReadBarrier {
                 && view.applied() == view.lastIndex();
     }
 
-    /** Whether the leader's log has news of a group that are not applied yet: what is decided now would not know of them. */
+    /**
+     * Returns whether this server is the meta leader and has an unapplied {@link MetaEntry.CompleteHandoff} entry. A decision
+     * made now would not account for it.
+     */
     public boolean hasUnappliedHandoff() {
         RaftMember member = meta.memberOrNull();
         if (member == null || !meta.isLeader() || !member.view().profile().changesPeersOnlyThroughLog()) {

@@ -12,13 +12,13 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.server.env.ServerSpec;
 
-/** When this server's member of the meta group snapshots what it has applied, and what statistics say about that (NATS {@code doSnapshot}). */
+/** Decides when this server snapshots the meta state, and keeps the snapshot statistics (NATS {@code doSnapshot}). */
 public final class MetaSnapshotter {
     private static final long PERIOD = MINUTE;
     private static final long MIN_INTERVAL = 30 * SECOND;
     private static final long SIZE_THRESHOLD = 8 << 20;
 
-    /** What a small snapshot took on a real disk, in the middle of 60 captured ones. */
+    /** Median duration of 60 small snapshots captured from real servers. */
     private static final long REPORTED_DURATION_NANOS = 98_958;
 
     private final ServerContext env;
@@ -36,7 +36,7 @@ public final class MetaSnapshotter {
         this.meta = meta;
     }
 
-    /** From now on one is due every minute. */
+    /** Starts the periodic snapshot timer. */
     void start() {
         env.scheduler().schedule(PERIOD, this::onTick);
     }
@@ -48,20 +48,20 @@ public final class MetaSnapshotter {
         }
     }
 
-    /** With what the log has now (NATS {@code Size}). */
+    /** Returns the snapshot statistics with the current log size (NATS {@code Size}). */
     public MetaSnapshotInfo info(RaftView view) {
         long entries = view.lastIndex() - view.firstIndex() + 1;
         long duration = lastTime.equals(ApiTime.ZERO) ? 0 : REPORTED_DURATION_NANOS;
         return new MetaSnapshotInfo(entries, entries == 0 ? 0 : view.logBytes(), lastTime, duration);
     }
 
-    /** The log has grown by a batch, which is about to be applied. */
+    /** Counts a batch that is about to be applied. */
     void onBatchCommitted(EntryBatch entries) {
         pendingEntries++;
         pendingSize += entries.encodedSize();
     }
 
-    /** A batch has been applied. */
+    /** Takes a snapshot if the batch changed the membership or the log has grown large. */
     void onBatchApplied(long now, boolean membershipChanged) {
         if (membershipChanged) {
             snapshot(true);
@@ -70,7 +70,7 @@ public final class MetaSnapshotter {
         }
     }
 
-    /** Nothing is written as long as there are no streams (NATS 2.14.5, seen in last_time of new clusters). */
+    /** Schedules a snapshot. Unless {@code forced}, it is skipped while the log is below the compaction thresholds. */
     void snapshot(boolean forced) {
         RaftMember member = meta.memberOrNull();
         if (meta.isRecovering() || member == null || meta.hasStopped()) {
@@ -82,7 +82,10 @@ public final class MetaSnapshotter {
         env.scheduler().schedule(0, () -> install(member, forced));
     }
 
-    /** Without a threshold always (NATS {@code meta_compact}, {@code meta_compact_size}). */
+    /**
+     * Returns true if a threshold is exceeded or none is configured (NATS {@code meta_compact},
+     * {@code meta_compact_size}).
+     */
     private boolean exceedsCompactionThreshold() {
         boolean always = spec.metaCompact() == 0 && spec.metaCompactSize() == 0;
         return always
@@ -90,7 +93,9 @@ public final class MetaSnapshotter {
                 || (spec.metaCompactSize() > 0 && pendingSize > spec.metaCompactSize());
     }
 
-    /** One without streams does not show in the statistics (NATS {@code encodeMetaSnapshot}). */
+    /**
+     * Installs the snapshot. One without streams does not update the reported time (NATS {@code encodeMetaSnapshot}).
+     */
     private void install(RaftMember member, boolean forced) {
         if (meta.hasStopped()
                 || member != meta.memberOrNull()

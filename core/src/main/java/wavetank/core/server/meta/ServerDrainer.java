@@ -15,8 +15,11 @@ import wavetank.core.meta.StreamAssignment;
 import wavetank.core.raft.MembershipResult;
 
 /**
- * Servers that an operator removes, in a profile whose groups change by their own logs alone: others take over their replicas first, then the meta group lets them
- * go. Only the meta leader knows of it; the next one must be asked again, as with any removal that is not committed.
+ * Drains servers before they are removed in the {@code textbook} profile: their replicas move to other servers first,
+ * and only then do they leave the meta group.
+ *
+ * <p>Only the current meta leader knows of a drain. After a leader change the operator must repeat the request, as for
+ * any uncommitted removal.
  */
 final class ServerDrainer {
     private static final long PERIOD = SECOND;
@@ -24,7 +27,7 @@ final class ServerDrainer {
     private final ServerContext env;
     private final MetaController meta;
 
-    /** By peer: who is to be told. */
+    /** Reply inbox of the removal request, by draining peer. */
     private final SortedMap<Integer, Inbox> draining = new TreeMap<>();
 
     private boolean tickScheduled;
@@ -40,12 +43,12 @@ final class ServerDrainer {
         scheduleTick();
     }
 
-    /** Another server may lead now. */
+    /** Abandons all drains after a leader change. */
     void clear() {
         draining.clear();
     }
 
-    /** Whether nothing new may be placed there. */
+    /** Returns whether a server is being drained, and so must not receive new replicas. */
     boolean isDraining(int peer) {
         return draining.containsKey(peer);
     }
@@ -73,7 +76,7 @@ final class ServerDrainer {
         scheduleTick();
     }
 
-    /** Whether that server has a replica, or is about to get one. */
+    /** Returns whether a server has a replica in an applied or in-flight assignment. */
     boolean hasReplicas(int peer) {
         MetaState state = meta.state();
         for (String account : state.accounts()) {
@@ -100,7 +103,7 @@ final class ServerDrainer {
         return false;
     }
 
-    /** Its streams go elsewhere; those for which there is no place now are tried again. */
+    /** Proposes new peers for the server's streams. A stream that cannot be placed now is retried on the next tick. */
     private void moveStreamsOff(int peer) {
         for (StreamAssignment stream : meta.inflight().streamsOn(peer)) {
             PeerRemover.Remap remap = meta.remover().remove(stream, peer);

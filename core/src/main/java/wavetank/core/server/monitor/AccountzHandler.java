@@ -19,11 +19,11 @@ import wavetank.core.server.env.AccountConfig;
 import wavetank.core.server.env.ServerSockets;
 import wavetank.core.server.handler.ApiContext;
 
-/** ACCOUNTZ, ACCSTATZ and SUBSZ: the accounts, their connections and subscriptions on this server. */
+/** Handler for ACCOUNTZ, ACCSTATZ and SUBSZ: the accounts, and their connections and subscriptions on this server. */
 final class AccountzHandler {
     private static final int DEFAULT_LIMIT = 1_024;
 
-    /** The account of clients that name none; it is always there. */
+    /** The default account for clients that specify none. It always exists. */
     static final String GLOBAL_ACCOUNT = "$G";
 
     private final ApiContext api;
@@ -43,7 +43,6 @@ final class AccountzHandler {
         return new AccountReport(api.spec.id(), now(), ApiContext.SYSTEM_ACCOUNT, names, null);
     }
 
-    /** Whether there is an account of that name. */
     boolean hasAccount(String name) {
         return accountNames().contains(name);
     }
@@ -55,7 +54,7 @@ final class AccountzHandler {
         return names;
     }
 
-    /** One account, or null if there is none of that name. */
+    /** Returns the report for one account, or null if the account does not exist. */
     @Nullable
     AccountReport account(String name) {
         AccountReport.Detail detail = detail(name);
@@ -114,7 +113,7 @@ final class AccountzHandler {
                 new AccountReport.Export("$JS.API.>", "service", "Singleton"));
     }
 
-    /** What an account takes from the system account. */
+    /** Returns the services that an account imports from the system account. */
     static List<AccountReport.Import> imports(String account) {
         String total = "$SYS.REQ.ACCOUNT." + account;
         return List.of(
@@ -130,7 +129,7 @@ final class AccountzHandler {
                 subject, ApiContext.SYSTEM_ACCOUNT, local, local, "service", false, share, false);
     }
 
-    /** A table as it is after a start: nothing was taken out, nothing was looked up twice. */
+    /** Returns the statistics of a freshly started subscription list: no removals and no cache hits. */
     private static SublistStats stats(int count) {
         return new SublistStats(count, 0, count, 0, 0, 0, 0, 0);
     }

@@ -6,7 +6,9 @@ import wavetank.core.server.env.NodeInfo;
 import wavetank.core.server.env.ServerSockets;
 import wavetank.core.server.handler.ApiContext;
 
-/** Where servers listen: NATS's usual ports, each server on a host of its own name. */
+/**
+ * Resolves the addresses shown in monitoring output. Each server uses the default NATS ports on a host named after it.
+ */
 final class AddressResolver {
     static final int CLIENT_PORT = 4222;
     static final int CLUSTER_PORT = 6222;
@@ -19,11 +21,11 @@ final class AddressResolver {
         this.api = api;
     }
 
-    /** Its own first, then those of the cluster's servers that it has a connection to. */
+    /** Returns this server's client URL, followed by those of the connected servers of its cluster. */
     List<String> clientUrls() {
         List<String> urls = new ArrayList<>();
         if (!api.spec.isClustered()) {
-            return urls; // there are no others to tell of
+            return urls; // a standalone server advertises no URLs
         }
         urls.add(api.spec.name() + ":" + CLIENT_PORT);
         for (ServerSockets.Peer peer : api.runtime.sockets().peers()) {
@@ -34,7 +36,7 @@ final class AddressResolver {
         return List.copyOf(urls);
     }
 
-    /** Of the servers known in a cluster. */
+    /** Returns the URLs of the known servers of a cluster. */
     List<String> clusterUrls(String cluster, int port) {
         List<String> urls = new ArrayList<>();
         for (int peer = 0; peer < api.directory.size(); peer++) {
@@ -45,7 +47,7 @@ final class AddressResolver {
         return List.copyOf(urls);
     }
 
-    /** The clusters known, its own included, by name. */
+    /** Returns the sorted names of all known clusters, including this server's. */
     List<String> clusters() {
         List<String> clusters = new ArrayList<>();
         for (int peer = 0; peer < api.directory.size(); peer++) {
@@ -58,7 +60,7 @@ final class AddressResolver {
         return clusters;
     }
 
-    /** The cluster of a server, empty if that has never been heard of. */
+    /** Returns the cluster of a server, or an empty string if the server is unknown. */
     String clusterOf(int peer) {
         NodeInfo node = api.nodes.get(peer);
         return node == null ? "" : node.cluster();

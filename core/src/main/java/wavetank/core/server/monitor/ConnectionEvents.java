@@ -13,7 +13,10 @@ import wavetank.core.api.monitor.MonitorData;
 import wavetank.core.server.env.AdvisoryPublisher;
 import wavetank.core.server.handler.ApiContext;
 
-/** What a server tells in the system account of clients that come and go. One that is about to go itself tells nothing more. */
+/**
+ * Publishes client connect, disconnect and connection count events in the system account. A server that is stopping
+ * publishes none.
+ */
 public final class ConnectionEvents {
     /** NATS {@code eventsHBInterval}. */
     private static final long PERIOD = 30 * SECOND;
@@ -23,7 +26,7 @@ public final class ConnectionEvents {
     private final ServerReporter reporter;
     private final AccountzHandler accounts;
 
-    /** How often each account's connections were told: only the last time counts for the next one. */
+    /** Number of count updates per account. A periodic update is skipped if a newer update has superseded it. */
     private final Map<String, Long> updateCounts = new HashMap<>();
 
     public ConnectionEvents(ApiContext api, AdvisoryPublisher advisories, ServerReporter reporter) {
@@ -48,7 +51,10 @@ public final class ConnectionEvents {
         publishConnectionCount(client.account());
     }
 
-    /** How many an account has here: when that changes, and now and then while there are some (NATS {@code sendAccConnsUpdate}). */
+    /**
+     * Publishes an account's connection count, and repeats it periodically while the count is positive (NATS
+     * {@code sendAccConnsUpdate}).
+     */
     private void publishConnectionCount(String account) {
         MonitorData.AccountStat stat = null;
         for (String subject : Advisory.AccountConnections.subjects(account)) {
@@ -67,7 +73,10 @@ public final class ConnectionEvents {
         }
     }
 
-    /** {@code $SYS.REQ.ACCOUNT.<account>.CONNS}: silent where the account has nobody (NATS {@code connsRequest}). */
+    /**
+     * Handles {@code $SYS.REQ.ACCOUNT.<account>.CONNS}. Sends no response if the account has no connections here (NATS
+     * {@code connsRequest}).
+     */
     public void respond(Inbox reply, String account) {
         MonitorData.AccountStat stat = accounts.accountStat(account);
         if (stat.connections() > 0) {

@@ -13,14 +13,14 @@ import wavetank.core.api.monitor.MonitorOptions;
 import wavetank.core.server.env.ServerSockets;
 import wavetank.core.server.handler.ApiContext;
 
-/** CONNZ: the clients of this server, those that are gone among them. */
+/** Handler for CONNZ: the open and closed client connections of this server. */
 final class ConnzHandler {
     private static final int DEFAULT_LIMIT = 1_024;
     private static final int OPEN = 0;
     private static final int CLOSED = 1;
     private static final int ALL = 2;
 
-    /** Instead of the time at which a connection ended. */
+    /** Stop time that marks a connection as open. */
     private static final long STILL_OPEN = -1;
 
     private static final String LOCAL = "127.0.0.1";
@@ -31,7 +31,7 @@ final class ConnzHandler {
         this.api = api;
     }
 
-    /** The error of options that contradict each other, or null. */
+    /** Returns an error message if the options are invalid or conflict, otherwise null. */
     @Nullable
     String validate(MonitorOptions.Connz options) {
         String sort = options.sort();
@@ -95,7 +95,10 @@ final class ConnzHandler {
         return filter.isEmpty() || client.subscribesTo(filter);
     }
 
-    /** NATS {@code SortOpt}: by number, start and reason up, all others down. Null: no such order. */
+    /**
+     * Returns the comparator for a sort option, or null if the option is unknown. Id, start time and reason sort
+     * ascending, most others descending (NATS {@code SortOpt}).
+     */
     private static @Nullable Comparator<ServerSockets.ClosedClient> comparator(String sort) {
         return switch (sort) {
             case "", "cid", "start", "pending" ->
@@ -159,7 +162,10 @@ final class ConnzHandler {
                 .toList();
     }
 
-    /** Of a client that is gone with its account (NATS {@code saveClosedClient}). */
+    /**
+     * Returns a client's subscription details. They include the account only for a closed connection (NATS
+     * {@code saveClosedClient}).
+     */
     private static List<ConnectionList.Subscription> details(ServerSockets.Client client, boolean isOpen) {
         String account = isOpen ? "" : client.account();
         return client.subscriptions().stream()

@@ -6,7 +6,10 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.core.server.env.ServerSockets;
 import wavetank.core.server.handler.ApiContext;
 
-/** Who has dialled whom between clusters: each server has one connection to each other cluster, to any server there (NATS {@code solicitGateway}). */
+/**
+ * Determines the gateway connections between clusters. Each server has one outbound connection per remote cluster, to
+ * an arbitrary server of that cluster (NATS {@code solicitGateway}).
+ */
 public final class GatewaySelector {
     private final ApiContext api;
     private final AddressResolver addresses;
@@ -16,7 +19,7 @@ public final class GatewaySelector {
         this.addresses = new AddressResolver(api);
     }
 
-    /** The connections to other clusters that this server has made, by cluster in order of their first servers. */
+    /** Returns this server's outbound gateway connections, in peer order. */
     public List<ServerSockets.Peer> outbound() {
         List<ServerSockets.Peer> targets = new ArrayList<>();
         for (ServerSockets.Peer peer : remoteClusterPeers()) {
@@ -27,7 +30,7 @@ public final class GatewaySelector {
         return targets;
     }
 
-    /** The servers of other clusters that have dialled this one. */
+    /** Returns the remote servers that have an outbound connection to this server. */
     List<ServerSockets.Peer> inbound() {
         List<Integer> localServers = connectedIn(api.spec.cluster());
         localServers.add(api.spec.index());
@@ -36,7 +39,7 @@ public final class GatewaySelector {
                 .toList();
     }
 
-    /** Where they are, one for each. */
+    /** Returns the cluster name of each inbound connection. */
     List<String> inboundClusters() {
         return clusters(inbound());
     }
@@ -65,7 +68,10 @@ public final class GatewaySelector {
         return servers;
     }
 
-    /** By chance, but always the same one while that is there: so both ends agree without a word. */
+    /**
+     * Picks a server by rendezvous hashing, so both ends agree without communicating and the choice is stable while
+     * that server is connected.
+     */
     private int selectTarget(int from, List<Integer> servers) {
         int chosen = -1;
         long best = Long.MIN_VALUE;

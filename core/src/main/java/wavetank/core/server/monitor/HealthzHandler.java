@@ -20,8 +20,8 @@ import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 
 /**
- * HEALTHZ (section 18.3 of the spec, NATS {@code healthz}): the checks in their order. Without details the first problem ends them; with
- * details all assets are looked at.
+ * Handler for HEALTHZ (NATS {@code healthz}). It stops at the first problem unless details are requested, in which case
+ * it checks all assets.
  */
 final class HealthzHandler {
     private static final int OK = 200;
@@ -30,7 +30,7 @@ final class HealthzHandler {
     private static final int NOT_READY = 500;
     private static final int UNAVAILABLE = 503;
 
-    /** A consumer may take so long to come up after it was assigned. */
+    /** Time that a consumer may take to start after it is assigned. */
     private static final Duration CONSUMER_GRACE = Duration.ofSeconds(5);
 
     private final ApiContext api;
@@ -76,7 +76,9 @@ final class HealthzHandler {
         return new HealthStatus("ok", OK, "", List.of());
     }
 
-    /** With details every failure is an {@code error}, and its text stands among the errors. */
+    /**
+     * Builds a failure status. With details, the status is always {@code error} and the message is in the error list.
+     */
     private static HealthStatus failed(MonitorOptions.Healthz options, String status, int code, Problem problem) {
         return options.details()
                 ? new HealthStatus("error", code, "", List.of(problem))
@@ -127,7 +129,7 @@ final class HealthzHandler {
         return problems.isEmpty() ? healthy() : new HealthStatus("error", UNAVAILABLE, "", problems);
     }
 
-    /** What the options name and this server does not hold. */
+    /** Returns a problem if the options name an account, stream or consumer that is not assigned to this server. */
     private @Nullable Problem findMissingAsset(MonitorOptions.Healthz options) {
         String account = options.account();
         String stream = options.stream();
@@ -161,7 +163,7 @@ final class HealthzHandler {
         return api.spec.index();
     }
 
-    /** The streams assigned to this server that the options choose. */
+    /** Returns the streams that are assigned to this server and match the options. */
     private List<StreamAssignment> selectedStreams(MonitorOptions.Healthz options) {
         MetaState state = api.meta.state();
         List<StreamAssignment> all = options.account().isEmpty() ? state.streams() : state.streams(options.account());
@@ -195,7 +197,10 @@ final class HealthzHandler {
         }
     }
 
-    /** NATS {@code isStreamHealthy}: without replicas it is enough that it exists. */
+    /**
+     * Returns the reason a stream is unhealthy, or null. An unreplicated stream only has to exist (NATS
+     * {@code isStreamHealthy}).
+     */
     private @Nullable String unhealthyReason(HostedStream hosted) {
         if (hosted.node.config().numReplicas() <= 1) {
             return null;
@@ -210,14 +215,17 @@ final class HealthzHandler {
         return member.view().isHealthy(api.env.now()) ? null : "group node unhealthy";
     }
 
-    /** The server that could not make a store has the cause, which has no number. */
+    /** Formats a creation error. NATS reports a store failure without an error code. */
     private static String formatCreationError(ApiError creationError) {
         return creationError.equals(ConsumerAssignment.STORE_CREATION_FAILED)
                 ? creationError.description()
                 : creationError.toString();
     }
 
-    /** NATS {@code isConsumerHealthy}. A consumer that lives elsewhere is looked at only when its stream is asked for by name. */
+    /**
+     * Returns the reason a consumer is unhealthy, or null (NATS {@code isConsumerHealthy}). A consumer assigned to
+     * other servers is checked only if the options name its stream.
+     */
     private @Nullable String unhealthyReason(
             StreamAssignment stream, HostedStream hosted, ConsumerAssignment consumer, MonitorOptions.Healthz options) {
         if (options.stream().isEmpty() && !consumer.group().isMember(self())) {

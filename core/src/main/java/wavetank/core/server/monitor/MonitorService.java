@@ -13,16 +13,13 @@ import wavetank.core.api.monitor.ServerVariables;
 import wavetank.core.server.env.AccountConfig;
 import wavetank.core.server.handler.ApiContext;
 
-/**
- * The monitoring services of a server: each answer is made of what the server is at this moment and of the options, the same for a request of the
- * system account and for a page of the monitoring port.
- */
+/** The monitoring endpoints of a server. They serve both system account requests and the HTTP monitoring port. */
 public final class MonitorService {
-    /** An answer, or why there is none. */
+    /** The data of an endpoint, or an error. */
     public sealed interface MonitorResult {
         record Success(MonitorData data) implements MonitorResult {}
 
-        /** {@code code}: as HTTP would have it. */
+        /** An error with an HTTP status code. */
         record Failure(int code, String description) implements MonitorResult {}
     }
 
@@ -50,7 +47,10 @@ public final class MonitorService {
         this.accounts = new AccountzHandler(api);
     }
 
-    /** What a page of the monitoring port is made of. A server that is about to go still has them when its services are silent (NATS {@code lameDuckMode}). */
+    /**
+     * Handles a request to the HTTP monitoring port, which stays available in lame-duck mode (NATS
+     * {@code lameDuckMode}).
+     */
     public ApiResponse handleHttp(ApiRequest request) {
         if (request instanceof ApiRequest.Jsz jsz) {
             JetStreamInfo info = reporter.jetStream(jsz.options());
@@ -75,12 +75,12 @@ public final class MonitorService {
         return new ApiResponse.SystemError(reporter.serverInfo(), true, code, description);
     }
 
-    /** VARZ for who only looks: unlike an answer, this leaves no trace in the server. */
+    /** Returns the VARZ data. Unlike a request, this has no side effects on the server. */
     public ServerVariables variables() {
         return variables.variables();
     }
 
-    /** Asks a service. */
+    /** Queries the endpoint that the type of {@code options} selects. */
     public MonitorResult query(MonitorOptions options) {
         if (options instanceof MonitorOptions.Healthz healthz) {
             return new MonitorResult.Success(health.check(healthz));
@@ -140,7 +140,7 @@ public final class MonitorService {
         return new MonitorResult.Failure(INTERNAL_ERROR, description);
     }
 
-    /** One part of JSZ, as {@code $SYS.REQ.ACCOUNT.<account>.JSZ} has it. */
+    /** Returns the data for {@code $SYS.REQ.ACCOUNT.<account>.JSZ}. */
     public MonitorResult accountJsz(String account, JszOptions options) {
         AccountConfig spec = api.accounts.get(account);
         if (api.meta.memberOrNull() == null) {
@@ -154,13 +154,13 @@ public final class MonitorService {
                 : failed("account \"" + account + "\" not jetstream enabled");
     }
 
-    /** What {@code $SYS.REQ.ACCOUNT.<account>.INFO} has. */
+    /** Returns the data for {@code $SYS.REQ.ACCOUNT.<account>.INFO}. */
     public MonitorResult accountInfo(String account) {
         AccountReport.Detail detail = accounts.detail(account);
         return detail == null ? failed("Account " + account + " does not exist") : new MonitorResult.Success(detail);
     }
 
-    /** The queues of the server itself, which are empty whenever it can be asked. */
+    /** Returns the server's internal queues, which are always empty in the simulation. */
     private static MonitorData.Queues queues(MonitorOptions.Ipqueuesz options) {
         SortedMap<String, MonitorData.Queue> queues = new TreeMap<>();
         String[] names = {

@@ -19,7 +19,7 @@ import wavetank.core.server.handler.ApiContext;
 import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 
-/** RAFTZ (section 18.4 of the spec): the RAFT nodes of this server, the meta group's under the system account. */
+/** Handler for RAFTZ: the Raft nodes on this server. The meta group is listed under the system account. */
 final class RaftzHandler {
     private final ApiContext api;
 
@@ -54,9 +54,12 @@ final class RaftzHandler {
         }
     }
 
-    /** What waits in a queue here waits for the rest of one step only, but for what is committed and not applied yet. */
+    /**
+     * Builds the entry of one node. Only the apply queue can be non-empty, because the simulator drains the others in
+     * each step.
+     */
     private RaftGroups.Group group(RaftView view) {
-        long replayed = view.hadLeader() ? 0 : view.commit(); // what was on its disk, before the node has run
+        long replayed = view.hadLeader() ? 0 : view.commit(); // entries recovered from disk count as applied
         return new RaftGroups.Group(
                 api.directory.id(view.self()),
                 view.role().name(),
@@ -90,7 +93,10 @@ final class RaftzHandler {
         return peer == RaftView.NO_PEER ? "" : api.directory.id(peer);
     }
 
-    /** The log as the stream that it is in NATS. When its entries were written is not kept: the time is that of the node. */
+    /**
+     * Returns the log as a stream state, which is how NATS stores it. Entry timestamps are not simulated, so the node's
+     * creation time is reported.
+     */
     private StreamState walState(RaftView view) {
         long entries = view.lastIndex() - view.firstIndex() + 1;
         Instant created = api.env.clock().at(view.startedAt());

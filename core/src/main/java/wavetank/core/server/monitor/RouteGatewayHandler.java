@@ -17,14 +17,14 @@ import wavetank.core.server.env.ServerSockets;
 import wavetank.core.server.handler.ApiContext;
 
 /**
- * ROUTEZ and GATEWAYZ, from the connections that there are. Where there is one in the simulation the real server has a pool; what goes over them is
- * not counted.
+ * Handler for ROUTEZ and GATEWAYZ. Each simulated route is reported as the connection pool that a real server would
+ * have. Traffic is not counted.
  */
 final class RouteGatewayHandler {
     private static final String LOCAL = "127.0.0.1";
     private static final int FIRST_EPHEMERAL_PORT = 40_000;
 
-    /** NATS: an account of a gateway is told each interest from the start since 2.9. */
+    /** The interest mode of every gateway account since NATS 2.9. */
     private static final String INTEREST_ONLY = "Interest-Only";
 
     private static final int INTEREST_ONLY_THRESHOLD = 1_000;
@@ -64,7 +64,9 @@ final class RouteGatewayHandler {
         return api.env.clock().at(api.env.now());
     }
 
-    /** Each server is told of all others and dials them; of two connections that of the server with the lower index is kept. */
+    /**
+     * Builds one route entry. Both servers connect to each other, and the connection made by the lower index is kept.
+     */
     private RouteList.Route route(ServerSockets.Peer peer, int rid, String account) {
         boolean solicited = api.spec.index() < peer.index();
         int subscriptions = account.isEmpty() ? 0 : subscriptions(peer.index());
@@ -91,7 +93,7 @@ final class RouteGatewayHandler {
                 "off");
     }
 
-    /** Of the system account's, which that server has told of. */
+    /** Returns the number of system account subscriptions that a peer has advertised. */
     private int subscriptions(int peer) {
         SubscriptionCounter count = new SubscriptionCounter(api);
         RaftMember meta = api.meta.memberOrNull();

@@ -47,9 +47,12 @@ import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 import wavetank.core.server.replica.SourceManager;
 
-/** What a server tells about itself: JSZ, STATSZ, account infos (section 18 of the spec). */
+/** Builds a server's JSZ, STATSZ and account info reports. */
 public final class ServerReporter {
-    /** What a server with JetStream can do. Read once when it starts: they stay when JetStream is switched off (NATS {@code internalSendLoop}). */
+    /**
+     * Capability flags of a JetStream server. NATS reads them once at startup, so they remain set after JetStream is
+     * disabled (NATS {@code internalSendLoop}).
+     */
     private static final int JETSTREAM_FLAGS = 7;
 
     private static final int DEFAULT_LIMIT = 1_024;
@@ -65,7 +68,7 @@ public final class ServerReporter {
 
     // ---- identity and configuration
 
-    /** The sender block of a system message. */
+    /** Returns the sender block for a system message, and advances its sequence number. */
     public ServerInfo serverInfo() {
         ServerSpec spec = api.spec;
         return new ServerInfo(
@@ -121,7 +124,7 @@ public final class ServerReporter {
 
     // ---- JSZ
 
-    /** The JSZ data, or null where this server keeps silent: asked for the leader only, and it is not. */
+    /** Returns the JSZ data, or null if the request is for the meta leader only and this server is not the leader. */
     public @Nullable JetStreamInfo jetStream(JszOptions options) {
         if (options.leaderOnly() && !api.meta.isLeader()) {
             return null;
@@ -130,7 +133,7 @@ public final class ServerReporter {
         return meta == null ? disabledInfo() : enabledInfo(meta, options);
     }
 
-    /** JetStream is off here: nothing but zeros, the configuration's too. */
+    /** Returns the all-zero JSZ data of a server whose JetStream is disabled. */
     private JetStreamInfo disabledInfo() {
         return new JetStreamInfo(
                 new JetStreamUsage(0, 0, 0, 0, 0, 0, new ApiStats(0, 0, 0, 0)),
@@ -192,7 +195,11 @@ public final class ServerReporter {
         return new JetStreamLimits(0, 0, api.spec.maxHaAssets(), 0);
     }
 
-    /** {@code useGroupName}: STATSZ calls the group by its own name where the server does not lead it. */
+    /**
+     * Returns the meta cluster block, or null on a standalone server.
+     *
+     * @param useGroupName whether a follower reports the group name instead of the cluster name, as STATSZ does
+     */
     @Nullable
     MetaClusterInfo metaCluster(RaftMember meta, boolean useGroupName) {
         if (!api.spec.isClustered()) {
@@ -288,7 +295,7 @@ public final class ServerReporter {
 
     // ---- STATSZ
 
-    /** The server's statistics; sizes of the process are those of a small real one. */
+    /** Returns the STATSZ data. Memory and CPU figures are those of a small real server. */
     public ServerStats stats() {
         RaftMember meta = api.meta.memberOrNull();
         ServerSockets sockets = api.runtime.sockets();
@@ -317,7 +324,7 @@ public final class ServerReporter {
                 limits());
     }
 
-    /** The system account and those that have something here. */
+    /** Counts the system account and the accounts with a stream on this server. */
     private int activeAccounts() {
         Set<String> accounts = new HashSet<>();
         for (HostedStream hosted : api.streamManager.streams()) {
@@ -326,7 +333,7 @@ public final class ServerReporter {
         return 1 + accounts.size();
     }
 
-    /** A pool of three and one of the system account's own (NATS default). */
+    /** The NATS default: a pool of three connections, plus one for the system account. */
     private static final int CONNECTIONS_PER_ROUTE = 4;
 
     private List<RouteStat> routes() {
@@ -362,7 +369,7 @@ public final class ServerReporter {
 
     // ---- accounts
 
-    /** What {@code $JS.API.INFO} tells about an account. */
+    /** Returns the data for {@code $JS.API.INFO}. */
     public AccountInfo accountInfo(String account) {
         AccountConfig spec = api.accounts.get(account);
         AccountLimits limits = spec == null ? AccountLimits.UNLIMITED : spec.limits();

@@ -12,32 +12,33 @@ import wavetank.core.server.env.ServerSockets;
 import wavetank.core.server.handler.ApiContext;
 
 /**
- * How many subscriptions a server holds. The simulator routes by what it knows of the assets, without subscriptions, so this counts what nats-server
- * 2.14.5 would have, as seen on three servers and on one alone, with streams and consumers of all kinds.
+ * Computes the subscription counts in monitoring output. The simulator has no internal subscriptions, so it derives
+ * from the assignments what nats-server 2.14.5 would report. The constants were measured on a three-server cluster and
+ * on a standalone server.
  */
 final class SubscriptionCounter {
-    /** Services and events of one server in the system account that the others hear of. */
+    /** System account subscriptions that each server advertises to the others. */
     private static final int PER_SERVER = 55;
 
-    /** Those that it keeps to itself. */
+    /** System account subscriptions that a server does not advertise. */
     private static final int LOCAL_ONLY = 3;
 
-    /** Of a server without a cluster, in the system account. */
+    /** System account subscriptions of a standalone server. */
     private static final int STANDALONE = 59;
 
-    /** A RAFT node listens to vote requests, append entries and two kinds of answers. */
+    /** A Raft node subscribes to vote requests, append entries and the responses to both. */
     private static final int PER_RAFT_NODE = 4;
 
-    /** The leader of the meta group takes proposals and what members report, and answers operators. */
+    /** The meta leader subscribes to proposals, assignment results and operator requests. */
     static final int PER_META_LEADER = 10;
 
-    /** The leader of a stream or consumer with replicas: proposals of two kinds, and for catch-ups or infos. */
+    /** The leader of a replicated asset subscribes to two kinds of proposal, and to catch-up or info requests. */
     private static final int PER_GROUP_LEADER = 3;
 
-    /** What an account imports from the system account. */
+    /** Service imports from the system account. */
     private static final int PER_ACCOUNT = 5;
 
-    /** Direct gets of one replica, by sequence and by subject. */
+    /** Direct get subscriptions of one replica: by sequence and by subject. */
     private static final int PER_DIRECT_REPLICA = 2;
 
     private final ApiContext api;
@@ -59,7 +60,9 @@ final class SubscriptionCounter {
         return sum;
     }
 
-    /** The system account's: its own and those that the servers of the cluster have told it of. */
+    /**
+     * Returns the system account's count, including the subscriptions advertised by the other servers of the cluster.
+     */
     int forSystemAccount() {
         if (!api.spec.isClustered()) {
             return STANDALONE + consumerCount();
@@ -85,7 +88,7 @@ final class SubscriptionCounter {
         return node != null && node.cluster().equals(api.spec.cluster());
     }
 
-    /** What a server listens to as a member of groups, led by others. */
+    /** Returns the system account subscriptions of one server, excluding those that it has as a leader. */
     int forServer(int peer) {
         MetaState state = api.meta.state();
         int sum = PER_SERVER + PER_RAFT_NODE;
@@ -111,7 +114,7 @@ final class SubscriptionCounter {
         return sum;
     }
 
-    /** Without replicas there is only the question for its info. */
+    /** Returns the subscriptions of a group's leader. An unreplicated asset has only one, for info requests. */
     private int forLeader(GroupAssignment group) {
         if (!group.cluster().equals(api.spec.cluster())) {
             return 0;
@@ -119,7 +122,7 @@ final class SubscriptionCounter {
         return group.isReplicated() ? PER_GROUP_LEADER : 1;
     }
 
-    /** An account's: imports, and what its streams and consumers in this cluster listen to. */
+    /** Returns an account's count: its imports, and the subscriptions of its streams and consumers in this cluster. */
     int count(String account) {
         MetaState state = api.meta.state();
         int sum = PER_ACCOUNT;
@@ -138,7 +141,10 @@ final class SubscriptionCounter {
         return sum;
     }
 
-    /** Requests for the next message and for a reset; acknowledgments and answers to flow control by both kinds of subject. */
+    /**
+     * Returns a consumer's count: pull and reset requests, plus two subject formats each for acknowledgments and flow
+     * control.
+     */
     private static int count(ConsumerConfig consumer) {
         return 2 + (consumer.ackPolicy() == AckPolicy.NONE ? 0 : 2) + (consumer.flowControl() ? 2 : 0);
     }

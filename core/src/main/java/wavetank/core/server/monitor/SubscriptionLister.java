@@ -12,18 +12,18 @@ import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 
 /**
- * The subscriptions that SUBSZ lists: those of clients, and what the server itself listens to for them. What RAFT nodes and servers say to each other needs none here;
- * it is counted ({@link SubscriptionCounter}), not listed.
+ * Lists subscriptions for SUBSZ: those of clients, and the server's internal ones that serve clients. Subscriptions for
+ * Raft and server-to-server traffic are counted ({@link SubscriptionCounter}) but not listed.
  */
 final class SubscriptionLister {
     private final ApiContext api;
     private final String testSubject;
     private final List<ConnectionList.Subscription> result = new ArrayList<>();
 
-    /** The number of the server's own connection within an account. */
+    /** Connection id of the server's internal client in the current account. */
     private long internalClientId;
 
-    /** {@code testSubject}: a subject that they must match; empty: all. */
+    /** Creates a lister for subscriptions that match {@code testSubject}, or for all if it is empty. */
     private SubscriptionLister(ApiContext api, String testSubject) {
         this.api = api;
         this.testSubject = testSubject;
@@ -50,7 +50,7 @@ final class SubscriptionLister {
             subjects.add("$JS.API.>");
         } else {
             AccountzHandler.imports(account).forEach(serviceImport -> subjects.add(serviceImport.localSubject()));
-            Collections.rotate(subjects, 2); // a real server begins with the last two, those of connections
+            Collections.rotate(subjects, 2); // a real server lists the two CONNZ imports first
         }
         addInternal(account, subjects);
     }

@@ -16,20 +16,20 @@ import wavetank.core.server.env.ServerSockets;
 import wavetank.core.server.env.ServerSpec;
 import wavetank.core.server.handler.ApiContext;
 
-/** VARZ. What no simulation can know (memory, processor, versions of the build) is that of a small real server at rest. */
+/** Handler for VARZ. Values that are not simulated (memory, CPU, build versions) are those of a small idle server. */
 final class VarzHandler {
     static final long MEMORY = 20 << 20;
     static final int CORES = 2;
     static final int ROUTE_POOL_SIZE = 3;
 
-    /** The pool's connections, and the one that the system account has for itself. */
+    /** The route pool plus the system account's dedicated connection. */
     private static final int CONNECTIONS_PER_ROUTE = ROUTE_POOL_SIZE + 1;
 
     private static final String GO_VERSION = "go1.26.8";
     private static final int PROTOCOL = 1;
     private static final double TIMEOUT_SECONDS = 2;
 
-    /** NATS's own; the simulator has no option for them. */
+    /** The NATS defaults, which are not configurable in the simulator. */
     private static final ServerVariables.Limits LIMITS = new ServerVariables.Limits(
             65_536,
             120 * Micros.SECOND * NANOS_PER_MICRO,
@@ -100,7 +100,7 @@ final class VarzHandler {
                 ROUTE_POOL_SIZE);
     }
 
-    /** Like a configuration that names every cluster, its own too, as the usual ones do. */
+    /** Returns the gateway block. Like a typical configuration, it lists every cluster, including this server's. */
     private ServerVariables.Gateway gateway() {
         List<ServerVariables.RemoteGateway> gateways = new ArrayList<>();
         for (String cluster : addresses.clusters()) {
@@ -139,7 +139,7 @@ final class VarzHandler {
                 new SubscriptionCounter(api).total());
     }
 
-    /** From clients. What servers tell each other is not counted. */
+    /** Returns the traffic received from clients. Traffic between servers is not counted. */
     static DataStats received(ServerSockets sockets) {
         DataStats sum = sockets.closedClientsIn();
         for (ServerSockets.Client client : sockets.clients()) {
@@ -148,7 +148,7 @@ final class VarzHandler {
         return sum;
     }
 
-    /** To clients. */
+    /** Returns the traffic sent to clients. */
     static DataStats sent(ServerSockets sockets) {
         DataStats sum = sockets.closedClientsOut();
         for (ServerSockets.Client client : sockets.clients()) {

@@ -15,8 +15,11 @@ import wavetank.core.server.env.ServerRuntime;
 import wavetank.core.server.env.SystemMessage;
 
 /**
- * Who stores how much and has answered how often: this server by looking, the others by what they said last (NATS {@code $JSC.ARU…}). A change is told at
- * most every 250 ms, and everything to a server that has just come (NATS repeats it every 1.5 s, {@code usageTick}).
+ * Tracks each account's storage use and API calls across the cluster, from local values and the last report of each
+ * other server (NATS {@code $JSC.ARU} subjects).
+ *
+ * <p>It broadcasts at most every 250 ms, after a change or a new connection. NATS instead repeats its report every 1.5
+ * s ({@code usageTick}).
  */
 public final class AccountUsageTracker {
     private static final long BROADCAST_DELAY = 250 * MILLISECOND;
@@ -36,7 +39,7 @@ public final class AccountUsageTracker {
         this.counters = counters;
     }
 
-    /** What is stored or has been answered here has changed, or somebody is there who has not heard of it. */
+    /** Schedules a broadcast of the local usage. */
     public void onChanged() {
         if (!broadcastScheduled) {
             broadcastScheduled = true;
@@ -56,7 +59,10 @@ public final class AccountUsageTracker {
         remoteUsage.put(server, usage);
     }
 
-    /** Of accounts that are not known to have stored anything the others hear nothing (NATS {@code sendClusterUsageUpdate}). */
+    /**
+     * Returns the local usage, omitting accounts that are not known to have stored anything (NATS
+     * {@code sendClusterUsageUpdate}).
+     */
     private SystemMessage.AccountUsage localUsage() {
         SortedMap<String, Long> memory = streamManager.bytes(Storage.MEMORY);
         SortedMap<String, Long> storage = streamManager.bytes(Storage.FILE);
@@ -68,14 +74,14 @@ public final class AccountUsageTracker {
         return new SystemMessage.AccountUsage(memory, storage, Collections.unmodifiableSortedMap(calls));
     }
 
-    /** Bytes stored here, of all accounts. */
+    /** Returns the bytes stored on this server by all accounts. */
     public long localBytes(Storage storage) {
         return streamManager.bytes(storage).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }
 
-    /** Bytes of an account on all servers. */
+    /** Returns the bytes stored by an account on all servers. */
     public long accountBytes(String account, Storage storage) {
         long sum = streamManager.bytes(storage).getOrDefault(account, 0L);
         for (SystemMessage.AccountUsage usage : remoteUsage.values()) {
@@ -84,7 +90,11 @@ public final class AccountUsageTracker {
         return sum;
     }
 
-    /** Calls of an account that all servers have answered; {@code level}: of the API, as its report shows it. */
+    /**
+     * Returns an account's API call counts over all servers.
+     *
+     * @param level API level to report
+     */
     public ApiStats apiStats(String account, int level) {
         ApiStats local = counters.accountStats(account);
         long total = local.total();

@@ -24,7 +24,7 @@ import wavetank.core.raft.RaftMember;
 import wavetank.core.server.env.ClusterInfoFactory;
 import wavetank.core.server.env.ServerRelease;
 
-/** The infos of what a server hosts. */
+/** Builds the stream and consumer infos for API responses. */
 public final class AssetInfoFactory {
     private static final String VERSION_KEY = "_nats.ver";
     private static final String LEVEL_KEY = "_nats.level";
@@ -45,17 +45,17 @@ public final class AssetInfoFactory {
         return clusters;
     }
 
-    /** As lists have it: without the metadata that only direct answers carry, version and level of the answering server. */
+    /** Returns the info for a list response, which omits the server's version and API level metadata. */
     public StreamInfo forList(HostedStream hosted) {
         return stream(hosted, false, state(hosted, false, ""));
     }
 
-    /** To who has made or changed it: of its consumers those count that are here, too. */
+    /** Returns the info for a create or update response, which counts only the consumers on this server. */
     StreamInfo forCreateOrUpdate(HostedStream hosted) {
         return stream(hosted, true, hosted.node.state(false, "").withConsumerCount(hosted.consumers.size()));
     }
 
-    /** To who has sent its backup: nothing of the cluster, and of consumers those that came with it. */
+    /** Returns the info for a restore response, which has no cluster block and counts the consumers in the backup. */
     StreamInfo forRestore(HostedStream hosted, int consumers) {
         return new StreamInfo(
                 withServerMetadata(hosted.assignment.config()),
@@ -69,7 +69,7 @@ public final class AssetInfoFactory {
                 env.clock().at(env.now()));
     }
 
-    /** What a backup is told to hold. */
+    /** Returns the stream state reported in a backup response. */
     public StreamState backupState(HostedStream hosted) {
         return state(hosted, false, "");
     }
@@ -96,7 +96,9 @@ public final class AssetInfoFactory {
                 env.clock().at(env.now()));
     }
 
-    /** What {@code STREAM.INFO} tells: only there does a server without a cluster call itself the leader. */
+    /**
+     * Returns the info for {@code STREAM.INFO}, the only response in which a standalone server names itself as leader.
+     */
     public StreamInfo forInfoRequest(HostedStream hosted, ApiRequest.StreamDetails details, ClientInfo client) {
         StreamInfo info = stream(hosted, true, state(hosted, details.deletedDetails(), details.subjectsFilter()));
         ClusterInfo cluster = info.cluster();
@@ -104,7 +106,9 @@ public final class AssetInfoFactory {
                 cluster == null ? clusters.withSelfAsLeader() : cluster, alternates(hosted.assignment, client));
     }
 
-    /** The stream and its mirrors, those in the client's cluster first; none if it has no mirrors. */
+    /**
+     * Returns the stream and its mirrors, those in the client's cluster first, or an empty list if it has no mirrors.
+     */
     private List<StreamAlternate> alternates(StreamAssignment stream, ClientInfo client) {
         List<StreamAssignment> all = meta.mirrorsOf(stream.account(), stream.name());
         if (all.isEmpty()) {
@@ -134,7 +138,7 @@ public final class AssetInfoFactory {
         return hosted.node.info(cluster(hosted), includeServerMetadata ? withServerMetadata(config) : config);
     }
 
-    /** As it was when its leader began, before anything was given out. */
+    /** Returns the info as it was when the leader started, before any delivery. */
     ConsumerInfo newConsumer(HostedConsumer hosted) {
         return hosted.node.initialInfo(cluster(hosted), withServerMetadata(hosted.assignment.config()));
     }
@@ -146,7 +150,7 @@ public final class AssetInfoFactory {
                 : clusters.forReplicated(member, hosted.assignment.group(), peer -> 0);
     }
 
-    /** What is known of a stream none of whose servers is online. */
+    /** Returns the info for a stream whose servers are all offline. */
     public StreamInfo offlineStream(StreamAssignment assignment) {
         return new StreamInfo(
                 assignment.config(),
@@ -160,12 +164,15 @@ public final class AssetInfoFactory {
                 env.clock().at(env.now()));
     }
 
-    /** What is known of a consumer none of whose servers is online. It has no name but in its configuration, and so stands first in lists. */
+    /**
+     * Returns the info for a consumer whose servers are all offline. Its name field is empty, so it sorts first in
+     * lists.
+     */
     public ConsumerInfo offlineConsumer(ConsumerAssignment assignment) {
         return emptyConsumerInfo("", "", assignment, assignment.config(), clusters.forOffline(assignment.group()));
     }
 
-    /** What is known of a consumer that no server could make. */
+    /** Returns the info for a consumer that no server could create. */
     public ConsumerInfo failedConsumer(ConsumerAssignment assignment) {
         return emptyConsumerInfo(
                 assignment.stream(), assignment.name(), assignment, withServerMetadata(assignment.config()), null);

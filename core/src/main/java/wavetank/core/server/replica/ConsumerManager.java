@@ -25,11 +25,12 @@ import wavetank.core.server.meta.MetaController;
 import wavetank.core.source.SourceOutbox;
 
 /**
- * The consumers of the streams that one server holds: makes, changes and removes them as the meta group says, and tells what happens in them (NATS {@code
- * processClusterCreateConsumer}, {@code processConsumerLeaderChange}; section 13.3 of the spec).
+ * Manages this server's consumer replicas. It creates, updates and removes them as the meta group assigns, and turns
+ * their events into responses and advisories (NATS {@code processClusterCreateConsumer},
+ * {@code processConsumerLeaderChange}).
  */
 public final class ConsumerManager implements ConsumerListener {
-    /** What clients that wait for messages of a consumer are told when it is deleted. */
+    /** Status description sent to waiting pull requests when their consumer is deleted. */
     public static final String CONSUMER_DELETED = "Consumer Deleted";
 
     private final StreamManager.ReplicaHost server;
@@ -52,12 +53,11 @@ public final class ConsumerManager implements ConsumerListener {
         this.retention = retention;
     }
 
-    /** Where entries go that a leader here wants in the meta group. */
     void connect(MetaController meta) {
         inactiveReaper = new InactiveConsumerReaper(server.env(), server.world(), streamManager, meta);
     }
 
-    /** The meta group assigns a consumer to this server, or says again what it is. */
+    /** Applies a new or changed assignment of a consumer to this server. */
     public void assign(ConsumerAssignment assignment, boolean recovering) {
         HostedStream stream = streamManager.stream(assignment.account(), assignment.stream());
         if (stream == null) {
@@ -166,7 +166,10 @@ public final class ConsumerManager implements ConsumerListener {
         }
     }
 
-    /** In a cluster, a consumer of one replica is told of as if it were new whenever it changes (NATS {@code clearResponded}). */
+    /**
+     * Returns whether an update is announced like a creation, which is the case for an unreplicated consumer in a
+     * cluster (NATS {@code clearResponded}).
+     */
     private boolean isAnnouncedAgain(GroupAssignment before, GroupAssignment after) {
         return server.isClustered() && !before.isReplicated() && !after.isReplicated();
     }
@@ -195,7 +198,11 @@ public final class ConsumerManager implements ConsumerListener {
         hosted.responded = true;
     }
 
-    /** The consumer is no more. {@code status}: what its waiting clients are told, or empty. */
+    /**
+     * Removes a deleted consumer.
+     *
+     * @param status description sent to waiting pull requests, or empty to send none
+     */
     public void delete(String account, String stream, String consumer, String status) {
         HostedStream hosted = streamManager.stream(account, stream);
         HostedConsumer found = hosted == null ? null : hosted.consumers.get(consumer);
@@ -207,7 +214,11 @@ public final class ConsumerManager implements ConsumerListener {
         }
     }
 
-    /** The consumer lives on other servers; {@code preferred}: who shall lead it instead. */
+    /**
+     * Removes the local replica of a consumer that moved to other servers.
+     *
+     * @param preferred peer to transfer leadership to
+     */
     public void release(String account, String stream, String consumer, int preferred) {
         HostedStream hosted = streamManager.stream(account, stream);
         HostedConsumer found = hosted == null ? null : hosted.consumers.get(consumer);
@@ -216,7 +227,12 @@ public final class ConsumerManager implements ConsumerListener {
         }
     }
 
-    /** {@code preferred}: who shall lead it elsewhere; {@code status} not empty: it is deleted, and waiting clients are told so. */
+    /**
+     * Stops a replica and deletes its state.
+     *
+     * @param preferred peer to transfer leadership to
+     * @param status if not empty, the consumer is deleted and waiting pull requests receive this description
+     */
     void remove(HostedStream stream, HostedConsumer consumer, int preferred, String status) {
         String name = consumer.assignment.name();
         if (!status.isEmpty() && consumer.node.isLeader()) {
@@ -234,7 +250,7 @@ public final class ConsumerManager implements ConsumerListener {
                         hosted.assignment.account(), hosted.assignment.stream(), hosted.assignment.name(), action);
     }
 
-    // ---- what the replicas tell
+    // ---- replica events
 
     @Override
     public void onLeaderChanged(ConsumerNode node, boolean leader) {

@@ -12,8 +12,8 @@ import wavetank.core.server.env.ApiCall;
 import wavetank.core.stream.DirectGetHandler;
 
 /**
- * Which replicas answer requests for messages themselves: a leader at once, another as soon as it is found to be up to date (NATS {@code
- * startDirectAccessMonitoring}; section 13.5 of the spec).
+ * Serves direct get requests. A leader serves them immediately, and a follower once it is found to be up to date (NATS
+ * {@code startDirectAccessMonitoring}).
  */
 public final class DirectGetService {
     private static final long PERIOD = 2 * SECOND;
@@ -29,12 +29,15 @@ public final class DirectGetService {
         this.streamManager = streamManager;
     }
 
-    /** Whether a replica here answers: the stream's own, or one of its mirrors. */
+    /** Returns whether a local replica of the stream, or of one of its mirrors, serves direct gets. */
     public boolean isServed(String account, String stream) {
         return !servingReplicas(account, stream).isEmpty();
     }
 
-    /** A mirror answers in its origin's name, in its own only if it says so (NATS {@code subscribeToMirrorDirect}). */
+    /**
+     * Returns the local replicas that serve a stream's direct gets, including mirrors with {@code mirror_direct} (NATS
+     * {@code subscribeToMirrorDirect}).
+     */
     private List<HostedStream> servingReplicas(String account, String stream) {
         List<HostedStream> serving = new ArrayList<>();
         HostedStream own = streamManager.stream(account, stream);
@@ -51,7 +54,7 @@ public final class DirectGetService {
         return serving;
     }
 
-    /** In the textbook only leaders do. */
+    /** Returns whether a replica may serve reads. In the {@code textbook} profile only the leader may. */
     private static boolean canServeReads(HostedStream stream) {
         RaftMember member = stream.node.memberOrNull();
         return member == null
@@ -59,7 +62,7 @@ public final class DirectGetService {
                 || !member.view().profile().confirmsReads();
     }
 
-    /** The replica leads, or has another leader. */
+    /** Enables direct gets on a new leader, or schedules the up-to-date check for a follower or mirror. */
     void onLeaderChanged(HostedStream stream, boolean isLeader) {
         if (isLeader && stream.assignment.config().mirror() == null) {
             stream.servesDirectGets = true;
@@ -91,12 +94,15 @@ public final class DirectGetService {
         return isCurrent || view.commit() > 0 && view.applied() * PERCENT >= view.commit() * MIN_APPLIED_PERCENT;
     }
 
-    /** Whether a mirror that is led here has had all of its origin's messages. */
+    /** Returns whether a mirror led by this server has caught up with its upstream. */
     private static boolean hasCaughtUp(HostedStream mirror) {
         return !mirror.replicators.isEmpty() && mirror.replicators.get(0).hasCaughtUp();
     }
 
-    /** Answers with messages: the last one of {@code subject}, or what the request says. */
+    /**
+     * Handles a direct get: for the last message on {@code subject}, or, if that is empty, as the request body
+     * specifies.
+     */
     public void respond(ApiCall call, String stream, String subject) {
         List<HostedStream> serving = servingReplicas(call.client().account(), stream);
         if (serving.isEmpty()) {
@@ -116,7 +122,7 @@ public final class DirectGetService {
         });
     }
 
-    /** Replicas of several streams are one queue group. */
+    /** Picks one replica at random, because the replicas of a stream and its mirrors form one queue group. */
     private int choose(int size) {
         return size == 1
                 ? 0

@@ -5,19 +5,19 @@ import wavetank.core.consumer.ConsumerNode;
 import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.source.SourceOutbox;
 
-/** A consumer that this server holds a replica of. */
+/** A consumer replica on this server, with its assignment. */
 public final class HostedConsumer {
     public ConsumerAssignment assignment;
     public final ConsumerNode node;
 
-    /** The way to the copy that it feeds, or null. */
+    /** Outbox to the downstream stream if this is a sourcing consumer, otherwise null. */
     final @Nullable SourceOutbox sourceOutbox;
 
     boolean responded;
     boolean sendStateWhenLeader;
     boolean migrationScheduled;
 
-    /** Its creation has been told of, or was long ago. */
+    /** Whether the creation advisory has been published or is no longer due. */
     boolean announced;
 
     HostedConsumer(

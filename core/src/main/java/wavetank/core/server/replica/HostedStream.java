@@ -15,42 +15,44 @@ import wavetank.core.source.DirectConsumerManager;
 import wavetank.core.source.SourceReplicator;
 import wavetank.core.stream.StreamNode;
 
-/** A stream that this server holds a replica of. */
+/** A stream replica on this server, with its assignment, files and consumer replicas. */
 public final class HostedStream implements NameIndex.Item {
     public StreamAssignment assignment;
     public final StreamNode node;
     final ServerDisk.StreamFiles files;
     public final SortedMap<String, HostedConsumer> consumers = new TreeMap<>();
 
-    /** When it was made, if it has come back from a backup; else the meta group knows that. */
+    /** Original creation time of a stream restored from a backup; null if the assignment's time applies. */
     @Nullable
     Instant restoredCreationTime;
 
-    /** Whether who asked for it has been answered, or somebody else does that. */
+    /** Whether the create request has been responded to, by this server or another. */
     boolean responded;
 
-    /** The group has grown from one: as soon as this replica leads, it sends its state. */
+    /**
+     * Whether this replica must send its state when it becomes leader, because the group was scaled up from one peer.
+     */
     boolean sendStateWhenLeader;
 
-    /** Who copies other streams into it, while it is led here. */
+    /** One replicator per mirrored or sourced stream. Empty unless this replica is the leader. */
     final List<SourceReplicator> replicators = new ArrayList<>();
 
-    /** Who copies it to other streams; null if that was never asked of this replica. */
+    /** Direct consumers that deliver to downstream streams; null until the first is requested. */
     @Nullable
     DirectConsumerManager directConsumers;
 
-    /** A message could not be written to its store, which takes none any more. */
+    /** Whether a write to the store has failed. The store then rejects all further writes. */
     boolean writeFailed;
 
     boolean migrationScheduled;
     boolean interestCheckScheduled;
 
-    /** Whether this replica answers requests for messages itself, although it does not lead. */
+    /** Whether this replica serves direct gets even when it is not the leader. */
     boolean servesDirectGets;
 
     boolean directCheckScheduled;
 
-    /** Acknowledged by a consumer before they are stored here. */
+    /** Sequences that a consumer acknowledged before this replica stored them. */
     final SortedSet<Long> preAcks = new TreeSet<>();
 
     HostedStream(StreamAssignment assignment, StreamNode node, ServerDisk.StreamFiles files, boolean responded) {
@@ -70,7 +72,7 @@ public final class HostedStream implements NameIndex.Item {
         return restored == null ? assignment.created() : restored;
     }
 
-    /** Whether anybody wants to know of each of its messages. */
+    /** Returns whether any consumer has to be notified of stored and removed messages. */
     boolean hasConsumers() {
         return !consumers.isEmpty() || directConsumers != null;
     }

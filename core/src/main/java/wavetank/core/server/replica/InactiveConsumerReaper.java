@@ -13,8 +13,8 @@ import wavetank.core.server.env.ServerRuntime;
 import wavetank.core.server.meta.MetaController;
 
 /**
- * Has consumers that nobody uses removed by the meta leader, and asks again as long as they are there: the request may have been lost (NATS
- * {@code deleteNotActive}; section 8.4 of the spec).
+ * Proposes the removal of inactive consumers, and retries with backoff because a forwarded proposal can be lost (NATS
+ * {@code deleteNotActive}).
  */
 final class InactiveConsumerReaper {
     private static final long RETRY_MIN = 30 * SECOND;

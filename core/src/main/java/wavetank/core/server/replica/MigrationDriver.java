@@ -15,8 +15,9 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.server.meta.MetaController;
 
 /**
- * Moves assets that have more peers than replicas to the last of their peers: first leadership, then the rest (NATS
- * {@code runStreamMigration}, {@code runConsumerMigration}; section 9.4 of the spec).
+ * Drives stream and consumer moves on the asset's leader. An asset with more peers than replicas moves to the last
+ * peers in its list: leadership is transferred first, then the old peers are dropped (NATS {@code runStreamMigration},
+ * {@code runConsumerMigration}).
  */
 final class MigrationDriver {
     private static final long PERIOD = 500 * MILLISECOND;
@@ -93,7 +94,7 @@ final class MigrationDriver {
         }
     }
 
-    /** Whether any consumer, here or elsewhere, has a peer that the stream would leave. */
+    /** Returns whether any consumer of the stream still has a replica outside the target peers. */
     private boolean hasConsumerOutside(StreamAssignment stream, List<Integer> target) {
         MetaController layer = meta;
         assert layer != null : stream.name();
@@ -119,13 +120,13 @@ final class MigrationDriver {
         }
     }
 
-    /** It is where it goes, and belongs to this server's cluster now. */
+    /** Returns the group reduced to its target peers, in this server's cluster. */
     private GroupAssignment atTarget(GroupAssignment group, List<Integer> target) {
         MetaController layer = meta;
         return group.withPeers(target).withCluster(layer == null ? group.cluster() : layer.cluster());
     }
 
-    /** Who leaves may go when the peers that the group's log knows are those assigned. */
+    /** Proposes the end of a handoff once the group's committed Raft membership equals the assigned peers. */
     private void completeHandoff(String account, String stream, String consumer, GroupAssignment group, RaftView view) {
         if (view.peers() != group.peerSet() || view.hasPendingChange()) {
             return;
@@ -167,7 +168,7 @@ final class MigrationDriver {
         }
     }
 
-    /** The old leader waits until enough of the target are current, then gives leadership to the first of them. */
+    /** Transfers leadership to the first current target peer, once a majority of the target peers is current. */
     private void transferLeadership(
             RaftMember member,
             List<Integer> target,

@@ -9,19 +9,22 @@ import wavetank.core.raft.RaftMember;
 import wavetank.core.server.env.ServerRuntime;
 
 /**
- * Warns of groups without quorum when a member is told that it does not lead (NATS {@code processStreamLeaderChange}, {@code processConsumerLeaderChange}). A follower has
- * heard its leader only: in groups of four or more it sees no quorum at every change of leader, as the real one does.
+ * Reports lost quorum when a replica learns that it is not the leader (NATS {@code processStreamLeaderChange},
+ * {@code processConsumerLeaderChange}).
+ *
+ * <p>A follower has contact only with its leader. In a group of four or more it therefore reports lost quorum at every
+ * leader change, as real servers do.
  */
 final class QuorumLossReporter {
-    /** A younger node says nothing. */
+    /** A node younger than this reports nothing. */
     private static final long MIN_NODE_AGE = 5 * SECOND;
 
-    /** Between two warnings of one asset, at least. */
+    /** Minimum interval between two warnings for one group. */
     private static final long WARNING_INTERVAL = 10 * SECOND;
 
     private final ServerRuntime runtime;
 
-    /** When the last warning was given, by group; looked up only. */
+    /** Time of the last warning, by group. Never iterated. */
     private final Object2LongOpenHashMap<String> lastWarnedAt = new Object2LongOpenHashMap<>();
 
     QuorumLossReporter(ServerRuntime runtime) {
@@ -29,7 +32,7 @@ final class QuorumLossReporter {
         lastWarnedAt.defaultReturnValue(-WARNING_INTERVAL);
     }
 
-    /** {@code warning}: what there is to say about the group, if anything is; {@code advisory} tells it to others. */
+    /** Logs {@code warning} and runs {@code advisory} if the node has no quorum and no warning was logged recently. */
     void check(@Nullable RaftMember member, String warning, Runnable advisory) {
         if (member == null) {
             return;

@@ -17,19 +17,19 @@ import wavetank.core.meta.StreamAssignment;
 import wavetank.core.server.env.ServerDisk;
 import wavetank.core.stream.store.StorageUsage;
 
-/** The streams that a server holds replicas of: found by name and by the subjects that they capture, their bytes counted by account. */
+/** The stream replicas on one server, indexed by name and by subject, with their storage use per account. */
 final class ReplicaRegistry {
     private final SortedMap<String, NameIndex<HostedStream>> accounts = new TreeMap<>();
 
     private final SortedMap<String, SubjectTree<HostedStream>> subjects = new TreeMap<>();
 
-    /** Mirrors by their origin's key, each by its name. */
+    /** Mirrors by the key of their upstream stream, then by name. */
     private final SortedMap<String, SortedMap<String, HostedStream>> mirrors = new TreeMap<>();
 
     private final SortedMap<String, StorageUsage> memory = new TreeMap<>();
     private final SortedMap<String, StorageUsage> files = new TreeMap<>();
 
-    /** Bytes that they may grow to, where that is limited, by kind of storage. */
+    /** Sum of the streams' {@code max_bytes} limits, by storage type. */
     private final Map<Storage, Long> reserved = new EnumMap<>(Storage.class);
 
     private final StorageLimiter resources;
@@ -46,13 +46,13 @@ final class ReplicaRegistry {
         return streams == null ? null : streams.get(stream);
     }
 
-    /** Those that mirror that stream of the same account, by name. */
+    /** Returns the local mirrors of a stream in the same account, sorted by name. */
     Collection<HostedStream> mirrorsOf(String account, String stream) {
         SortedMap<String, HostedStream> found = mirrors.get(ServerDisk.key(account, stream));
         return found == null ? List.of() : found.values();
     }
 
-    /** All there are now, by account and name. */
+    /** Returns a snapshot of all stream replicas, sorted by account and name. */
     List<HostedStream> all() {
         List<HostedStream> all = new ArrayList<>();
         accounts.values().forEach(streams -> all.addAll(streams.sorted()));
@@ -79,12 +79,12 @@ final class ReplicaRegistry {
         }
     }
 
-    /** Bytes that the streams here may grow to, those without a limit apart. */
+    /** Returns the bytes reserved by streams that have a {@code max_bytes} limit. */
     long reserved(Storage storage) {
         return reserved.getOrDefault(storage, 0L);
     }
 
-    /** The meta group says something else of the stream. */
+    /** Replaces a replica's assignment and updates the indexes and reservations. */
     void reassign(HostedStream hosted, StreamAssignment next) {
         StreamConfig old = hosted.assignment.config();
         boolean sameIndexKeys = next.config().hasSameSubjectsAndMirror(old);
@@ -148,7 +148,10 @@ final class ReplicaRegistry {
         }
     }
 
-    /** The stream that captures the subject and is led here; the first by name, should there be several. */
+    /**
+     * Returns the stream that captures the subject and is led by this server, or null. If several do, returns the first
+     * by name.
+     */
     @Nullable
     HostedStream findLeader(String account, String subject) {
         SubjectTree<HostedStream> tree = subjects.get(account);
@@ -164,7 +167,7 @@ final class ReplicaRegistry {
         return first[0];
     }
 
-    /** Whether a stream that is led here has exactly that among its subjects. */
+    /** Returns whether a stream led by this server has exactly this subject in its configuration. */
     boolean hasLiteralInterest(String account, String subject) {
         SubjectTree<HostedStream> tree = subjects.get(account);
         boolean[] found = new boolean[1];
@@ -181,7 +184,7 @@ final class ReplicaRegistry {
         return a.assignment.name().compareTo(builder.assignment.name()) < 0;
     }
 
-    /** Bytes stored here, by account. */
+    /** Returns the bytes stored on this server, by account. */
     SortedMap<String, Long> bytes(Storage storage) {
         SortedMap<String, Long> bytes = new TreeMap<>();
         usageByAccount(storage).forEach((account, stored) -> bytes.put(account, stored.totalBytes()));

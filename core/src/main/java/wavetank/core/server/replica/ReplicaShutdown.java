@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 
-/** How the replicas of a server end with it, or with its JetStream. */
+/** Stops all replicas on a server when it shuts down or disables JetStream. */
 public final class ReplicaShutdown {
     private final StreamManager.ReplicaHost server;
     private final StreamManager streamManager;
@@ -16,7 +16,10 @@ public final class ReplicaShutdown {
         this.streamManager = streamManager;
     }
 
-    /** Clients that wait for a consumer which nobody takes over are told that the server stops (NATS {@code signalPullConsumers}). */
+    /**
+     * Sends a shutdown status to the pull requests waiting on unreplicated consumers (NATS
+     * {@code signalPullConsumers}).
+     */
     public void terminatePullRequests() {
         for (HostedStream stream : streamManager.streams()) {
             for (HostedConsumer consumer : stream.consumers.values()) {
@@ -27,7 +30,7 @@ public final class ReplicaShutdown {
         }
     }
 
-    /** Every leader here hands over, and no node campaigns any more (graceful stop, lame duck). Returns whether any led. */
+    /** Steps down every local leader and makes every node an observer. Returns whether any node was a leader. */
     public boolean transferLeaderships() {
         boolean anyLeader = false;
         for (RaftMember member : members()) {
@@ -38,7 +41,10 @@ public final class ReplicaShutdown {
         return anyLeader;
     }
 
-    /** JetStream is switched off here, and the server runs on: not all leaders get to hand over. What is on disk stays. */
+    /**
+     * Stops all replicas when JetStream is disabled on a running server. Some leaders close before they can transfer
+     * leadership. Files are kept.
+     */
     public void disable() {
         for (HostedStream stream : streamManager.streams()) {
             streamManager.stopIfRaceLost(ShutdownRace.STREAM_SWITCHED_OFF, stream.node.memberOrNull());
@@ -50,7 +56,7 @@ public final class ReplicaShutdown {
         stop();
     }
 
-    /** All nodes stop; what is on disk stays. */
+    /** Stops all replicas and their Raft nodes. Files are kept. */
     public void stop() {
         for (HostedStream stream : streamManager.streams()) {
             for (HostedConsumer consumer : stream.consumers.values()) {

@@ -24,13 +24,14 @@ import wavetank.core.server.env.TransferSubjects;
 import wavetank.core.server.handler.ApiContext;
 
 /**
- * Brings streams back from backups. The meta leader assigns the stream; who shall lead it first takes its backup from the client ({@link StreamRestoreSession}), the others get the messages
- * from there (NATS {@code jsStreamRestoreRequest}, {@code processStreamRestore}).
+ * Restores streams from backups. The meta leader assigns the stream, its preferred leader receives the backup from the
+ * client ({@link StreamRestoreSession}), and the other replicas catch up from that leader (NATS
+ * {@code jsStreamRestoreRequest}, {@code processStreamRestore}).
  */
 public final class RestoreManager {
     private static final String TYPE = "stream_restore_response";
 
-    /** An assignment may be lost on its way to the meta leader. */
+    /** Interval at which a consumer assignment is forwarded again, because a forwarded proposal can be lost. */
     private static final long RETRY_INTERVAL = SECOND;
 
     private final ApiContext api;
@@ -40,7 +41,7 @@ public final class RestoreManager {
     private final StreamPlanner streams;
     private final ConsumerPlanner consumers;
 
-    /** By {@link ServerDisk#key}. */
+    /** Restores in progress, by {@link ServerDisk#key}. */
     private final SortedMap<String, StreamRestoreSession> inProgress = new TreeMap<>();
 
     public RestoreManager(
@@ -56,7 +57,7 @@ public final class RestoreManager {
         this.consumers = new ConsumerPlanner(api.clusterView);
     }
 
-    // ---- by the meta leader
+    // ---- on the meta leader
 
     public void restore(ApiCall call, String name) {
         if (!api.meta.isLeader()) {
@@ -99,9 +100,12 @@ public final class RestoreManager {
                 && !request.config().name().equals(name);
     }
 
-    // ---- by who shall lead the stream
+    // ---- on the stream's preferred leader
 
-    /** Whether the stream is here only when its backup has come. */
+    /**
+     * Starts or updates a restore if the stream has to wait for its backup. Returns true in that case, and the caller
+     * must not create the replica.
+     */
     boolean interceptAssignment(StreamAssignment assignment, boolean recovering) {
         String key = ServerDisk.key(assignment.account(), assignment.name());
         StreamRestoreSession existing = inProgress.get(key);
@@ -121,12 +125,12 @@ public final class RestoreManager {
         return true;
     }
 
-    /** The stream is here, or will not be. */
+    /** Forgets a restore that has succeeded or failed. */
     void onFinished(StreamAssignment assignment) {
         inProgress.remove(ServerDisk.key(assignment.account(), assignment.name()));
     }
 
-    /** The stream is no more. */
+    /** Cancels the restore, if any, of a stream that was removed. */
     void cancel(String account, String stream) {
         StreamRestoreSession removed = inProgress.remove(ServerDisk.key(account, stream));
         if (removed != null) {
@@ -134,13 +138,13 @@ public final class RestoreManager {
         }
     }
 
-    /** JetStream stops here. */
+    /** Stops all restores. */
     void stop() {
         inProgress.values().forEach(StreamRestoreSession::stop);
         inProgress.clear();
     }
 
-    /** The consumers of a stream that has come back follow it. */
+    /** Proposes assignments for the consumers in a restored stream's backup. */
     void assignConsumers(StreamAssignment stream, List<StreamBackup.Consumer> backedUp) {
         for (StreamBackup.Consumer consumer : backedUp) {
             ApiResult<List<MetaEntry>> decision =
@@ -161,7 +165,7 @@ public final class RestoreManager {
         });
     }
 
-    /** The stream does not come back: without a cluster there was never any, as far as clients know. */
+    /** Has the meta leader remove a stream whose restore failed. */
     void abandon(StreamAssignment assignment, ApiError error) {
         if (api.spec.isClustered()) {
             server.assignmentFailed(assignment.withRequest(assignment.client(), Inbox.NONE), error);

@@ -16,8 +16,9 @@ import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /**
- * What interest and work-queue streams let go of: messages that no consumer needs any more. Only the stream's leader decides, and proposes the deletion
- * to its group (NATS {@code ackMsg}, {@code noInterest}, {@code checkInterestState}; section 15.4 of the spec).
+ * Enforces interest and work-queue retention by deleting messages that no consumer needs any more. Only the stream
+ * leader decides, and it proposes each deletion to its group (NATS {@code ackMsg}, {@code noInterest},
+ * {@code checkInterestState}).
  */
 final class RetentionEnforcer {
     /** NATS {@code checkInterestInterval} and its jitter. */
@@ -25,7 +26,7 @@ final class RetentionEnforcer {
 
     private static final long CHECK_JITTER = 30 * SECOND;
 
-    /** After a replica has gone through its log, it waits for those of the consumers: 5 to 9 s. */
+    /** Delay between a stream's log replay and its first check, which lets the consumers replay theirs: 5 to 9 s. */
     private static final long RECOVERY_DELAY = 5 * SECOND;
 
     private static final int RECOVERY_JITTER_SECONDS = 5;
@@ -41,7 +42,7 @@ final class RetentionEnforcer {
         this.streamManager = streamManager;
     }
 
-    /** Whether any consumer would get a message of that subject. */
+    /** Returns whether the filter of any consumer matches the subject. */
     static boolean hasInterest(HostedStream stream, String subject) {
         for (HostedConsumer consumer : stream.consumers.values()) {
             if (consumer.node.matchesFilter(subject)) {
@@ -51,7 +52,10 @@ final class RetentionEnforcer {
         return stream.files.hasInterest(subject, stream.consumers.keySet());
     }
 
-    /** A consumer of the stream needs that message no more. One that is not stored here yet is remembered (NATS {@code registerPreAck}). */
+    /**
+     * Handles a consumer's acknowledgment. If the message is not stored here yet, the acknowledgment is kept as a
+     * pre-ack (NATS {@code registerPreAck}).
+     */
     void onAcknowledged(HostedStream stream, long seq) {
         if (hasLimitsRetention(stream)) {
             return;
@@ -67,7 +71,7 @@ final class RetentionEnforcer {
         }
     }
 
-    /** A message has been stored that may have been acknowledged before. */
+    /** Applies the pre-ack, if any, of a message that has just been stored. */
     void onStored(HostedStream stream, long seq) {
         if (!stream.preAcks.isEmpty() && stream.preAcks.remove(seq)) {
             onAcknowledged(stream, seq);
@@ -84,8 +88,9 @@ final class RetentionEnforcer {
     }
 
     /**
-     * A consumer is deleted, or wants something else: what only it was interested in goes (NATS {@code cleanupNoInterestMessages}). With the last one all does, on each server;
-     * that shows where there has never been anything: such a stream begins at 1 from then on.
+     * Deletes the messages that lost their last interest because a consumer was deleted or changed its filter (NATS
+     * {@code cleanupNoInterestMessages}). When the last consumer is deleted, every replica purges the stream; if the
+     * stream never held a message, this sets its first sequence to 1.
      */
     void onInterestLost(HostedStream stream) {
         if (stream.node.config().retention() != Retention.INTEREST) {
@@ -107,14 +112,17 @@ final class RetentionEnforcer {
         }
     }
 
-    /** Each replica drops what lies before all that is needed: where there has never been anything, that shows, too. */
+    /**
+     * Mimics the compaction that each NATS replica performs, which sets the first sequence of a stream that never held
+     * a message to 1.
+     */
     private static void compactIfNeverWritten(HostedStream stream) {
         if (stream.node.store().lastSeq() == 0) {
             stream.node.store().compact(1);
         }
     }
 
-    /** Little by little: a leader with 100,000 proposals under way steps down. */
+    /** Proposes the deletions in batches, because a leader with 100,000 proposals in flight steps down. */
     private void deleteAll(HostedStream stream, List<Long> sequences) {
         if (sequences.isEmpty() || !isHosted(stream) || !stream.node.isLeader()) {
             return;
@@ -133,9 +141,9 @@ final class RetentionEnforcer {
         return store.next(store.firstSeq(), List.of());
     }
 
-    // ---- acknowledgments that came while nobody led the stream
+    // ---- periodic check for acknowledgments that arrived while the stream had no leader
 
-    /** Looks after the stream from now and then. */
+    /** Starts the periodic check of an interest or work-queue stream, unless it is already running. */
     void startPeriodicCheck(HostedStream stream) {
         if (!hasLimitsRetention(stream) && !stream.interestCheckScheduled) {
             stream.interestCheckScheduled = true;
@@ -148,7 +156,7 @@ final class RetentionEnforcer {
         }
     }
 
-    /** A replica of the stream has gone through its log. */
+    /** Schedules one check after a replica has replayed its log. */
     void onRecovered(HostedStream stream) {
         if (!hasLimitsRetention(stream)) {
             int group = stream.assignment.group().name().hashCode();
@@ -189,7 +197,7 @@ final class RetentionEnforcer {
         }
     }
 
-    /** Messages that the consumer is done with and nobody else needs. */
+    /** Returns the sequences that this consumer has acknowledged and no other consumer needs. */
     private static List<Long> deletableSequences(HostedStream stream, ConsumerNode consumer) {
         List<Long> deletable = new ArrayList<>();
         StreamStore store = stream.node.store();
@@ -210,7 +218,10 @@ final class RetentionEnforcer {
         return stream.node.config().retention() == Retention.LIMITS;
     }
 
-    /** What replicas delete is answered, counted and audited like a client's call, although nobody has made it (NATS {@code applyStreamEntries}). */
+    /**
+     * Deletes a message. As in NATS, a replicated deletion is counted and audited as an API call although no client
+     * made it (NATS {@code applyStreamEntries}).
+     */
     private void delete(HostedStream stream, long seq) {
         Inbox reply = Inbox.NONE;
         if (stream.node.memberOrNull() != null) {

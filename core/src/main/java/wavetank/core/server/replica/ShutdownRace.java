@@ -5,17 +5,24 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.core.raft.RaftMember;
 
 /**
- * Hand-overs that are a race in the real server: a leader is told to step down while another thread closes its RAFT node. When that is faster, the
- * others wait for their election timeout. Each is drawn as often as it was seen to go well on servers of 2.14.5.
+ * Leadership transfers that race with shutdown in nats-server: one goroutine steps the leader down while another closes
+ * its Raft node. If the close wins, the followers wait for their election timeout. The success rates were measured on
+ * 2.14.5.
  */
 enum ShutdownRace {
-    /** A stream's leader, when JetStream is switched off in a running server: 13 of 20 (NATS {@code monitorStream}, {@code shutdownRaftNodes}). */
+    /**
+     * A stream leader when JetStream is disabled on a running server: 13 of 20 (NATS {@code monitorStream},
+     * {@code shutdownRaftNodes}).
+     */
     STREAM_SWITCHED_OFF(65),
 
-    /** A consumer's leader in the same case: 6 of 20. */
+    /** A consumer leader in the same situation: 6 of 20. */
     CONSUMER_SWITCHED_OFF(30),
 
-    /** A consumer's leader whose stream leaves the server: 73 of 76 (NATS {@code stopWithFlags}, {@code monitorConsumer}). */
+    /**
+     * A consumer leader whose stream moves off the server: 73 of 76 (NATS {@code stopWithFlags},
+     * {@code monitorConsumer}).
+     */
     CONSUMER_LEAVES_WITH_STREAM(96);
 
     private final int successPercent;
@@ -24,7 +31,7 @@ enum ShutdownRace {
         this.successPercent = successPercent;
     }
 
-    /** Whether that leader hands over in time. */
+    /** Draws whether the leadership transfer happens before the node closes. */
     boolean transferSucceeds(ServerContext env, RaftMember leader) {
         int group = leader.group().hashCode();
         return env.random().below(100, RandomStream.RACE, env.server(), group, env.now()) < successPercent;

@@ -29,7 +29,10 @@ import wavetank.core.source.SourceMessage;
 import wavetank.core.source.SourceOutbox;
 import wavetank.core.source.SourceReplicator;
 
-/** Mirrors and sources of the streams of one server: who copies, who is copied, and the way between them. */
+/**
+ * Manages mirroring and sourcing on one server: the receiving side for downstream streams, the sending side for
+ * upstream streams, and the messages between the two.
+ */
 public final class SourceManager {
     private final StreamManager.ReplicaHost server;
     private final StreamManager streamManager;
@@ -40,14 +43,16 @@ public final class SourceManager {
         this.streamManager = streamManager;
     }
 
-    /** Where durable consumers are asked for. */
     void connect(MetaController layer) {
         meta = layer;
     }
 
-    // ---- streams here that copy others
+    // ---- downstream side: local streams that mirror or source others
 
-    /** The stream has another leader or another configuration: only here, and only as it says now, it copies. */
+    /**
+     * Starts and stops replicators after a change of leader or configuration. Only the stream leader runs replicators,
+     * one per configured upstream.
+     */
     void reconcile(HostedStream hosted) {
         List<StreamSource> configured = hosted.node.isLeader() ? upstreams(hosted.node.config()) : List.of();
         for (SourceReplicator replicator : List.copyOf(hosted.replicators)) {
@@ -79,14 +84,14 @@ public final class SourceManager {
         return upstreams;
     }
 
-    /** How its mirror is doing, or null where it does not copy as one. */
+    /** Returns the mirror status, or null if this replica is not mirroring. */
     public static @Nullable StreamSourceInfo mirrorInfo(HostedStream hosted) {
         return hosted.node.config().mirror() == null || hosted.replicators.isEmpty()
                 ? null
                 : hosted.replicators.get(0).info();
     }
 
-    /** How its sources are doing, in the order of its configuration. */
+    /** Returns the status of each source, in configuration order. */
     public static List<StreamSourceInfo> sourceInfos(HostedStream hosted) {
         List<StreamSourceInfo> infos = new ArrayList<>();
         for (StreamSource source : hosted.node.config().sources()) {
@@ -99,7 +104,7 @@ public final class SourceManager {
         return List.copyOf(infos);
     }
 
-    /** The stream is no more: its origins keep nothing for it. */
+    /** Removes the durable consumers that a deleted stream had on its upstreams. */
     void removeSourcingConsumers(StreamAssignment downstream) {
         upstreams(downstream.config()).forEach(source -> removeSourcingConsumers(downstream, source));
     }
@@ -121,19 +126,19 @@ public final class SourceManager {
         }
     }
 
-    // ---- durable consumers that feed copies
+    // ---- upstream side: durable sourcing consumers
 
     private static String downstreamName(ConsumerAssignment consumer) {
         SortedMap<String, String> metadata = consumer.config().metadata();
         return metadata.getOrDefault("_nats.mirror.stream", metadata.getOrDefault("_nats.src.stream", ""));
     }
 
-    /** The way from a consumer to the copy that it is for. */
+    /** Returns the outbox through which a sourcing consumer delivers to its downstream stream. */
     SourceOutbox newOutbox(ConsumerAssignment consumer) {
         return new SourceOutbox(channel(consumer.account(), downstreamName(consumer)));
     }
 
-    /** A consumer is led here, or shall deliver elsewhere: its copy is told. */
+    /** Notifies the downstream stream that its sourcing consumer has a new leader or deliver subject. */
     void announce(HostedConsumer consumer) {
         HostedStream upstream = streamManager.stream(consumer.assignment.account(), consumer.assignment.stream());
         if (consumer.sourceOutbox != null && upstream != null) {
@@ -153,7 +158,10 @@ public final class SourceManager {
         }
     }
 
-    /** What the copy has and has not acknowledged it gets once more (NATS {@code resetStartingSeq}): else it would stay in the origin. */
+    /**
+     * Returns the sequence to resume from. Unacknowledged messages are redelivered, because they would otherwise stay
+     * in the upstream stream (NATS {@code resetStartingSeq}).
+     */
     private static long startSequence(ConsumerState consumer, long requestedSeq) {
         return consumer.deliveredStream() == 0 ? requestedSeq : Math.min(requestedSeq, consumer.floorStream() + 1);
     }
@@ -180,7 +188,7 @@ public final class SourceManager {
         }
     }
 
-    // ---- streams here that are copied
+    // ---- upstream side: direct (unreplicated, ephemeral) consumers
 
     private void onConsumerRequest(int from, HostedStream hosted, SourceMessage.CreateConsumer request) {
         if (hosted.node.isLeader() && hosted.node.config().retention() == Retention.LIMITS) {
@@ -198,14 +206,14 @@ public final class SourceManager {
         return direct;
     }
 
-    /** How many consumers of that stream live on this server only, and feed copies. */
+    /** Returns the number of direct consumers of a stream. They exist only on this server. */
     public int directConsumerCount(String account, String stream) {
         HostedStream hosted = streamManager.stream(account, stream);
         DirectConsumerManager direct = hosted == null ? null : hosted.directConsumers;
         return direct == null ? 0 : direct.count();
     }
 
-    /** Something has happened to a stream that those who read it want to know. */
+    /** Applies an action to each direct consumer of a stream. */
     void notifyConsumers(HostedStream hosted, Consumer<ConsumerNode> action) {
         DirectConsumerManager direct = hosted.directConsumers;
         if (direct != null) {
@@ -213,7 +221,7 @@ public final class SourceManager {
         }
     }
 
-    /** The stream's replica here ends. */
+    /** Stops the replicators and direct consumers of a replica that is stopping. */
     void stop(HostedStream hosted) {
         hosted.replicators.forEach(SourceReplicator::stop);
         hosted.replicators.clear();
@@ -223,7 +231,7 @@ public final class SourceManager {
         }
     }
 
-    /** That server cannot be reached any more. */
+    /** Stops deliveries to a server that has become unreachable. */
     public void onPeerDisconnected(int peer) {
         for (HostedStream hosted : streamManager.streams()) {
             DirectConsumerManager direct = hosted.directConsumers;
@@ -238,7 +246,7 @@ public final class SourceManager {
         }
     }
 
-    // ---- between them
+    // ---- messages between the two sides
 
     public void onMessage(int from, SystemMessage.Source envelope) {
         HostedStream hosted = streamManager.stream(envelope.account(), envelope.stream());
@@ -272,7 +280,10 @@ public final class SourceManager {
         }
     }
 
-    /** The consumer as a real server asks for it: whether it will be a durable one is not known yet. */
+    /**
+     * Returns the consumer configuration as a real server requests it, before it is known whether the consumer will be
+     * durable.
+     */
     private static ConsumerConfig observedConsumerConfig(SourceMessage.CreateConsumer request) {
         ConsumerConfig.Builder builder = request.consumer().toBuilder();
         builder.name = request.durable().name();
@@ -280,7 +291,7 @@ public final class SourceManager {
         return builder.build();
     }
 
-    /** The way to that stream, wherever it is. */
+    /** Returns a channel to the named stream on any server. */
     private SourceChannel channel(String account, String stream) {
         ServerRuntime runtime = server.world();
         return new SourceChannel() {

@@ -15,18 +15,18 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.stream.store.StorageQuota;
 
 /**
- * What becomes of a server that stores more than JetStream may (section 19 of the spec): its nodes of that kind of storage turn deaf and do not stand for election,
- * so that whatever else they replicate goes on without them, or not at all; leaders that are to store something more hand over.
+ * Enforces the server's memory and file storage limits. While a limit is exceeded, all Raft nodes with that storage
+ * type ignore messages and do not campaign, and a leader that needs to store a message steps down.
  */
 public final class StorageLimiter {
-    /** NATS {@code resourcesExceededError}: how often it says so. */
+    /** Minimum interval between log messages (NATS {@code resourcesExceededError}). */
     private static final long ALERT_INTERVAL = 10 * SECOND;
 
     private final StreamManager.ReplicaHost server;
     private final StreamManager streamManager;
     private final Map<Storage, StorageQuota> budgets = new EnumMap<>(Storage.class);
 
-    /** Kinds of which the nodes know that there is too much. */
+    /** Storage types whose Raft nodes have been marked as out of resources. */
     private final Set<Storage> exceeded = EnumSet.noneOf(Storage.class);
 
     private boolean updateScheduled;
@@ -46,7 +46,7 @@ public final class StorageLimiter {
         return budget;
     }
 
-    /** What has been stored may go again at once, so that nodes hear of it when that is over. */
+    /** Defers the update to the end of the current event, because usage may drop below the limit again immediately. */
     private void onLimitCrossed() {
         if (!updateScheduled) {
             updateScheduled = true;
@@ -64,14 +64,14 @@ public final class StorageLimiter {
         });
     }
 
-    /** A node has started. */
+    /** Marks a new Raft node as out of resources if its storage limit is exceeded. */
     void onMemberStarted(RaftMember member, Storage storage) {
         if (exceeded.contains(storage)) {
             member.setOutOfResources(true);
         }
     }
 
-    /** Whether something more may be stored, by that node if it is a node's. If not, this server says so, and a leader hands over. */
+    /** Returns whether more may be stored. If not, logs an error and steps {@code node} down. */
     boolean checkCapacity(Storage storage, @Nullable RaftMember node) {
         if (!budget(storage).isExceeded()) {
             return true;

@@ -13,7 +13,10 @@ import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.store.PurgeResult;
 import wavetank.core.stream.store.StoredMessage;
 
-/** What the streams that a server hosts tell of themselves, and who there wants to know. */
+/**
+ * Handles the events of this server's stream replicas: notifies their consumers, mirrors and sources, and publishes
+ * responses, advisories and log lines.
+ */
 final class StreamEventHandler implements StreamListener {
     private final StreamManager.ReplicaHost server;
     private final StreamManager streamManager;
@@ -125,7 +128,7 @@ final class StreamEventHandler implements StreamListener {
         }
     }
 
-    /** Something has happened to a stream that all who read it want to know. */
+    /** Applies an action to every consumer of a stream, including direct consumers. */
     private void notifyConsumers(HostedStream hosted, Consumer<ConsumerNode> action) {
         hosted.consumers.values().forEach(consumer -> action.accept(consumer.node));
         streamManager.sources().notifyConsumers(hosted, action);
@@ -139,7 +142,10 @@ final class StreamEventHandler implements StreamListener {
         }
     }
 
-    /** NATS {@code resetClusteredState}: leave, forget the group's log, start again from the assignment. */
+    /**
+     * Schedules a reset: the replica leaves its group, deletes its log and restarts from its assignment (NATS
+     * {@code resetClusteredState}).
+     */
     @Override
     public void onResetNeeded(StreamNode node, String reason, boolean dropMessages) {
         HostedStream hosted = streamManager.stream(node.account(), node.name());

@@ -33,11 +33,11 @@ import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.catchup.StreamSync;
 
 /**
- * The streams and consumers that one server holds replicas of: makes, changes and removes them as the meta group says, and answers those who asked
- * (NATS {@code processClusterCreateStream}, {@code processClusterUpdateStream} …; sections 9.1, 13 of the spec).
+ * Manages this server's stream replicas. It creates, updates and removes them as the meta group assigns, and responds
+ * to the requesting clients (NATS {@code processClusterCreateStream}, {@code processClusterUpdateStream}).
  */
 public final class StreamManager {
-    /** What the hosting needs of its server. */
+    /** Services that the replica classes need from their server. */
     public interface ReplicaHost {
         ServerContext env();
 
@@ -49,46 +49,49 @@ public final class StreamManager {
 
         AdvisoryPublisher advisories();
 
-        /** Answers a client and counts it. */
+        /** Sends a response and counts it. */
         void respond(String account, Inbox to, ApiResponse response);
 
-        /** Counts a call that is answered in another way. */
+        /** Counts an API call whose response is sent elsewhere. */
         void countResponse(String account);
 
-        /** What is stored has changed. */
+        /** Signals that the stored bytes have changed. */
         void usageChanged();
 
-        /** Streams here may store more than before, or less. */
+        /** Signals that the reserved bytes have changed. */
         void reservationChanged();
 
-        /** Whether that account has no room for so many bytes more. */
+        /** Returns whether storing {@code bytes} more would exceed the account's limit. */
         boolean isAccountFull(String account, Storage storage, long bytes);
 
-        /** Bytes that JetStream may store here. */
+        /** Returns the server's storage limit in bytes. */
         long limit(Storage storage);
 
-        /** If the server leads the meta group, another one shall. */
+        /** Steps down as meta leader, if this server is the meta leader. */
         void yieldMetaLeadership();
 
-        /** Whether it is one of a cluster. */
         boolean isClustered();
 
-        /** RAFT nodes that may run here, 0 = any number. */
+        /** Returns the maximum number of Raft nodes on this server, or 0 for no limit. */
         int maxHaAssets();
 
-        /** Tells the meta leader that this server could not create the stream. */
+        /** Reports to the meta leader that this server could not create the stream. */
         void assignmentFailed(StreamAssignment assignment, ApiError error);
 
-        /** Tells the meta leader that this server could not create the consumer. */
+        /** Reports to the meta leader that this server could not create the consumer. */
         void assignmentFailed(ConsumerAssignment assignment, ApiError error);
 
         long onlineServers();
 
-        /** A RAFT node could not write because the disk is full: that of a stream, or, if the name is empty, another one. */
+        /**
+         * Signals that a Raft node could not write because the disk is full.
+         *
+         * @param stream name of the node's stream, or empty for any other node
+         */
         void outOfSpace(String stream);
     }
 
-    /** From the announcement of a leader to its first answer [measured: about 300 µs]. */
+    /** Time from a leader change to the new leader's first response, in virtual µs. Real servers take about 300 µs. */
     private static final long LEADER_STARTUP_DELAY = 250;
 
     private final ReplicaHost server;
@@ -121,7 +124,6 @@ public final class StreamManager {
         this.events = new StreamEventHandler(server, this, migration, quorumReporter, retention);
     }
 
-    /** Where entries go that a leader here wants in the meta group. */
     public void connect(MetaController layer, RestoreManager restoreManager) {
         meta = layer;
         restores = restoreManager;
@@ -130,13 +132,13 @@ public final class StreamManager {
         consumers.connect(layer);
     }
 
-    /** Alone with an asset, a server leads it as soon as it knows that it still is. */
+    /** Runs an action once this server's assignments are known to be current. */
     void whenMetaCurrent(Runnable action) {
         assert meta != null : self;
         meta.readBarrier().whenCurrent(action);
     }
 
-    // ---- look-ups
+    // ---- lookups
 
     public @Nullable HostedStream stream(String account, String stream) {
         return streams.get(account, stream);
@@ -147,12 +149,11 @@ public final class StreamManager {
         return hosted == null ? null : hosted.consumers.get(consumer);
     }
 
-    /** What JetStream may store here. */
     public StorageLimiter resources() {
         return resources;
     }
 
-    /** All nodes here whose storage is of that kind. */
+    /** Applies an action to every local Raft node with the given storage type. */
     void forEachMember(Storage storage, Consumer<RaftMember> action) {
         for (HostedStream stream : streams()) {
             visit(stream.assignment.group(), stream.node.memberOrNull(), storage, action);
@@ -169,27 +170,23 @@ public final class StreamManager {
         }
     }
 
-    /** How all of it ends. */
     public ReplicaShutdown shutdown() {
         return shutdown;
     }
 
-    /** What becomes of the consumers of its streams. */
     public ConsumerManager consumers() {
         return consumers;
     }
 
-    /** Who answers requests for messages besides leaders. */
     public DirectGetService directGets() {
         return direct;
     }
 
-    /** Who copies its streams, and whom they copy. */
     public SourceManager sources() {
         return sourceManager;
     }
 
-    /** All streams there are now, by account and name. */
+    /** Returns a snapshot of all stream replicas, sorted by account and name. */
     public List<HostedStream> streams() {
         return streams.all();
     }
@@ -198,39 +195,42 @@ public final class StreamManager {
         return streams.mirrorsOf(account, stream);
     }
 
-    /** Bytes stored here, by account. */
+    /** Returns the bytes stored on this server, by account. */
     SortedMap<String, Long> bytes(Storage storage) {
         return storage == Storage.FILE && isAwaitingAssignments()
                 ? server.disk().bytes()
                 : streams.bytes(storage);
     }
 
-    /** A process that has just started has restored what was on its disk, and does not know yet whether the meta group still wants it here (NATS {@code EnableJetStream}). */
+    /**
+     * Returns whether the process has loaded its streams from disk but has not yet recovered their assignments (NATS
+     * {@code EnableJetStream}).
+     */
     public boolean isAwaitingAssignments() {
         return meta != null && meta.isRecovering() && streams().isEmpty();
     }
 
-    /** What it has restored. */
+    /** Returns the totals of the streams on disk. */
     public ServerDisk.DiskSummary diskSummary() {
         return server.disk().summary();
     }
 
-    /** Bytes that the streams here may grow to, those without a limit apart. */
+    /** Returns the bytes reserved by streams that have a {@code max_bytes} limit. */
     public long reserved(Storage storage) {
         return streams.reserved(storage);
     }
 
-    /** Whether a leader here takes what is published on that subject. */
+    /** Returns whether a stream led by this server captures the subject. */
     public boolean hasInterest(String account, String subject) {
         return streams.findLeader(account, subject) != null;
     }
 
-    /** Whether a leader here listens on exactly that subject. */
+    /** Returns whether a stream led by this server has exactly this subject in its configuration. */
     public boolean hasLiteralInterest(String account, String subject) {
         return streams.hasLiteralInterest(account, subject);
     }
 
-    /** {@code target}: the subject that decides who gets it. */
+    /** Passes a message to the local stream leader, if any, that captures {@code target}. */
     public void publish(String account, String target, PublishRequest publish) {
         HostedStream hosted = streams.findLeader(account, target);
         if (hosted != null) {
@@ -248,10 +248,10 @@ public final class StreamManager {
     // ---- streams
 
     /**
-     * The meta group assigns a stream to this server, or says again what it is.
+     * Applies a new or changed assignment of a stream to this server.
      *
-     * @param update whether the entry is an update (true) or an assignment
-     * @param recovering whether it comes from the past: nobody waits for an answer
+     * @param update whether the entry is an update rather than an assignment
+     * @param recovering whether the assignment is being recovered, so that no client is waiting for a response
      */
     public void assign(StreamAssignment assignment, boolean update, boolean recovering) {
         HostedStream hosted = stream(assignment.account(), assignment.name());
@@ -286,7 +286,10 @@ public final class StreamManager {
                 && a.group().peers().equals(builder.group().peers());
     }
 
-    /** NATS {@code createRaftGroup}: a server runs no more nodes than it may; the meta leader is told. */
+    /**
+     * Returns whether the server is over its {@code max_ha_assets} limit, and if so reports the failure to the meta
+     * leader (NATS {@code createRaftGroup}).
+     */
     private boolean isOverLimit(StreamAssignment assignment) {
         int limit = server.maxHaAssets();
         if (limit <= 0 || !assignment.group().isReplicated() || server.world().memberCount() <= limit) {
@@ -318,13 +321,17 @@ public final class StreamManager {
         activate(hosted);
     }
 
-    /** A new replica counts from now on. */
+    /** Starts retention checks and usage accounting for a new replica. */
     void activate(HostedStream hosted) {
         retention.startPeriodicCheck(hosted);
         server.usageChanged();
     }
 
-    /** A replica over what is on disk. {@code responded}: nobody waits to hear of it. */
+    /**
+     * Opens and registers a replica, reusing its files if they exist.
+     *
+     * @param responded true if no client is waiting for a response
+     */
     HostedStream openReplica(StreamAssignment assignment, boolean responded) {
         boolean existedOnDisk = server.disk().contains(assignment.account(), assignment.name());
         ServerDisk.StreamFiles files = server.disk().open(assignment, server.env()::now);
@@ -339,7 +346,7 @@ public final class StreamManager {
         HostedStream hosted = new HostedStream(assignment, node, files, responded);
         streams.add(hosted);
         if (existedOnDisk && !files.store().config().equals(assignment.config())) {
-            node.update(assignment.config()); // it was changed while the server was away
+            node.update(assignment.config()); // the stream was updated while the server was down
         }
         return hosted;
     }
@@ -352,7 +359,9 @@ public final class StreamManager {
         }
     }
 
-    /** NATS {@code setStreamAssignment}: a member that comes back knows the peers of its time, not those that were assigned since. */
+    /**
+     * Updates a restarted node's peer set, which may predate the current assignment (NATS {@code setStreamAssignment}).
+     */
     private static void syncKnownPeers(RaftMember member, GroupAssignment group) {
         if (member.view().desiredPeers() != group.peerSet()) {
             member.updateKnownPeers(group.peerSet());
@@ -459,17 +468,24 @@ public final class StreamManager {
         server.advisories().streamAction(hosted.assignment.account(), hosted.assignment.name(), action);
     }
 
-    /** The stream is no more. */
+    /** Removes a deleted stream and its consumers. */
     public void delete(String account, String stream) {
         remove(account, stream, RaftView.NO_PEER, true, consumer -> true);
     }
 
-    /** The stream lives on other servers; {@code preferred}: who shall lead it instead. */
+    /**
+     * Removes the local replica of a stream that moved to other servers.
+     *
+     * @param preferred peer to transfer leadership to
+     */
     public void release(String account, String stream, int preferred) {
         remove(account, stream, preferred, false, consumer -> !survivesElsewhere(consumer));
     }
 
-    /** A durable goes where its stream goes, though its assignment may say so only later. */
+    /**
+     * Returns whether a consumer continues on other servers. A durable always follows its stream, even if its own
+     * assignment arrives later.
+     */
     private boolean survivesElsewhere(ConsumerAssignment consumer) {
         return consumer.config().isDurable() || (consumer.group().peerSet() & ~(1L << self)) != 0;
     }
@@ -515,31 +531,34 @@ public final class StreamManager {
         }
     }
 
-    /** Closes a leader's node if it does not hand over in time. */
+    /** Closes a leader's node without a leadership transfer if the transfer loses the race. */
     void stopIfRaceLost(ShutdownRace race, @Nullable RaftMember member) {
         if (member != null && member.view().isLeader() && !race.transferSucceeds(server.env(), member)) {
             member.stop();
         }
     }
 
-    /** What a new leader does first, subscribing and the like, takes it a moment. */
+    /** Runs an action after the time that a new leader needs to set up its subscriptions. */
     void afterLeaderStartup(Runnable action) {
         server.env().scheduler().schedule(LEADER_STARTUP_DELAY, action);
     }
 
-    /** Nothing is here any more but what is on disk. */
+    /** Drops all in-memory replicas. Their files are kept. */
     void clear() {
         restores().stop();
         streams.clear();
     }
 
-    // ---- what replicas ask for
+    // ---- callbacks from replicas
 
     List<PeerInfo> members(@Nullable RaftMember member) {
         return member == null ? List.of() : server.infos().clusters().members(member.view());
     }
 
-    /** A stream leaves its group and starts again from its assignment, if it is still the one. */
+    /**
+     * Makes a replica leave its group and recreates it from its assignment, unless it has been replaced in the
+     * meantime.
+     */
     void reset(HostedStream hosted, boolean dropMessages) {
         StreamAssignment assignment = hosted.assignment;
         if (stream(assignment.account(), assignment.name()) != hosted) {
@@ -564,7 +583,11 @@ public final class StreamManager {
         }
     }
 
-    /** A RAFT node has closed by itself: it was removed from its group, or cannot write. {@code stream}: whose it is, if it is a stream's. */
+    /**
+     * Handles a Raft node that closed itself because it was removed from its group or cannot write.
+     *
+     * @param stream name of the node's stream, or empty for any other node
+     */
     public void onMemberClosed(String stream) {
         if (server.disk().isFull()) {
             server.outOfSpace(stream);

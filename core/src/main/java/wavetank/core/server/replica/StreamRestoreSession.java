@@ -27,8 +27,9 @@ import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.store.StoredMessage;
 
 /**
- * A stream whose backup comes from a client. Its group is there already and waits for this server to lead it; when everything has come there is a replica, which from then on drives the
- * RAFT node, and sends its state to the others (NATS {@code processStreamRestore}, {@code monitorStream}).
+ * One stream restore on the stream's preferred leader. It acts as the group's state machine while the backup arrives.
+ * It then creates the replica, which sends its state to the followers, and delegates to it (NATS
+ * {@code processStreamRestore}, {@code monitorStream}).
  */
 final class StreamRestoreSession implements StateMachine {
     private static final String TYPE = "stream_create_response";
@@ -37,7 +38,10 @@ final class StreamRestoreSession implements StateMachine {
     /** NATS {@code activityInterval}. */
     private static final long CHUNK_TIMEOUT = 5 * SECOND;
 
-    /** A store takes room for all sequences from the first to the last: 128 MiB for so many. */
+    /**
+     * Maximum distance from the first to the last sequence. A store allocates a slot per sequence, which is 128 MiB at
+     * this limit.
+     */
     private static final long MAX_SPAN = 1L << 25;
 
     private final ApiContext api;
@@ -48,7 +52,7 @@ final class StreamRestoreSession implements StateMachine {
     private final BackupFormat.Reader reader;
     private StreamAssignment assignment;
 
-    /** Where the client sends the backup; empty before it has been told. */
+    /** Subject to which the client sends chunks; empty until the subscription exists. */
     private String subject = "";
 
     private Instant start = ApiTime.ZERO;
@@ -59,7 +63,7 @@ final class StreamRestoreSession implements StateMachine {
     private long term;
     private @Nullable RaftMember member;
 
-    /** The replica, once it is there. */
+    /** The restored replica; null until the backup is complete. */
     private @Nullable StreamNode node;
 
     StreamRestoreSession(
@@ -87,12 +91,12 @@ final class StreamRestoreSession implements StateMachine {
         }
     }
 
-    /** The meta group says something else of the stream, before it is here. */
+    /** Replaces the assignment while the restore is in progress. */
     void reassign(StreamAssignment next) {
         assignment = next;
     }
 
-    // ---- the backup
+    // ---- receiving the backup
 
     private void subscribe() {
         if (closed || !subject.isEmpty()) {
@@ -163,7 +167,10 @@ final class StreamRestoreSession implements StateMachine {
         }
     }
 
-    /** The real one counts the other files of the backup, too, and says so as soon as too much has come [measured]. */
+    /**
+     * Returns whether the messages fit the server's storage limit. A real server also counts the backup's other files,
+     * and fails as soon as the limit is passed.
+     */
     private boolean fitsStorageLimit(StreamBackup backup) {
         Storage storage = assignment.config().storage();
         long size = 0;
@@ -226,7 +233,7 @@ final class StreamRestoreSession implements StateMachine {
         restores.abandon(assignment, error);
     }
 
-    /** Nothing more is taken, and this server has no part in the group any more. */
+    /** Stops receiving chunks and leaves the Raft group. */
     void leave() {
         close();
         api.streamManager.leaveGroup(member, RaftView.NO_PEER);
@@ -252,7 +259,7 @@ final class StreamRestoreSession implements StateMachine {
                         assignment.name(), start, now(), bytes, assignment.client(), api.spec.domain()));
     }
 
-    // ---- the group
+    // ---- state machine
 
     @Override
     public void onLeadershipChange(long now, boolean leader, long newTerm) {

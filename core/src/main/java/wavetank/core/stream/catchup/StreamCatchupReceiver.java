@@ -8,24 +8,27 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
-/** The side that lacks messages: asks the leader, stores what comes, gives up after some tries (NATS {@code processSnapshot}). */
+/**
+ * The follower side of a stream catch-up. It requests the missing messages from the leader, stores them, and fails
+ * after a few attempts (NATS {@code processSnapshot}).
+ */
 public final class StreamCatchupReceiver {
-    /** What the receiver needs of its replica. */
+    /** The replica that is catching up. */
     public interface Replica {
         StreamStore store();
 
         RaftMember member();
 
-        /** Stores a message, unless the server has no room for it. */
+        /** Stores a message. Returns false if the server is out of storage. */
         boolean storeCatchupMessage(StoredMessage message);
 
-        /** All is there up to the target. */
+        /** Called when all messages up to the target sequence are stored. */
         void onCatchupCompleted();
 
-        /** It goes no further. */
+        /** Stops the replica permanently. */
         void halt(String reason);
 
-        /** There is no leader, or it does not answer. */
+        /** Called when there is no leader or the leader does not respond. */
         void onCatchupFailed(String reason);
     }
 
@@ -56,7 +59,10 @@ public final class StreamCatchupReceiver {
         return active;
     }
 
-    /** Starts to fetch everything up to {@code targetSeq}. */
+    /**
+     * Starts fetching all messages up to the target sequence from a leader that has applied at least the given log
+     * index.
+     */
     public void start(long newTargetSeq, long newMinApplied) {
         targetSeq = newTargetSeq;
         minApplied = newMinApplied;

@@ -12,7 +12,10 @@ import wavetank.core.raft.RaftMember;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
-/** The leader's side of catch-ups: one session a peer, paced by what the peer acknowledges (NATS {@code runCatchup}). */
+/**
+ * The leader side of stream catch-ups. It runs one session per peer, paced by the peer's acknowledgments (NATS
+ * {@code runCatchup}).
+ */
 public final class StreamCatchupSender {
     private static final int MAX_OUTSTANDING_BYTES = 64 << 20;
     private static final int MAX_OUTSTANDING_MESSAGES = 262_144;
@@ -21,7 +24,7 @@ public final class StreamCatchupSender {
     private static final int MESSAGE_OVERHEAD = 100;
     private static final long ACTIVITY_TIMEOUT = 30 * SECOND;
 
-    /** What is being sent to one peer. */
+    /** The state of the catch-up of one peer. */
     private static final class Session {
         final long id;
         final long last;
@@ -32,7 +35,7 @@ public final class StreamCatchupSender {
         long lastActivityAt;
         boolean ended;
 
-        /** Nothing has come back for too long: nothing more is sent, but the peer still lacks the rest. */
+        /** Set after the activity timeout. Sending stops, but the peer is still reported as lagging. */
         boolean stalled;
 
         Session(long id, long first, long last, long now) {
@@ -55,7 +58,10 @@ public final class StreamCatchupSender {
         this.channel = channel;
     }
 
-    /** {@code group}: that of the stream, or null when this replica does not lead it. */
+    /**
+     * Handles a catch-up message from a peer. {@code group} is the stream's Raft node, or null if this replica is not
+     * the leader.
+     */
     public void onSync(int peer, StreamSync message, @Nullable RaftMember group) {
         if (message instanceof StreamSync.Request request && group != null) {
             onRequest(peer, request, group);
@@ -65,8 +71,8 @@ public final class StreamCatchupSender {
     }
 
     /**
-     * Starts a session; one that runs for that peer is given up. A leader that has not applied enough lets the peer ask again, one that lacks messages
-     * steps down.
+     * Starts a session, replacing any earlier one for the peer. A leader that has not applied enough of its log ignores
+     * the request so that the peer retries; a leader that lacks the messages steps down.
      */
     private void onRequest(int peer, StreamSync.Request request, RaftMember group) {
         long applied = group.view().applied();
@@ -103,7 +109,10 @@ public final class StreamCatchupSender {
         sessions.clear();
     }
 
-    /** Messages that peer still lacks, by the session that serves it or has stalled; 0 when there is none. */
+    /**
+     * Returns the number of messages that the peer lacks according to its active or stalled session, or 0 if it has
+     * none.
+     */
     public long lag(int peer) {
         Session session = sessions.get(peer);
         return session == null ? 0 : Math.max(1, session.last - session.acknowledged);

@@ -3,15 +3,15 @@ package wavetank.core.stream.catchup;
 import java.util.List;
 import wavetank.core.stream.store.StoredMessage;
 
-/** What members of a stream say to each other to copy messages ({@code $JSC.SYNC…}); {@code session} tells attempts apart. */
+/** The stream catch-up protocol between replicas ({@code $JSC.SYNC…}). {@code session} identifies the attempt. */
 public sealed interface StreamSync {
-    /** Bytes on the wire, about. */
+    /** Returns the approximate wire size in bytes. */
     int size();
 
     /**
-     * Asks the leader for messages.
+     * A follower's request for a range of messages.
      *
-     * @param minApplied the leader must have applied its log up to there before it answers
+     * @param minApplied the log index that the leader must have applied before it responds
      */
     record Request(long session, long firstSeq, long lastSeq, long minApplied) implements StreamSync {
         @Override
@@ -20,10 +20,10 @@ public sealed interface StreamSync {
         }
     }
 
-    /** Messages in order; whatever is missing between two of them has been deleted. */
+    /** Messages in sequence order. Gaps between them are deleted messages. */
     record Batch(long session, List<StoredMessage> messages, int size) implements StreamSync {}
 
-    /** All has been sent; everything up to {@code lastSeq} that did not come has been deleted. */
+    /** The end of a catch-up. Sequences up to {@code lastSeq} that were not sent are deleted messages. */
     record End(long session, long lastSeq) implements StreamSync {
         @Override
         public int size() {
@@ -31,7 +31,7 @@ public sealed interface StreamSync {
         }
     }
 
-    /** So many bytes and messages have been taken. */
+    /** A follower's acknowledgment of the bytes and messages that it stored. */
     record Ack(long session, int bytes, int messages) implements StreamSync {
         @Override
         public int size() {

@@ -1,7 +1,7 @@
 package wavetank.core.stream.catchup;
 
-/** How a replica reaches the others of its stream. */
+/** The transport for catch-up messages between the replicas of a stream. */
 public interface SyncChannel {
-    /** Sends to that peer's replica of the same stream; lost if it is not there. */
+    /** Sends a message to the peer's replica of this stream. The message is dropped if that replica is unreachable. */
     void send(int peer, StreamSync message);
 }

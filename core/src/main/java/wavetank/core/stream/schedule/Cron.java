@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Times that come again, as six fields say: second, minute, hour, day of the month, month, day of the week. */
+/** A cron expression with six fields: second, minute, hour, day of month, month and day of week. */
 final class Cron {
     private static final List<String> MONTHS =
             List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
@@ -14,7 +14,7 @@ final class Cron {
     private static final int FIELDS = 6;
     private static final int YEARS = 5;
 
-    /** Numbers that fit, as bits. {@code any}: whether the field leaves it open. */
+    /** The matching values of a field as a bit set. {@code any} is set if the field is a wildcard. */
     private record Field(long bits, boolean any) {
         boolean fits(int number) {
             return (bits >> number & 1) == 1;
@@ -39,7 +39,7 @@ final class Cron {
         weekday = field(fields[5], 0, 6, DAYS);
     }
 
-    /** Null when the pattern is none. */
+    /** Parses a pattern, or returns null if it is invalid. */
     static @Nullable Cron parse(String pattern) {
         String[] fields = pattern.strip().split("\\s+");
         try {
@@ -49,7 +49,7 @@ final class Cron {
         }
     }
 
-    /** {@code a,b-c,d/step}; names stand for numbers from {@code min} on. */
+    /** Parses a field of the form {@code a,b-c,d/step}. Names map to consecutive numbers starting at {@code min}. */
     private static Field field(String text, int min, int max, List<String> names) {
         long bits = 0;
         boolean any = false;
@@ -84,7 +84,7 @@ final class Cron {
         return Integer.parseInt(text);
     }
 
-    /** The first time after that one; null when there is none in five years. */
+    /** Returns the first matching time after the given one, or null if there is none within five years. */
     @Nullable
     ZonedDateTime after(ZonedDateTime time) {
         ZonedDateTime next = time.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
@@ -107,7 +107,7 @@ final class Cron {
         return null;
     }
 
-    /** Where both days are given, one of them is enough. */
+    /** Returns whether the day matches. If both day fields are restricted, matching either is enough. */
     private boolean fitsDay(ZonedDateTime time) {
         boolean inMonth = day.fits(time.getDayOfMonth());
         boolean inWeek = weekday.fits(time.getDayOfWeek().getValue() % DAYS.size());

@@ -11,12 +11,15 @@ import java.util.Optional;
 import wavetank.core.kernel.DurationStrings;
 import wavetank.core.kernel.Micros;
 
-/** When a message that waits in a stream is published: once, at an interval, or as {@link Cron} says (NATS {@code parseMsgSchedule}). */
+/**
+ * Parser for message schedule patterns: a single time, an interval or a cron expression (NATS
+ * {@code parseMsgSchedule}).
+ */
 public final class SchedulePattern {
     private static final String AT_PREFIX = "@at ";
     private static final String EVERY_PREFIX = "@every ";
 
-    /** What Java does not list; servers' own clocks show UTC. */
+    /** Zone names that Go accepts but Java does not list. The local zone of simulated servers is UTC. */
     private static final Map<String, String> ZONE_ALIASES = Map.of(
             "Local",
             "UTC",
@@ -35,15 +38,17 @@ public final class SchedulePattern {
 
     private SchedulePattern() {}
 
-    /** Whether a server knows a time zone of that name: Java takes offsets, too. */
+    /** Returns whether nats-server accepts the time zone name. Unlike Java, it rejects plain offsets. */
     public static boolean isTimeZone(String name) {
         return ZONE_ALIASES.containsKey(name) || ZoneId.getAvailableZoneIds().contains(name);
     }
 
     /**
-     * The next time after that one, or the only one; empty when the pattern is none.
+     * Returns the next occurrence after {@code from}, or the fixed time of an {@code @at} pattern. The result is empty
+     * if the pattern is invalid.
      *
-     * @param timeZone whose clocks the pattern means; empty: UTC. A single time and an interval have none
+     * @param timeZone the zone of a cron expression, or empty for UTC; must be empty for a single time or an
+     *     interval
      */
     public static Optional<Instant> next(String pattern, String timeZone, Instant from) {
         if (!timeZone.isEmpty() && (pattern.startsWith(AT_PREFIX) || pattern.startsWith(EVERY_PREFIX))) {

@@ -7,8 +7,8 @@ import wavetank.core.api.stream.Retention;
 import wavetank.core.raft.storage.FileCorruption;
 
 /**
- * The files that a store's messages lie in, and damage to them. Nobody notices that before the files are read at the next start; then a block is cut before
- * the first record that cannot be read (NATS {@code rebuildState}), and all that was behind it there is gone.
+ * A model of corruption in the message block files of a store. Corruption goes unnoticed until the files are read at
+ * the next start. Each block is then truncated before its first unreadable record (NATS {@code rebuildState}).
  */
 public final class MessageBlockCorruption {
     /** NATS {@code defaultLargeBlockSize}, {@code defaultMediumBlockSize}. */
@@ -16,7 +16,10 @@ public final class MessageBlockCorruption {
 
     private static final long MEDIUM_BLOCK_BYTES = 4L << 20;
 
-    /** A message that cannot be read. {@code inHeader}: the damage is in what the index is compared with, not in the payload alone. */
+    /**
+     * An unreadable message. {@code inHeader} is set if the corruption is in the record header, which is checked
+     * against the index, and not only in the payload.
+     */
     private record CorruptRecord(long seq, boolean inHeader) {}
 
     private record Block(StreamStore store, long first, long last) implements FileCorruption.RecordFile {
@@ -29,7 +32,10 @@ public final class MessageBlockCorruption {
 
     private final List<CorruptRecord> corruptRecords = new ArrayList<>();
 
-    /** Something happens to each of a store's files, or to the end of the last one. {@code random}: numbers in [0, 1). */
+    /**
+     * Corrupts every block of the store, or only the last one if the corruption affects the end of a file.
+     * {@code random} supplies values in [0, 1).
+     */
     public void corrupt(StreamStore store, FileCorruption corruption, DoubleSupplier random) {
         List<Block> blocks = blocks(store);
         int from = corruption.affectsLastFileOnly() ? Math.max(0, blocks.size() - 1) : 0;
@@ -48,10 +54,11 @@ public final class MessageBlockCorruption {
     }
 
     /**
-     * The files are read. {@code hasValidIndex}: the process that wrote them ended in good order, so that its index of them is believed, and damage in a payload is
-     * not noticed.
+     * Reads the blocks at startup and truncates the corrupt ones.
      *
-     * @return how many messages are gone
+     * @param hasValidIndex whether the previous process shut down cleanly, in which case its index is trusted and payload
+     *     corruption goes undetected
+     * @return the number of messages lost
      */
     public long recover(StreamStore store, boolean hasValidIndex) {
         long lost = 0;
@@ -70,7 +77,7 @@ public final class MessageBlockCorruption {
         return lost;
     }
 
-    /** As they would be if the messages that are there had been written one after the other. */
+    /** Derives the block boundaries, assuming that the stored messages were written consecutively. */
     private static List<Block> blocks(StreamStore store) {
         long blockBytes = store.config().retention() == Retention.LIMITS ? LARGE_BLOCK_BYTES : MEDIUM_BLOCK_BYTES;
         List<Block> blocks = new ArrayList<>();

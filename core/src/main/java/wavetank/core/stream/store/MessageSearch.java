@@ -12,7 +12,10 @@ import wavetank.core.api.ApiRequest;
 import wavetank.core.api.subject.Subjects;
 import wavetank.core.kernel.WallClock;
 
-/** Finds messages by their subjects and times (NATS {@code MultiLastSeqs}, {@code GetSeqFromTime}, {@code LoadLastMsg}). */
+/**
+ * Queries that find stored messages by subject and time (NATS {@code MultiLastSeqs}, {@code GetSeqFromTime},
+ * {@code LoadLastMsg}).
+ */
 public final class MessageSearch {
     private final StreamStore store;
     private final WallClock clock;
@@ -22,7 +25,9 @@ public final class MessageSearch {
         this.clock = clock;
     }
 
-    /** The sequence of the last message of each subject under the filters up to {@code upTo}, in order. */
+    /**
+     * Returns the last sequence at or below {@code upTo} of each subject that matches the filters, in ascending order.
+     */
     public static List<Long> lastSeqPerSubject(StreamStore store, List<String> filters, long upTo) {
         List<Long> last = new ArrayList<>();
         ObjectOpenHashSet<String> found = new ObjectOpenHashSet<>();
@@ -37,7 +42,9 @@ public final class MessageSearch {
         return last;
     }
 
-    /** The last sequence under one of the filters, which may have wildcards; 0 if there is none. */
+    /**
+     * Returns the last sequence that matches any of the filters, which may contain wildcards, or 0 if there is none.
+     */
     public long lastSeq(List<String> filters) {
         if (filters.size() == 1 && !Subjects.hasWildcards(filters.get(0))) {
             return store.lastSeqOf(filters.get(0));
@@ -51,7 +58,7 @@ public final class MessageSearch {
         return 0;
     }
 
-    /** How many messages each subject under the filter has; an empty filter asks for none. */
+    /** Returns the message count of each subject that matches the filter. An empty filter matches nothing. */
     SortedMap<String, Long> countBySubject(String filter) {
         SortedMap<String, Long> counts = new TreeMap<>();
         for (long seq = Math.max(1, store.firstSeq()); !filter.isEmpty() && seq <= store.lastSeq(); seq++) {
@@ -63,7 +70,7 @@ public final class MessageSearch {
         return counts;
     }
 
-    /** The first sequence that was stored at that time or later; beyond the last if there is none. */
+    /** Returns the first sequence stored at or after the given time, or the last sequence plus one if there is none. */
     public long firstSeqSince(Instant time) {
         long micros = clock.micros(time);
         for (long seq = Math.max(1, store.firstSeq()); seq <= store.lastSeq(); seq++) {
@@ -75,13 +82,13 @@ public final class MessageSearch {
         return store.lastSeq() + 1;
     }
 
-    /** Where a request for a message begins to look. */
+    /** Returns the sequence at which the search for a get request starts. */
     public long startSeq(ApiRequest.MessageGet get) {
         Instant since = get.startTime();
         return since == null ? get.seq() : firstSeqSince(since);
     }
 
-    /** The message that is asked for, or null. */
+    /** Returns the requested message, or null if there is none. */
     public @Nullable StoredMessage find(ApiRequest.MessageGet get) {
         if (!get.lastBySubject().isEmpty()) {
             return store.get(lastSeq(List.of(get.lastBySubject())));

@@ -3,9 +3,10 @@ package wavetank.core.stream.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a purge has removed. Readers take a single message for one that goes by itself, and count anew after several (NATS {@code storeUpdates}).
+ * The result of a purge. Consumers treat a single purged message like an individual delete and recount after a larger
+ * purge (NATS {@code storeUpdates}).
  *
- * @param singleMessage the message, if it was the only one
+ * @param singleMessage the purged message if there was exactly one, otherwise null
  */
 public record PurgeResult(long count, @Nullable StoredMessage singleMessage) {
     public static final PurgeResult EMPTY = new PurgeResult(0, null);

@@ -1,12 +1,15 @@
 package wavetank.core.stream.store;
 
-/** What JetStream may store on a server in one kind of storage, and what it does. */
+/** A server's byte limit and current usage for one storage type. */
 public final class StorageQuota {
     private final long limit;
     private final Runnable onLimitCrossed;
     private long usedBytes;
 
-    /** {@code onLimitCrossed}: hears when it is exceeded, and when it is so no longer. */
+    /**
+     * Creates a quota of {@code limit} bytes. {@code onLimitCrossed} runs whenever usage crosses the limit in either
+     * direction.
+     */
     public StorageQuota(long limit, Runnable onLimitCrossed) {
         this.limit = limit;
         this.onLimitCrossed = onLimitCrossed;
@@ -20,7 +23,7 @@ public final class StorageQuota {
         }
     }
 
-    /** Whether it would not be exceeded with so many bytes more. */
+    /** Returns whether the given number of additional bytes fits within the limit. */
     public boolean hasCapacityFor(long bytes) {
         return usedBytes + bytes <= limit;
     }

@@ -1,11 +1,14 @@
 package wavetank.core.stream.store;
 
-/** How much several stores hold together. Each says so itself when it changes: nobody has to add them up. */
+/**
+ * The running total of the bytes in several stores. Each store reports its own changes, so reading the total takes
+ * constant time.
+ */
 public final class StorageUsage {
     private final StorageQuota quota;
     private long totalBytes;
 
-    /** {@code quota}: of which all this is a part. */
+    /** Creates a total that also counts against the given quota. */
     public StorageUsage(StorageQuota quota) {
         this.quota = quota;
     }

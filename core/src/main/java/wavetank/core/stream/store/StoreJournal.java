@@ -13,30 +13,31 @@ import wavetank.core.raft.storage.SyncTimer;
 import wavetank.core.raft.storage.UnsyncedWritePolicy;
 
 /**
- * What of the changes to a store a crash takes: the last few are in the process's buffer, more in the operating system's page cache, the
- * rest on the disk. It keeps how to undo those that are not on the disk; which these are follows from the times of syncs, not from timers.
+ * An undo log of the store changes that a crash can lose. The newest changes are in the process's write buffer, older
+ * ones in the page cache, and the rest on disk. The journal derives these boundaries from the sync times on demand and
+ * uses no timers.
  */
 final class StoreJournal {
     /**
-     * A change, or a run of them, with what the store was like before it. Runs are messages appended one after the other, or each followed by the removal of an earlier one,
-     * as in a stream that is full.
+     * One change, or a run of changes, with the store's bounds before it. A run is a series of appends, or of appends
+     * that are each followed by the removal of an older message, as in a full stream.
      */
     static final class Change {
-        /** The store's first and last sequence and time before it. */
+        /** The store's first sequence, last sequence and last timestamp before the change. */
         final long firstSeq;
 
         final long lastSeq;
         final long lastTime;
 
-        /** The message that was removed, if that is the change; or null. */
+        /** The removed message if the change is a single removal, otherwise null. */
         private final @Nullable StoredMessage removed;
 
-        /** How many messages were appended, the first of them under {@link #appendedFrom}. */
+        /** Number of appended messages, starting at sequence {@link #appendedFrom}. */
         private long appended;
 
         private long appendedFrom;
 
-        /** What was removed after each of them; empty in a run of appended messages only. */
+        /** The message removed after each append; empty for a run of appends only. */
         private List<StoredMessage> replaced = List.of();
 
         Change(long firstSeq, long lastSeq, long lastTime, @Nullable StoredMessage removed) {
@@ -46,29 +47,29 @@ final class StoreJournal {
             this.removed = removed;
         }
 
-        /** How many changes it is. */
+        /** Returns the number of individual changes. */
         long size() {
             return Math.max(1, appended + replaced.size());
         }
 
-        /** What the last of them removed; null: nothing. */
+        /** Returns the message removed by the last change, or null. */
         @Nullable
         StoredMessage lastRemoved() {
             return replaced.isEmpty() || endsWithAppended() ? removed : replaced.get(replaced.size() - 1);
         }
 
-        /** Whether the last of them appended a message. */
+        /** Returns whether the last change is an append. */
         boolean endsWithAppended() {
             return appended > replaced.size();
         }
 
-        /** Whether a message appended now continues it. */
+        /** Returns whether appending this sequence continues the run. */
         private boolean canAppend(long seq) {
             boolean fits = replaced.isEmpty() || !endsWithAppended();
             return fits && appended > 0 && appendedFrom + appended == seq;
         }
 
-        /** Whether that message, removed now, continues it. */
+        /** Returns whether removing this sequence continues the run. */
         private boolean canRemove(long seq) {
             return replaced.size() + 1 == appended && appendedFrom + appended - 1 != seq;
         }
@@ -89,7 +90,7 @@ final class StoreJournal {
         }
     }
 
-    /** NATS {@code coalesceMinimum}: as many bytes are written to a file at once. */
+    /** Buffer size that triggers a write (NATS {@code coalesceMinimum}). */
     private static final int FLUSH_BYTES = 16 * 1024;
 
     /** NATS {@code maxFlushWait}. */
@@ -99,13 +100,13 @@ final class StoreJournal {
     private final Deque<Change> changes = new ArrayDeque<>(1);
     private final SyncTimer syncs = new SyncTimer();
 
-    /** Changes there have been: in all, on the disk, in the page cache or on the disk. */
+    /** Number of changes so far. The next two fields count those on disk, and those on disk or in the page cache. */
     private long totalChanges;
 
     private long durable;
     private long written;
 
-    /** When the oldest change came into the buffer; −1 = it is empty. */
+    /** Time at which the oldest buffered change was made, or −1 if the buffer is empty. */
     private long bufferedSince = -1;
 
     private long bufferedBytes;
@@ -114,9 +115,9 @@ final class StoreJournal {
         this.clock = clock;
     }
 
-    // ---- what happens to the store
+    // ---- recording changes
 
-    /** A message is about to be appended. {@code buffered}: it goes to the buffer first. */
+    /** Records an append before it is made. {@code buffered} is set if it goes through the write buffer. */
     void recordAppend(StreamStore store, StoredMessage message, int bytes, boolean buffered) {
         if (!beginChange(buffered, bytes)) {
             return;
@@ -132,7 +133,7 @@ final class StoreJournal {
         changes.add(run);
     }
 
-    /** A message is about to be removed. */
+    /** Records a removal before it is made. */
     void recordRemove(StreamStore store, StoredMessage message, boolean buffered) {
         if (!beginChange(buffered, 0)) {
             return;
@@ -145,14 +146,14 @@ final class StoreJournal {
         }
     }
 
-    /** The store's first or last sequence is about to change without a message. */
+    /** Records a change of the first or last sequence that involves no message, before it is made. */
     void recordSequenceChange(StreamStore store, boolean buffered) {
         if (beginChange(buffered, 0)) {
             changes.add(new Change(store.firstSeq(), store.lastSeq(), store.lastTimeMicros(), null));
         }
     }
 
-    /** Whether the change has to be kept: with each write synced, none has. */
+    /** Accounts for a change and returns whether it needs an undo record. It needs none if every write is synced. */
     private boolean beginChange(boolean buffered, int bytes) {
         boolean synced = syncs.syncsEveryWrite();
         if (synced && totalChanges == durable && !syncs.losesNextSync()) {
@@ -160,7 +161,7 @@ final class StoreJournal {
         }
         advanceToNow();
         if (synced && !syncs.losesNextSync()) {
-            markAllDurable(); // with this write, what an earlier sync has left in the disk's cache gets there
+            markAllDurable(); // This sync also persists the writes of any earlier lost sync.
             return false;
         }
         totalChanges++;
@@ -178,7 +179,7 @@ final class StoreJournal {
         return true;
     }
 
-    /** What was due until now has been done: written out of the buffer, synced. */
+    /** Performs the buffer flush and the sync that have become due. */
     private void advanceToNow() {
         long now = clock.getAsLong();
         if (bufferedSince >= 0 && now >= bufferedSince + FLUSH_MICROS) {
@@ -191,14 +192,14 @@ final class StoreJournal {
         }
     }
 
-    /** The buffer is written (NATS {@code flushAllPending}); that does not make it durable. */
+    /** Writes the buffer to the page cache without making it durable (NATS {@code flushAllPending}). */
     void flush() {
         written = totalChanges;
         bufferedSince = -1;
         bufferedBytes = 0;
     }
 
-    /** From now on the store is synced then. */
+    /** Sets the sync schedule. */
     void setSyncTimes(SyncSchedule times) {
         advanceToNow();
         syncs.set(clock.getAsLong(), times);
@@ -219,15 +220,18 @@ final class StoreJournal {
         syncs.resume(clock.getAsLong());
     }
 
-    // ---- what crashes take
+    // ---- crash recovery
 
-    /** The process was killed: changes to be undone, the last ones, because they were in its buffer. */
+    /** Returns the number of trailing changes that a process kill loses, namely those in the write buffer. */
     long changesLostOnKill() {
         advanceToNow();
         return totalChanges - written;
     }
 
-    /** The power has failed: changes to be undone. {@code randomBits}: random bits, for the modes that keep some. */
+    /**
+     * Returns the number of trailing changes that a power failure loses. {@code randomBits} is used by modes that keep a
+     * random part.
+     */
     long changesLostOnPowerFailure(UnsyncedWritePolicy mode, long randomBits) {
         advanceToNow();
         long pages = written - durable;
@@ -236,13 +240,13 @@ final class StoreJournal {
         return totalChanges - durable - readable;
     }
 
-    /** The last change that is left, or null. */
+    /** Returns the newest recorded change, or null. */
     @Nullable
     Change last() {
         return changes.peekLast();
     }
 
-    /** The last change of {@link #last} is undone. */
+    /** Drops the newest individual change after the store has undone it. */
     void popUndone() {
         Change last = changes.getLast();
         totalChanges--;
@@ -257,7 +261,7 @@ final class StoreJournal {
         }
     }
 
-    /** All that is left has survived a crash. */
+    /** Marks all remaining changes as durable. */
     void markAllDurable() {
         durable = totalChanges;
         flush();

@@ -4,13 +4,19 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.stream.Storage;
 
-/** A message in a stream; the replicas share it. {@code timeMicros}: the leader's wall time, µs since the epoch of the run. */
+/**
+ * An immutable stream message, shared among replicas. {@code timeMicros} is the leader's wall-clock time in µs since
+ * the start of the run.
+ */
 public record StoredMessage(long seq, String subject, Headers headers, Payload payload, long timeMicros) {
     private static final int FILE_OVERHEAD = 30;
     private static final int FILE_HEADER_LENGTH = 4;
     private static final int MEMORY_OVERHEAD = 16;
 
-    /** Bytes that a store accounts for it (NATS {@code fileStoreMsgSizeRaw}, {@code memStoreMsgSizeRaw}). */
+    /**
+     * Returns the bytes that a store accounts for this message (NATS {@code fileStoreMsgSizeRaw},
+     * {@code memStoreMsgSizeRaw}).
+     */
     public int size(Storage storage) {
         return size(storage, subject, headers, payload);
     }

@@ -18,23 +18,23 @@ import wavetank.core.kernel.WallClock;
 import wavetank.core.raft.storage.SyncSchedule;
 import wavetank.core.raft.storage.UnsyncedWritePolicy;
 
-/** The messages of one replica, in order of sequence, kept within the limits of the configuration. */
+/** The message store of one stream replica. It keeps messages in sequence order and enforces the configured limits. */
 public final class StreamStore {
-    /** Messages of one subject: how many, the last one's sequence, and one before which there is none. */
+    /** Per-subject state: the message count, the last sequence and a lower bound on the first sequence. */
     private static final class SubjectState {
         long messages;
         long lastSeq;
         long firstSeqHint;
     }
 
-    /** Messages from a backup may be older than the epoch of the run, with times below 0. */
+    /** Marks an unset timestamp. Negative timestamps are valid, because restored messages can predate the run. */
     public static final long NO_TIME = Long.MIN_VALUE;
 
     private static final int INITIAL_CAPACITY = 2;
 
     private StreamConfig config;
 
-    /** Messages from {@link #base} on, in a ring of a power of two; null where one was deleted. */
+    /** Ring buffer of the messages from {@link #base} on, with null for deleted ones. Its length is a power of two. */
     private @Nullable StoredMessage[] ring = new StoredMessage[INITIAL_CAPACITY];
 
     private long base = 1;
@@ -43,18 +43,18 @@ public final class StreamStore {
     private long messages;
     private long bytes;
 
-    /** Where its bytes are counted together with others'. */
+    /** The total that this store's bytes count toward, or null. */
     private @Nullable StorageUsage usage;
 
     private long lastTimeMicros = NO_TIME;
 
-    /** Who is told of single messages that go. */
+    /** Listener for individually removed messages. */
     private Consumer<StoredMessage> removalListener = message -> {};
 
-    /** What crashes would take; null for a store in memory. */
+    /** Undo log for crashes; null for a memory store. */
     private @Nullable StoreJournal journal;
 
-    /** Looked up by key only, never walked. */
+    /** Never iterated, so hash order cannot affect a run. */
     private final Object2ObjectOpenHashMap<String, SubjectState> subjects = new Object2ObjectOpenHashMap<>(1);
 
     public StreamStore(StreamConfig config) {
@@ -64,12 +64,15 @@ public final class StreamStore {
         }
     }
 
-    /** From now on crashes take what is not written or synced. {@code clock}: virtual µs. */
+    /**
+     * Makes this a file store, in which a crash loses unflushed or unsynced changes. {@code clock} supplies virtual
+     * time in µs.
+     */
     public void enableJournal(LongSupplier clock) {
         journal = new StoreJournal(clock);
     }
 
-    /** From now on that one is told of each message that is removed by itself, not of those that go with many others. */
+    /** Sets the listener for individually removed messages. Purges and compactions do not notify it. */
     public void setRemovalListener(Consumer<StoredMessage> listener) {
         removalListener = listener;
     }
@@ -78,7 +81,7 @@ public final class StreamStore {
         return config;
     }
 
-    /** Takes new limits and enforces them. */
+    /** Applies a configuration update and enforces the new limits. */
     public void update(StreamConfig newConfig) {
         long before = config.maxMsgsPerSubject();
         long max = newConfig.maxMsgsPerSubject();
@@ -98,12 +101,18 @@ public final class StreamStore {
         return lastSeq;
     }
 
-    /** The first message's sequence; when empty, the one that the next message gets, or 0 if there never was one. */
+    /**
+     * Returns the first message's sequence. An empty store returns the next sequence, or 0 if it has never had a
+     * message.
+     */
     public long firstSeq() {
         return firstSeq;
     }
 
-    /** When the last message was stored, wall time as µs since the epoch of the run; {@link #NO_TIME} = there was none. */
+    /**
+     * Returns the last message's wall-clock time in µs since the start of the run, or {@link #NO_TIME} if there was
+     * none.
+     */
     public long lastTimeMicros() {
         return lastTimeMicros;
     }
@@ -116,7 +125,7 @@ public final class StreamStore {
         return bytes;
     }
 
-    /** From now on its bytes are part of that sum, and of no other; null: of none. */
+    /** Moves this store's bytes to the given total, or removes them from the current one if it is null. */
     public void setUsageTracker(@Nullable StorageUsage tracker) {
         if (usage != null) {
             usage.add(-bytes);
@@ -128,8 +137,8 @@ public final class StreamStore {
     }
 
     /**
-     * Stores a message under its own sequence, which must be beyond the last, and lets go of what the limits no longer allow; what lies between is
-     * missing.
+     * Appends a message and enforces the limits. Its sequence must exceed the last one; skipped sequences count as
+     * deleted.
      */
     public void append(StoredMessage message) {
         assert message.seq() > lastSeq : message.seq() + " <= " + lastSeq;
@@ -138,7 +147,7 @@ public final class StreamStore {
         enforceLimits();
     }
 
-    /** Takes over what a backup holds, which ends at {@code last}; that was stored at {@code timeMicros}. */
+    /** Loads the messages of a backup whose last sequence is {@code last}, stored at {@code timeMicros}. */
     public void restore(List<StoredMessage> restored, long last, long timeMicros) {
         restored.forEach(this::append);
         if (last > lastSeq) {
@@ -148,7 +157,7 @@ public final class StreamStore {
         flush();
     }
 
-    /** Goes on behind {@code seq} as if everything up to it had been stored and deleted. */
+    /** Advances the last sequence to {@code seq}, as if the messages up to it had been stored and deleted. */
     public void skipTo(long seq) {
         if (seq <= lastSeq) {
             return;
@@ -161,13 +170,13 @@ public final class StreamStore {
         }
     }
 
-    /** A message that nobody wants takes a sequence, and that is all that is seen of it (NATS {@code SkipMsgNoInterest}). */
+    /** Consumes a sequence for a message that no consumer is interested in (NATS {@code SkipMsgNoInterest}). */
     public void skip(long timeMicros) {
         skipTo(lastSeq + 1);
         lastTimeMicros = timeMicros;
     }
 
-    /** Removes one message; false if it is not there. */
+    /** Removes one message. Returns false if it does not exist. */
     public boolean remove(long seq) {
         StoredMessage message = get(seq);
         if (message == null) {
@@ -190,7 +199,10 @@ public final class StreamStore {
         }
     }
 
-    /** Removes all below {@code seq}; if that is beyond the last, the stream goes on there. Returns how many. */
+    /**
+     * Removes all messages below {@code seq} and returns their number. If {@code seq} is past the end, it becomes the
+     * next sequence.
+     */
     public long compact(long seq) {
         long before = messages;
         while (firstSeq != 0 && firstSeq < seq && messages > 0) {
@@ -206,7 +218,10 @@ public final class StreamStore {
         return before - messages;
     }
 
-    /** Removes messages under {@code filter} (empty: all) below {@code below}, but keeps the newest {@code keep}. */
+    /**
+     * Removes the messages below sequence {@code below} that match {@code filter}, except for the newest {@code keep}.
+     * An empty filter matches all.
+     */
     public PurgeResult purge(String filter, long below, long keep) {
         long matching = keep > 0 ? count(filter, firstSeq, below) : 0;
         long limit = keep > 0 ? matching - keep : Long.MAX_VALUE;
@@ -223,12 +238,12 @@ public final class StreamStore {
         return new PurgeResult(purged, purged == 1 ? last : null);
     }
 
-    /** The message of that sequence, or null. */
+    /** Returns the message with the given sequence, or null. */
     public @Nullable StoredMessage get(long seq) {
         return seq < base || seq > lastSeq ? null : ring[slot(seq)];
     }
 
-    /** The first message from {@code seq} on whose subject falls under one of the filters, or null. */
+    /** Returns the first message at or after {@code seq} that matches any filter, or null. */
     public @Nullable StoredMessage next(long seq, List<String> filters) {
         for (long s = Math.max(seq, firstSeq); s <= lastSeq; s++) {
             StoredMessage message = get(s);
@@ -239,7 +254,7 @@ public final class StreamStore {
         return null;
     }
 
-    /** Messages from {@code seq} on that fall under one of the filters. */
+    /** Returns the number of messages at or after {@code seq} that match any filter. */
     public long pending(long seq, List<String> filters) {
         long from = Math.max(seq, firstSeq);
         if (messages == 0 || from > lastSeq) {
@@ -258,18 +273,21 @@ public final class StreamStore {
         return count;
     }
 
-    /** The last sequence under that very subject, 0 if there is none. */
+    /** Returns the last sequence on a literal subject, or 0 if there is none. */
     public long lastSeqOf(String subject) {
         SubjectState state = subjects.get(subject);
         return state == null ? 0 : state.lastSeq;
     }
 
-    /** How many subjects its messages have. */
+    /** Returns the number of distinct subjects. */
     int subjectCount() {
         return subjects.size();
     }
 
-    /** Removes what is older than {@code cutoffMicros}; returns the time of the first message that stays, or {@link Micros#NEVER}. */
+    /**
+     * Removes leading messages stored at or before {@code cutoffMicros}. Returns the time of the first remaining
+     * message, or {@link Micros#NEVER}.
+     */
     public long expire(long cutoffMicros) {
         while (messages > 0) {
             StoredMessage first = get(firstSeq);
@@ -286,7 +304,9 @@ public final class StreamStore {
         return new StreamSnapshot(messages, bytes, firstSeq, lastSeq, clfs, deletedSequences());
     }
 
-    /** How the API tells the state. {@code subjectsFilter}: counts by subject under that filter, empty = none. */
+    /**
+     * Returns the state as the API reports it, with per-subject counts for {@code subjectsFilter} unless it is empty.
+     */
     public StreamState state(WallClock clock, boolean withDeleted, String subjectsFilter) {
         StoredMessage first = messages == 0 ? null : get(firstSeq);
         Instant firstTs = first == null ? ApiTime.ZERO : clock.instant(first.timeMicros());
@@ -307,7 +327,10 @@ public final class StreamStore {
                 0);
     }
 
-    /** What files say: before the first message, that 0 is deleted (NATS {@code fileStore.State}). */
+    /**
+     * Returns the deleted sequences as NATS reports them. A file store that has never had a message lists sequence 0
+     * (NATS {@code fileStore.State}).
+     */
     private List<Long> reportedDeletedSequences() {
         return firstSeq == 0 && config.storage() == Storage.FILE ? List.of(0L) : deletedSequences();
     }
@@ -334,7 +357,7 @@ public final class StreamStore {
         return state == null ? 0 : state.messages;
     }
 
-    /** Bytes of the oldest message of that subject; 0: there is none. */
+    /** Returns the size in bytes of the oldest message on the subject, or 0 if there is none. */
     public int firstMessageSize(String subject) {
         SubjectState state = subjects.get(subject);
         return state == null ? 0 : firstMessage(subject, state).size(config.storage());
@@ -445,9 +468,12 @@ public final class StreamStore {
         }
     }
 
-    // ---- what crashes take
+    // ---- crash recovery
 
-    /** NATS {@code AsyncFlush}: replicas write through a buffer, since their log has what is in it; a stream alone does not. */
+    /**
+     * Returns whether writes are buffered. Only replicated streams buffer, because their Raft log can replay lost
+     * writes (NATS {@code AsyncFlush}).
+     */
     private boolean isBuffered() {
         return config.numReplicas() > 1;
     }
@@ -458,42 +484,42 @@ public final class StreamStore {
         }
     }
 
-    /** Writes what is buffered to the operating system. */
+    /** Writes the buffered changes to the page cache. */
     public void flush() {
         if (journal != null) {
             journal.flush();
         }
     }
 
-    /** From now on what is written is synced then. */
+    /** Sets the sync schedule. */
     public void setSyncTimes(SyncSchedule times) {
         if (journal != null) {
             journal.setSyncTimes(times);
         }
     }
 
-    /** The next {@code count} syncs report success, and do nothing. */
+    /** Makes the next {@code count} syncs report success without persisting anything. */
     public void loseSyncs(int count) {
         if (journal != null) {
             journal.loseSyncs(count);
         }
     }
 
-    /** The process that syncs is paused. */
+    /** Suspends syncs while the process is paused. */
     public void pauseSyncs() {
         if (journal != null) {
             journal.pauseSyncs();
         }
     }
 
-    /** It goes on: a sync that was due meanwhile is made now. */
+    /** Resumes syncs and immediately performs one that became due during the pause. */
     public void resumeSyncs() {
         if (journal != null) {
             journal.resumeSyncs();
         }
     }
 
-    /** The process was killed: what was in its buffer is lost. */
+    /** Discards the buffered changes after a process kill. */
     public void onProcessKilled() {
         if (journal != null) {
             undo(journal, journal.changesLostOnKill());
@@ -501,9 +527,10 @@ public final class StreamStore {
     }
 
     /**
-     * The power has failed, after the process has ended. {@code randomBits}: random bits, for the modes that keep some of what is not synced.
+     * Discards unsynced changes after a power failure. The process must already have ended.
      *
-     * @return whether something is lost
+     * @param randomBits used by modes that keep a random part of the unsynced changes
+     * @return whether any change was lost
      */
     public boolean powerOff(UnsyncedWritePolicy mode, long randomBits) {
         if (journal == null) {
@@ -515,7 +542,10 @@ public final class StreamStore {
         return lostChanges > 0;
     }
 
-    /** What lies from {@code from} to {@code to} cannot be read any more; if that is the end, the stream ends before it. Returns how many. */
+    /**
+     * Drops the unreadable messages from {@code from} to {@code to} and returns their number. If the range is at the
+     * end, the last sequence moves back.
+     */
     long dropCorruptRange(long from, long to) {
         boolean isTail = to == lastSeq;
         long before = messages;
@@ -598,7 +628,7 @@ public final class StreamStore {
         }
     }
 
-    /** Makes room down to {@code from}. */
+    /** Extends the ring buffer downward to sequence {@code from}. */
     private void extendDownTo(long from) {
         if (Math.max(lastSeq, base) - from >= ring.length) {
             rebuild(from, Math.max(lastSeq, base));

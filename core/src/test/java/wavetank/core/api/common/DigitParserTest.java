@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What clients write where a number belongs is one only if it is nothing but digits. */
+/** Tests that only plain ASCII digits are accepted as a number. */
 class DigitParserTest {
     @ParameterizedTest
     @CsvSource({

@@ -8,7 +8,10 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 final class SubjectMappingTest {
     private static final String ERROR_PREFIX = "! 10156 stream transform: ";
 
-    /** What nats-server 2.14.5 stored a message under, or why it did not take the stream. */
+    /**
+     * Compares with the subject under which nats-server 2.14.5 stored each message, or the error with which it rejected
+     * the stream.
+     */
     @ParameterizedTest
     @CsvFileSource(resources = "/subjects/mappings.tsv", delimiter = '\t', quoteCharacter = '`', emptyValue = "")
     void matchesRecordedServerResults(String source, String destination, String subject, String expected) {

@@ -15,7 +15,7 @@ import net.jqwik.api.Provide;
 import wavetank.core.raft.TestOperation;
 import wavetank.core.raft.storage.RaftStorage;
 
-/** What happens to one log of a group does not show in another with which it shares pages. */
+/** Verifies that changing one log does not affect the logs that share pages with it. */
 class LogPageSharingTest {
     private static final int MEMBERS = 3;
     private static final int MAX_AMOUNT = 400;
@@ -33,7 +33,7 @@ class LogPageSharingTest {
         COPY
     }
 
-    /** {@code members}: those to whom it happens, a bit each. */
+    /** An edit that is applied to each log in the bit set {@code members}. */
     record Edit(Kind kind, int members, int amount) {}
 
     @Property(tries = 300)

@@ -18,7 +18,10 @@ import wavetank.core.raft.state.AckTracker;
 class RaftLogTest {
     private record ModelEntry(long term, long prevTerm, long commit, EntryBatch entries) {}
 
-    /** Appends so many entries, a new term now and then, commit so far behind (or ahead); or cuts off or compacts at a fraction of the log. */
+    /**
+     * An edit of the log. Kinds 0 to 2 append {@code amount} entries; kind 3 truncates and kind 4 compacts at
+     * {@code amount / 64} of the log.
+     */
     record Edit(int kind, int amount, boolean newTerm, int commitLag) {}
 
     @Property(tries = 300)
@@ -55,7 +58,7 @@ class RaftLogTest {
         }
     }
 
-    /** The term that the last entry has once all above {@code at} is gone. */
+    /** Returns the term of the last entry after truncating to {@code at}. */
     private static long lastTermAfterTruncation(NavigableMap<Long, ModelEntry> model, long at, long fallback) {
         ModelEntry expected = model.get(at);
         if (expected != null) {

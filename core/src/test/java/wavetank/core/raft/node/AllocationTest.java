@@ -17,12 +17,12 @@ import wavetank.core.raft.TestOperation;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.storage.RaftStorage;
 
-/** What nodes send each other all day allocates nothing: entries, heartbeats, their answers, votes. */
+/** Verifies that entries, heartbeats, responses and elections do not allocate. */
 class AllocationTest {
     private static final int NODES = 3;
     private static final EntryBatch BATCH = TestOperation.batch("same");
 
-    /** Hands each effect at once, in one re-used cell an effect, to whom it concerns; counts them. */
+    /** Three nodes that exchange preallocated messages without delay and count the events. */
     private static final class TestGroup {
         private final RaftNode[] nodes = new RaftNode[NODES];
         private final Mailbox[] mailboxes = new Mailbox[NODES];
@@ -74,7 +74,7 @@ class AllocationTest {
             deliver();
         }
 
-        /** Entries, then silence with heartbeats, then the next peer takes over. */
+        /** Replicates entries, sends heartbeats, then lets the next peer win an election. */
         private void round(int leader) {
             for (int i = 0; i < 200; i++) {
                 propose(leader);
@@ -86,7 +86,7 @@ class AllocationTest {
             tick((leader + 1) % NODES);
         }
 
-        /** Logs must not grow for ever; a snapshot is no part of the measurement. */
+        /** Compacts the logs directly, because taking a snapshot would allocate. */
         private void compact(int leader) {
             for (RaftNode node : nodes) {
                 node.log.compactTo(node.applied());

@@ -16,7 +16,7 @@ import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.state.CatchupState;
 import wavetank.core.raft.storage.RaftSnapshot;
 
-/** Spec raft.md §12, §13.1, §16. */
+/** Tests how a single node handles append entries, log conflicts and catch-up. */
 class AppendEntryHandlerTest {
     private static AppendEntry heartbeat(int leader, long term, long commit, long prevTerm, long prevIndex) {
         return new AppendEntry(leader, term, commit, prevTerm, prevIndex, EntryBatch.EMPTY);

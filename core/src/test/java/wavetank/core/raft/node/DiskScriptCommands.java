@@ -8,7 +8,7 @@ import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.raft.storage.SyncSchedule;
 import wavetank.core.raft.storage.UnsyncedWritePolicy;
 
-/** What lies on the disk of a server that is down, what of it is lost, and what a disk refuses. */
+/** Script commands that prepare a server's storage and inject disk faults. */
 final class DiskScriptCommands implements InteractionRunner.CommandSet {
     private final InteractionContext context;
 
@@ -46,7 +46,7 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
         return server(name).storage;
     }
 
-    /** {@code ondisk n1 1*2 2}: entries e1, e2, e3 of the terms 1, 1 and 2, of which none is known to be committed. */
+    /** {@code ondisk n1 1*2 2} stores the uncommitted entries e1, e2 and e3 with terms 1, 1 and 2. */
     private static void appendEntries(RaftStorage disk, List<String> terms) {
         long prevTerm = 0;
         for (String word : terms) {
@@ -62,7 +62,7 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
         }
     }
 
-    /** {@code sync n1 n2}: what they have written is durable; {@code sync n1 always}: so is all that it will write. */
+    /** {@code sync n1 n2} syncs those servers' logs. {@code sync n1 always} also syncs every later write. */
     private void sync(List<String> args) {
         boolean always = args.contains("always");
         for (String name : always ? args.subList(0, args.size() - 1) : args) {
@@ -72,7 +72,7 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
         }
     }
 
-    /** {@code power off n1 [lose | keep | prefix | torn]}: what becomes of that which is not synced. */
+    /** {@code power off n1 [lose | keep | prefix | torn]} cuts the power, with the given policy for unsynced writes. */
     private void powerOff(String name, String unsynced) {
         RaftHarness group = context.harness();
         int id = context.id(name);
@@ -86,7 +86,7 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
         context.print(RaftHarness.name(id) + " has no power, entries lost: " + lost);
     }
 
-    /** The disk is empty; the member is bootstrapped with the peer set it had. */
+    /** Erases the storage and bootstraps it with its previous peer set. */
     private static void wipe(RaftStorage disk) {
         long peers = disk.peers;
         disk.wipe();

@@ -12,7 +12,7 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.TestOperation;
 import wavetank.core.raft.log.EntryBatch;
 
-/** Spec raft.md §9, §10. */
+/** Tests campaigning, voting and vote counting on a single node. */
 class ElectionHandlerTest {
     @Test
     void candidatePersistsTermAndVoteBeforeRequestingVotes() {

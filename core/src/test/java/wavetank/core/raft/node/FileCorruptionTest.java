@@ -20,11 +20,11 @@ import wavetank.core.raft.storage.SyncSchedule;
 import wavetank.core.raft.storage.UnsyncedWritePolicy;
 import wavetank.core.raft.storage.WriteKind;
 
-/** What disks do to files, and what a member makes of it at its next start (fault model, sections 4.5 and 4.6). */
+/** Tests file corruption and how a member handles it on its next start. */
 class FileCorruptionTest {
     private static final DoubleSupplier HALF = () -> 0.5;
 
-    // ---- which records are hit: ten of 100 bytes, the third of them removed
+    // ---- damaged records, in a file of ten 100-byte records whose third was removed
 
     private static final FileCorruption.RecordFile FILE = new FileCorruption.RecordFile() {
         @Override
@@ -69,7 +69,7 @@ class FileCorruptionTest {
                 .containsExactly("20");
     }
 
-    /** Half of 900 bytes were there: up to the middle of the fifth record that is left. */
+    /** The old file had 450 of the 900 bytes, so it ended in the middle of the fifth remaining record. */
     @Test
     void staleChunksDamageRecordsBeyondOldFileEnd() {
         assertThat(damagedRecords(new FileCorruption.StaleChunks(500, 1))).containsExactly("16 from 0.5", "17", "18");
@@ -110,7 +110,7 @@ class FileCorruptionTest {
         assertThat(fixture.storage.isIntact()).isFalse();
     }
 
-    /** The first entry says that 3 is committed, the next one that 5 is; nobody has 4 and 5. */
+    /** The two entries carry commit indexes 3 and 5, but entries 4 and 5 were lost with the snapshot. */
     @Test
     void version2121ResetsLogWhenCommittedEntriesAreMissing() {
         NodeFixture fixture = new NodeFixture().profile(V2_12_1).recovering().snapshot(5, 2);
@@ -150,7 +150,7 @@ class FileCorruptionTest {
         assertThat(fixture.started().node().votedFor()).isEqualTo(1);
     }
 
-    // ---- peer sets: 4 bytes for the cluster size, 4 for the number of peers, 8 for each name, 2 more
+    // ---- peer file: 4 bytes of cluster size, 4 of peer count, 8 per peer id, 2 of domain extension
 
     private static NodeFixture withCorruptPeerFile(FileCorruption corruption, double random) {
         NodeFixture fixture = new NodeFixture();
@@ -185,7 +185,7 @@ class FileCorruptionTest {
         assertThat(intact.started().node().clusterSize()).isEqualTo(3);
     }
 
-    /** Seen on a real server: what a leader has said of the peers is in the log, and comes over the file. */
+    /** Observed on a real server: a peer state entry in the log overrides the peer file. */
     @Test
     void peerStateInLogOverridesCorruptPeerFile() {
         NodeFixture fixture = withCorruptPeerFile(new FileCorruption.BitFlips(1, 0), 0);
@@ -203,7 +203,7 @@ class FileCorruptionTest {
         assertThat(fixture.node().lastIndex()).isZero();
     }
 
-    // ---- syncs that do nothing
+    // ---- lost syncs
 
     @Test
     void powerFailureLosesEntriesAfterLostSync() {
@@ -230,7 +230,7 @@ class FileCorruptionTest {
         assertThat(fixture.node().votedFor()).isEqualTo(2);
     }
 
-    // ---- writes that fail
+    // ---- write failures
 
     @Test
     void failedLogWriteClosesNodeButFailedSnapshotDoesNot() {

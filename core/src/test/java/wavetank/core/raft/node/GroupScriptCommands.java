@@ -12,7 +12,7 @@ import wavetank.core.raft.TestOperation;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.state.Membership;
 
-/** A group comes into being, its servers live and die, time passes; proposals, leadership, membership, applying. */
+/** Script commands for the group's lifecycle, time, proposals, leadership, membership and applying. */
 final class GroupScriptCommands implements InteractionRunner.CommandSet {
     private final InteractionContext context;
 
@@ -94,11 +94,12 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
         context.ids(names).forEach(action);
     }
 
-    // ---- a group and its time
+    // ---- lifecycle and time
 
     /**
-     * {@code group 3 [seed=1] [size=3] [spares=0] [fsync=700] [meta] [fresh] [scaleup]}: meta members know only themselves, fresh ones are
-     * new (their empty logs are no sign of a lost disk), and of a scale-up they are observers until they have data.
+     * {@code group 3 [seed=1] [size=3] [spares=0] [fsync=700] [meta] [fresh] [scaleup]} creates a group. With
+     * {@code meta}, each member initially knows only itself. With {@code fresh}, empty logs do not suggest data loss.
+     * With {@code scaleup}, members are observers until they have data.
      */
     private void createGroup(List<String> args) {
         int members = Integer.parseInt(args.get(0));
@@ -116,7 +117,7 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
         context.setHarness(group);
     }
 
-    /** {@code elected n1}: all are started, n1 is elected, and a second later nothing is under way. */
+    /** {@code elected n1} starts all servers, elects n1 and runs until the group is idle. */
     private void elect(int id) {
         RaftHarness group = harness();
         group.tracing = false;
@@ -147,14 +148,14 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
 
     // ---- proposals and leadership
 
-    /** {@code batch n1 remove:n3 x}: that leader appends those entries as one. */
+    /** {@code batch n1 remove:n3 x} makes leader n1 append those entries as one batch. */
     private void batch(List<String> args) {
         int id = context.id(args.get(0));
         EntryBatch entries = MessageSyntax.parseEntries(args.subList(1, args.size()));
         call(id, node -> node.proposeBatch(harness().now, node.term(), entries, sink(id)));
     }
 
-    /** {@code load n1 100 1024 20ms}: that many operations of that size, that far apart. */
+    /** {@code load n1 100 1024 20ms} proposes 100 operations of 1024 bytes, 20 ms apart. */
     private void load(List<String> args) {
         int id = context.id(args.get(0));
         int size = Integer.parseInt(args.get(2));
@@ -173,7 +174,7 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
 
     // ---- membership
 
-    /** {@code add n4}, {@code remove n2}, by the leader, or {@code remove n2 at n1}. */
+    /** {@code add n4} and {@code remove n2} propose on the leader; {@code remove n2 at n1} proposes on n1. */
     private void changeMembership(List<String> args, boolean adds) {
         int peer = context.id(args.get(0));
         int proposer = args.size() > 2 ? context.id(args.get(2)) : context.leader();
@@ -188,7 +189,7 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
         });
     }
 
-    /** {@code peers n1 n2}: the layer above decrees that peer set at its members; the leader sends it, too. */
+    /** {@code peers n1 n2} assigns that peer set on each of its members. The leader also replicates it. */
     private void setKnownPeers(List<String> args) {
         long set = context.peerSet(args);
         for (int id : context.ids(args)) {
@@ -210,7 +211,7 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
                                 harness().now, harness().server(id).chain.state(), false, sink(id))));
     }
 
-    /** The node forgets what it has applied since its snapshot, and pauses. */
+    /** Pauses the node and rewinds it to its snapshot. */
     private void replay(int id) {
         call(id, node -> node.drainAndReplaySnapshot(harness().now, sink(id)));
     }

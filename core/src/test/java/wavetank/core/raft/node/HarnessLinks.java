@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import wavetank.core.raft.Message;
 
-/** The ways from server to server, each direction by itself: open, cut, or keeping back what is sent. */
+/** The directed links of a {@link RaftHarness}. Each link is open, cut, or holding messages for later delivery. */
 final class HarnessLinks {
     private final boolean[][] cut;
     private final boolean[][] holding;
@@ -24,7 +24,7 @@ final class HarnessLinks {
         cut[from][to] = true;
     }
 
-    /** Cuts whatever joins the servers of {@code side} to the others. */
+    /** Cuts all links between the servers in {@code side} and the other servers. */
     void split(long side) {
         for (int a = 0; a < cut.length; a++) {
             for (int b = 0; b < cut.length; b++) {
@@ -33,7 +33,7 @@ final class HarnessLinks {
         }
     }
 
-    /** No link is cut or keeps anything back any more; what was kept stays so. */
+    /** Opens all links. Messages that are already held stay held. */
     void heal() {
         for (int a = 0; a < cut.length; a++) {
             Arrays.fill(cut[a], false);
@@ -41,7 +41,7 @@ final class HarnessLinks {
         }
     }
 
-    // ---- delay
+    // ---- delayed delivery
 
     void hold(int from, int to) {
         holding[from][to] = true;
@@ -51,12 +51,12 @@ final class HarnessLinks {
         holding[from][to] = false;
     }
 
-    /** Whether that message is kept back, to be taken later. */
+    /** Holds the message if its link is holding, and returns whether it did. */
     boolean tryHold(Message message) {
         return holding[message.from][message.to] && held.add(message);
     }
 
-    /** What was kept back between the two, in the order in which it was sent. */
+    /** Removes and returns the messages held on a link, in the order in which they were sent. */
     List<Message> takeHeld(int from, int to) {
         List<Message> late = held.stream()
                 .filter(message -> message.from == from && message.to == to)

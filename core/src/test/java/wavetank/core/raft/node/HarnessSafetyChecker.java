@@ -12,11 +12,11 @@ import wavetank.core.raft.log.RaftLog;
 import wavetank.core.raft.state.Membership;
 
 /**
- * What must hold whatever happens, as long as no disk loses anything (spec raft.md §27, I1 to I10). A violation is an AssertionError that
- * names it.
+ * Checks the Raft safety invariants in a {@link RaftHarness}, assuming that no disk loses data. A violation throws an
+ * {@link AssertionError} that names the invariant.
  */
 final class HarnessSafetyChecker {
-    /** An entry as it must be the same everywhere. */
+    /** The parts of a log entry that must be identical on all members. */
     private record EntryRecord(long term, long prevTerm, EntryBatch entries) {}
 
     private record LogPosition(long index, long term) {}
@@ -28,17 +28,17 @@ final class HarnessSafetyChecker {
     private final Map<Long, EntryRecord> committed = new HashMap<>();
     private final Map<Long, Long> configurations = new HashMap<>();
 
-    /** The term of whoever committed that index first. */
+    /** The term in which each index was first committed. */
     private final Map<Long, Long> committedIn = new HashMap<>();
 
     private final Map<Long, HashChain.State> chains = new HashMap<>();
     private final List<ObservedState> observedStates = new ArrayList<>();
     private long highestCommitted;
 
-    /** Why invariants may break from here on; empty while they may not. */
+    /** The known defect that suspends all further checks, or an empty string if none has occurred. */
     String knownDefect = "";
 
-    /** What a member looked like when it was last checked. */
+    /** A member's state at its last check. */
     private static final class ObservedState {
         long term;
         long commit;
@@ -61,16 +61,16 @@ final class HarnessSafetyChecker {
         return observedStates.get(id);
     }
 
-    /** That server's node is gone; commits may begin anew. */
+    /** Resets the observed state of a killed node, whose commit index will restart from 0. */
     void onKilled(int id) {
         ObservedState observed = observedState(id);
         observed.commit = 0;
         observed.role = Role.FOLLOWER;
     }
 
-    // ---- as it happens
+    // ---- checks on each effect
 
-    /** I5: whoever has an entry of that index and term has the same one, after the same one. */
+    /** Checks log matching: entries with the same index and term have the same contents and the same predecessor. */
     void onStored(RaftHarness.Server server, long index) {
         EntryRecord local = entryAt(server, index);
         if (!isChange(local.entries)) {
@@ -85,7 +85,7 @@ final class HarnessSafetyChecker {
         return new EntryRecord(log.termAt(index), log.prevTermAt(index), log.entriesAt(index));
     }
 
-    /** I8, and part of I6: what is committed is not cut off. */
+    /** Checks that no committed entry is truncated. */
     void onTruncated(RaftHarness.Server server, long index) {
         ensure(index >= observedState(server.id).commit, "I8 commit monotonic", server, "log cut to " + index);
     }
@@ -99,7 +99,7 @@ final class HarnessSafetyChecker {
         }
     }
 
-    /** I7: at each index all have applied the same. */
+    /** Checks state machine safety: all members reach the same state at each index. */
     void onApplied(RaftHarness.Server server, long index) {
         HashChain.State local = server.chain.state();
         ensure(local.index() == index, "I7 order of applying", server, index + " gave " + local);
@@ -107,7 +107,7 @@ final class HarnessSafetyChecker {
         ensure(other == null || other.equals(local), "I7 state machine safety", server, "index " + index);
     }
 
-    // ---- after each event
+    // ---- checks after each event
 
     void check(RaftHarness.Server server) {
         RaftNode node = server.runningNode();
@@ -124,7 +124,7 @@ final class HarnessSafetyChecker {
         observed.role = node.role();
     }
 
-    /** I2, I3. */
+    /** Checks that the persisted term never decreases and that a member votes at most once per term. */
     private void checkVote(RaftHarness.Server server, ObservedState observed) {
         long term = server.storage.term();
         ensure(term >= observed.term, "I3 term monotonic", server, term + " after " + observed.term);
@@ -138,7 +138,7 @@ final class HarnessSafetyChecker {
         }
     }
 
-    /** I1, I4, I6. */
+    /** Checks election safety, leader append-only and leader completeness. */
     private void checkLeader(RaftHarness.Server server, RaftNode node, ObservedState observed) {
         Integer other = leaders.putIfAbsent(node.term(), server.id);
         ensure(other == null || other == server.id, "I1 election safety", server, "term " + node.term());
@@ -163,7 +163,7 @@ final class HarnessSafetyChecker {
         }
     }
 
-    /** I7 for entries, I10 for a leader. */
+    /** Checks that all members commit the same entries, and that a leader follows the commit rule. */
     private void checkCommits(RaftHarness.Server server, RaftNode node, ObservedState observed) {
         for (long index = Math.max(observed.commit, node.snapshotIndex()) + 1; index <= node.commit(); index++) {
             EntryRecord local = entryAt(server, index);
@@ -188,9 +188,10 @@ final class HarnessSafetyChecker {
     }
 
     /**
-     * In the configuration in force before the commit, which may itself have changed it, or after it. The real server keeps counting
-     * what a peer acknowledged before its removal was proposed, against the quorum that is smaller without it: known, and not safe. A
-     * leader stops at its own removal, which may be of an earlier term than the entry that a quorum holds.
+     * Checks that a quorum has the committed entry, in the configuration before or after the commit.
+     *
+     * <p>nats-server still counts acknowledgements that a peer sent before its removal, which is a known defect. A
+     * leader stops committing at its own removal, so that entry may be from an earlier term.
      */
     private void checkCommitQuorum(RaftHarness.Server leader, RaftNode node, ObservedState before) {
         long index = node.commit();
@@ -212,9 +213,11 @@ final class HarnessSafetyChecker {
     }
 
     /**
-     * Where the real server's bookkeeping of changes in flight fails, a node may stand or lead with a peer set that is not that of its log,
-     * or with two changes in flight (§26.17); safety is then lost, and nothing more is checked. Both come from an entry that is committed
-     * together with the storing of the next: a peer state overrides the change, a change makes the node forget the next one.
+     * Detects the known defects that let a node campaign or lead with a peer set that differs from its log, or with two
+     * pending changes. Safety is not guaranteed afterwards, so checking stops.
+     *
+     * <p>Both occur when one append entry stores a change and commits an earlier entry: a committed peer state reverts
+     * the change, or a committed change clears the pending one.
      */
     private void detectKnownDefects(RaftNode node) {
         boolean campaigned = node.role() == Role.CANDIDATE || node.role() == Role.LEADER;
@@ -235,7 +238,7 @@ final class HarnessSafetyChecker {
         }
     }
 
-    /** The peer set that the log up to that committed index makes; what lies before a snapshot is known from others. */
+    /** Returns the peer set at a committed index, as recorded when a member committed it. */
     private long committedPeers(long index) {
         return index == 0 ? harness.initialPeers : configurations.getOrDefault(index, 0L);
     }

@@ -3,9 +3,12 @@ package wavetank.core.raft.node;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.StateSnapshot;
 
-/** The layer above, as a hash over all that was applied: two are equal if they applied the same. */
+/**
+ * A test state machine that hashes every applied entry. Two instances are in the same state if they applied the same
+ * entries.
+ */
 final class HashChain {
-    /** The chain at an index. */
+    /** The hash at an applied index. */
     record State(long index, long hash) implements StateSnapshot {
         @Override
         public int size() {

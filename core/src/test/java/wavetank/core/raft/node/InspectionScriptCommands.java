@@ -8,7 +8,7 @@ import wavetank.core.raft.log.RaftLog;
 import wavetank.core.raft.state.Membership;
 import wavetank.core.raft.storage.RaftSnapshot;
 
-/** What can be seen: what happens, messages, nodes, logs, timers, snapshots. */
+/** Script commands that control tracing and print node state, logs, timers and snapshots. */
 final class InspectionScriptCommands implements InteractionRunner.CommandSet {
     private final InteractionContext context;
 
@@ -33,7 +33,7 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
         return true;
     }
 
-    /** {@code messages all}, {@code answers}, {@code votes} or {@code none}: which are shown when they are sent. */
+    /** {@code messages all|responses|votes|none} selects the messages that are traced when they are sent. */
     private void traceMessages(String filter) {
         context.harness().traceFilter = switch (filter) {
             case "all" -> message -> true;
@@ -44,7 +44,7 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
         };
     }
 
-    /** {@code show [n1 n2 …]}: those servers, or all. */
+    /** {@code show [n1 n2 ...]} prints the state of the given servers, or of all servers. */
     private void show(List<String> names) {
         long selected = names.isEmpty() ? -1 : context.peerSet(names);
         for (RaftHarness.Server server : context.harness().servers) {
@@ -91,7 +91,7 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
         }
     }
 
-    /** When each follower or candidate is to stand, counted from now. */
+    /** Prints the time until each follower's or candidate's election timeout. */
     private void printTimers() {
         for (RaftHarness.Server server : context.harness().servers) {
             if (server.isUp() && server.runningNode().role() != Role.LEADER) {
@@ -112,7 +112,7 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
         }
     }
 
-    /** {@code report n1}: what that node tells of its peers when it is asked. */
+    /** {@code report n1} prints the status that n1 reports for each peer. */
     private void printPeers(RaftNode node) {
         long now = context.harness().now;
         for (long remaining = node.peers(); remaining != 0; remaining &= remaining - 1) {

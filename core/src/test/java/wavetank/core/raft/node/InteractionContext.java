@@ -6,7 +6,7 @@ import wavetank.core.kernel.Micros;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.state.Membership;
 
-/** What the commands of an interaction file act upon, what they have printed, and how their words are read. */
+/** The state of a running interaction script (its harness and output), with helpers that parse command arguments. */
 final class InteractionContext {
     private RaftHarness harness = RaftHarness.group(1, 3);
     private final List<String> printed = new ArrayList<>();
@@ -25,7 +25,7 @@ final class InteractionContext {
         printed.add(line);
     }
 
-    /** What has happened since, behind what has been printed. */
+    /** Moves the harness's pending trace lines to the output. */
     void printTrace() {
         printed.addAll(harness.trace);
         harness.trace.clear();
@@ -37,9 +37,9 @@ final class InteractionContext {
         return lines;
     }
 
-    // ---- words
+    // ---- arguments
 
-    /** {@code n1} is server 0; {@code leader} is whoever leads. */
+    /** Returns the server index for a name: {@code n1} is 0, and {@code leader} is the current leader. */
     int id(String name) {
         return name.equals("leader") ? leader() : server(name);
     }

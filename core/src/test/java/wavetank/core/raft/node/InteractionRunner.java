@@ -5,9 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Plays an interaction file: blocks of commands, a line {@code ----}, what they print, an empty line. Lines that begin with {@code #}
- * between blocks tell the story. What may be commanded is said in {@link GroupScriptCommands}, {@link NetworkScriptCommands}, {@link DiskScriptCommands} and
- * {@link InspectionScriptCommands}.
+ * Runs an interaction script. A script consists of blocks, each with commands, a {@code ----} line, the expected output
+ * and a blank line. Lines that start with {@code #} are comments.
+ *
+ * <p>The commands are defined in {@link GroupScriptCommands}, {@link NetworkScriptCommands}, {@link DiskScriptCommands} and {@link InspectionScriptCommands}.
  */
 final class InteractionRunner {
     private static final String SEPARATOR = "----";
@@ -19,13 +20,13 @@ final class InteractionRunner {
             new DiskScriptCommands(context),
             new InspectionScriptCommands(context));
 
-    /** Commands of one kind. */
+    /** A group of related script commands. */
     interface CommandSet {
-        /** Carries the command out; false if it is none of these. */
+        /** Executes a command. Returns false if it does not belong to this set. */
         boolean execute(String name, List<String> args);
     }
 
-    /** The file as it should read. */
+    /** Runs the script and returns it with the actual output in place of the expected output. */
     String run(String file) {
         StringBuilder result = new StringBuilder();
         List<String> block = new ArrayList<>();

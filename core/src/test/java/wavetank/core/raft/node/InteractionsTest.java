@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The interaction files; {@code -Dgolden.rewrite=true} rewrites them, the difference is reviewed. */
+/**
+ * Runs the scripts in {@code src/test/interactions}. Use {@code -Dgolden.rewrite=true} to regenerate their expected
+ * output, and review the diff.
+ */
 class InteractionsTest {
     private static final Path FILES = Path.of("src/test/interactions");
 

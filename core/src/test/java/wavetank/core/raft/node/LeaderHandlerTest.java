@@ -12,7 +12,7 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.TestOperation;
 import wavetank.core.raft.log.EntryBatch;
 
-/** Spec raft.md §11, §13.2, §18. */
+/** Tests replication, commit counting, catch-up and stepping down on a single leader. */
 class LeaderHandlerTest {
     @Test
     void queuedProposalsAreSentAsOneAppendEntry() {
@@ -280,7 +280,7 @@ class LeaderHandlerTest {
         assertThat(fixture.effects()).isEmpty();
     }
 
-    /** Each append entry arms the election timer, which says nothing of when a leader is due. */
+    /** Every append entry resets the election timer, but that timer must not determine a leader's deadline. */
     @Test
     void staleAppendEntryDoesNotDelayLeaderHeartbeat() {
         RaftNode node = new NodeFixture()

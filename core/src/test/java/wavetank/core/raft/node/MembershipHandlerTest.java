@@ -12,7 +12,7 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
-/** Spec raft.md §17. */
+/** Tests membership changes on a single node with the 2.14.5 profile. */
 class MembershipHandlerTest {
     private static MembershipResult remove(NodeFixture fixture, int peer) {
         MembershipResult[] result = new MembershipResult[1];
@@ -183,7 +183,7 @@ class MembershipHandlerTest {
         assertThat(fixture.node().role()).isEqualTo(Role.FOLLOWER);
     }
 
-    /** As the real server does it, and not safe: neither {0, 1, 2, 3} nor {0, 1, 2} holds entry 2 on a quorum. */
+    /** Reproduces a known defect: entry 2 is committed although no quorum of {0, 1, 2, 3} or {0, 1, 2} has it. */
     @Test
     void ackFromBeforeRemovalStillCounts() {
         NodeFixture fixture = new NodeFixture().peers(0b1111, 4).started().electionTimeout();

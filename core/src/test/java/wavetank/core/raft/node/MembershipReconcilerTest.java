@@ -17,7 +17,7 @@ import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.state.CatchupState;
 
-/** In the textbook a decree of the layer above changes no peer set: the leader goes there step by step, through the log. */
+/** Tests that a {@code textbook} leader reaches the desired peer set through the log, one change at a time. */
 class MembershipReconcilerTest {
     private static NodeFixture leaderWithDesiredPeers(long peers) {
         NodeFixture fixture = new NodeFixture().profile(TEXTBOOK).leading();
@@ -82,7 +82,7 @@ class MembershipReconcilerTest {
         assertThat(fixture.electionTimeout().node().role()).isEqualTo(Role.FOLLOWER);
     }
 
-    /** A quorum of newcomers could elect one of them over an empty log. */
+    /** Otherwise a quorum of new members could elect a leader with an empty log. */
     @Test
     void joiningPeerFlagsVotesAsEmptyUntilCaughtUp() {
         NodeFixture fixture =
@@ -91,7 +91,7 @@ class MembershipReconcilerTest {
         assertThat(fixture.effects()).contains("-> 2 vote granted (empty) term=5");
     }
 
-    /** What the founder had before is in the first snapshot, and may have to be fetched. */
+    /** The first member's initial state is in a snapshot, which a joining peer may still have to fetch. */
     @ParameterizedTest
     @CsvSource({"true, 5", "false, 0"})
     void joiningPeerAcknowledgesOnlyAfterApplyingInitialState(boolean applies, long ackedIndex) {

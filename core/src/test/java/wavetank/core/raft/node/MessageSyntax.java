@@ -7,11 +7,11 @@ import wavetank.core.raft.TestOperation;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
-/** Messages in the words of the interaction files, read and written. */
+/** Formats and parses messages in the syntax of the interaction scripts. */
 final class MessageSyntax {
     private MessageSyntax() {}
 
-    // ---- writing
+    // ---- formatting
 
     static String format(Message message) {
         String position = " term=" + message.term + " prev=" + message.prevTerm + ":" + message.prevIndex + " commit="
@@ -44,12 +44,12 @@ final class MessageSyntax {
         return message.inbox != 0 ? "catch me up from" : "stale, I am at";
     }
 
-    // ---- reading
+    // ---- parsing
 
     /**
-     * {@code vote? term=2 last=1:1}, {@code vote granted|refused [empty] term=2}, {@code append x … term=1 prev=1:1 commit=1},
-     * {@code heartbeat term=1 prev=1:1 commit=1}, {@code catchup x … term=1 prev=1:1 commit=1 leaderterm=1}, {@code ack 1:2},
-     * {@code stale 5:2}.
+     * Parses one of {@code vote? term=2 last=1:1}, {@code vote granted|refused [empty] term=2},
+     * {@code append x ... term=1 prev=1:1 commit=1}, {@code heartbeat term=1 prev=1:1 commit=1},
+     * {@code catchup x ... term=1 prev=1:1 commit=1 leaderterm=1}, {@code ack 1:2} and {@code stale 5:2}.
      */
     static Message parse(List<String> words) {
         Message message = new Message();
@@ -96,7 +96,10 @@ final class MessageSyntax {
         return Long.parseLong(termAndIndex.split(":", -1)[which]);
     }
 
-    /** {@code x}, {@code add:n4}, {@code remove:n3}, {@code transfer:n2}; nothing is a heartbeat's. */
+    /**
+     * Parses entries such as {@code x}, {@code add:n4}, {@code remove:n3} and {@code transfer:n2}. An empty list yields
+     * a heartbeat.
+     */
     static EntryBatch parseEntries(List<String> names) {
         List<Entry> entries = new ArrayList<>();
         names.forEach(name -> entries.add(parseEntry(name)));

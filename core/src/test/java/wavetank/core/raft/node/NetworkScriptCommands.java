@@ -4,7 +4,7 @@ import java.util.List;
 import wavetank.core.raft.Message;
 import wavetank.core.raft.state.CatchupState;
 
-/** What happens to messages on their way; messages made by hand. */
+/** Script commands that cut links, delay messages and inject messages. */
 final class NetworkScriptCommands implements InteractionRunner.CommandSet {
     private final InteractionContext context;
 
@@ -30,7 +30,9 @@ final class NetworkScriptCommands implements InteractionRunner.CommandSet {
         return true;
     }
 
-    /** {@code from n1 to n3 append x term=1 prev=1:1 commit=1}: n3 receives that now, whether n1 ever sent it or not. */
+    /**
+     * {@code from n1 to n3 append x term=1 prev=1:1 commit=1} delivers that message to n3 now, as if n1 had sent it.
+     */
     private void inject(List<String> args) {
         int from = context.id(args.get(0));
         int to = context.id(args.get(2));
@@ -43,7 +45,7 @@ final class NetworkScriptCommands implements InteractionRunner.CommandSet {
         context.harness().deliver(context.harness().server(to), message);
     }
 
-    /** The inbox of the catch-up that runs, or of the last one that was done. */
+    /** Returns the inbox of the active catch-up, or of the last completed one. */
     private static long currentInbox(RaftNode node) {
         CatchupState running = node.catchup;
         CatchupState ended = node.rare.endedCatchup;

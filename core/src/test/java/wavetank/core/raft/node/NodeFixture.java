@@ -16,8 +16,11 @@ import wavetank.core.raft.storage.RaftSnapshot;
 import wavetank.core.raft.storage.RaftStorage;
 
 /**
- * One node, peer 1 of {0, 1, 2}, put into a state; then messages, time and calls; then what it did, as text. The election timeout is
- * always 4 s. What is committed is applied at once, unless {@link #holdApplies}.
+ * A fluent fixture for one node, peer 1 of {0, 1, 2}. A test prepares the storage, starts the node, feeds it inputs and
+ * asserts on the recorded effects.
+ *
+ * <p>The election timeout is always 4 s. Committed entries are applied immediately unless {@link #holdApplies} was
+ * called.
  */
 public final class NodeFixture {
     static final int SELF = 1;
@@ -35,7 +38,7 @@ public final class NodeFixture {
     private long now;
     private RaftNode node = newNode();
 
-    // ---- what lies on disk
+    // ---- persisted state
 
     NodeFixture peers(long set, int clusterSize) {
         storage.peers = set;
@@ -49,7 +52,7 @@ public final class NodeFixture {
         return this;
     }
 
-    /** Entries of those terms, named e1, e2, …; the last one carries a commit of {@code commit}. */
+    /** Appends entries e1, e2, ... with the given terms. The last one carries the commit index {@code commit}. */
     public NodeFixture log(long commit, long... terms) {
         long prevTerm = storage.snapshot == null ? 0 : storage.snapshot.term();
         long index = storage.snapshotIndex();
@@ -70,7 +73,7 @@ public final class NodeFixture {
         return this;
     }
 
-    /** The version of the server, instead of 2.14.5. */
+    /** Selects a profile other than the default, 2.14.5. */
     NodeFixture profile(RaftProfile version) {
         profile = version;
         return this;
@@ -107,7 +110,7 @@ public final class NodeFixture {
         return new RaftNode(options, storage, new RandomSource(7));
     }
 
-    // ---- what the node is
+    // ---- starting the node
 
     public NodeFixture started() {
         node = newNode();
@@ -117,7 +120,7 @@ public final class NodeFixture {
         return this;
     }
 
-    /** Elected with the vote of peer 2, its first entry acknowledged by it, announced. */
+    /** Starts the node and makes it the announced leader, with the vote and acknowledgement of peer 2. */
     NodeFixture leading() {
         started().electionTimeout();
         receive(new RaftMessage.VoteResponse(2, node.term(), true, false));
@@ -126,9 +129,9 @@ public final class NodeFixture {
         return this;
     }
 
-    // ---- what happens
+    // ---- inputs
 
-    /** From here on, effects are shown. */
+    /** Discards the effects so far and starts recording election timer changes too. */
     NodeFixture recordEffects() {
         recorder.lines.clear();
         recording = true;
@@ -139,7 +142,7 @@ public final class NodeFixture {
         return call((node, out) -> node.step(now, PooledMessages.of(message), out));
     }
 
-    /** Peer {@code peer} acknowledges the last index. */
+    /** Delivers an acknowledgement of the last index from {@code peer}. */
     NodeFixture acknowledge(int peer) {
         return receive(new RaftMessage.AppendResponse(peer, node.lastTerm(), node.lastIndex(), true, 0));
     }
@@ -169,7 +172,7 @@ public final class NodeFixture {
         return call((node, out) -> node.tick(now, out));
     }
 
-    /** Time goes on; whatever is due is done when it is due. */
+    /** Advances time and fires each timer at its deadline. */
     NodeFixture advanceMillis(long millis) {
         long until = now + millis * Micros.MILLISECOND;
         while (node.deadline() <= until) {
@@ -204,7 +207,7 @@ public final class NodeFixture {
         }
     }
 
-    // ---- what can be seen
+    // ---- results
 
     public RaftNode node() {
         return node;

@@ -14,7 +14,7 @@ import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.storage.RaftStorage;
 
-/** Spec raft.md §8, §14, §15, §19. */
+/** Tests recovery from storage, snapshots and health reporting on a single node. */
 class NodeRecoveryTest {
     @Test
     void replayCommitsUpToCommitIndexStoredInEntries() {

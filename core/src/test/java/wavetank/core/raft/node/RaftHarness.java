@@ -28,13 +28,13 @@ import wavetank.core.raft.storage.RaftStorage;
 import wavetank.core.raft.storage.WriteKind;
 
 /**
- * A few members of one group over a small network: virtual time, delays, crashes, freezes, cut links, loss. What is committed is applied
- * at once, into a chain of hashes that stands for the layer above. After every event the checker looks at all members.
+ * Runs the members of one group in virtual time over a small network with latency, crashes, pauses, partitions and
+ * message loss. Committed entries are applied to a {@link HashChain}, and the safety checker runs after every event.
  */
 final class RaftHarness {
     private static final int GROUP = 0;
 
-    /** What has been sent and has not arrived. */
+    /** A message in flight. */
     private record PendingDelivery(long time, long sequence, Message message) implements Comparable<PendingDelivery> {
         @Override
         public int compareTo(PendingDelivery other) {
@@ -42,7 +42,7 @@ final class RaftHarness {
         }
     }
 
-    /** A server: its disk outlives its node. */
+    /** A simulated server, whose storage survives restarts of its node. */
     final class Server {
         final int id;
         final RaftStorage storage;
@@ -55,21 +55,23 @@ final class RaftHarness {
 
         boolean frozen;
 
-        /** It is killed as soon as it has next written term and vote. */
+        /** Whether the server crashes right after its next term and vote write. */
         boolean crashAfterVoteWrite;
 
-        /** It is killed when it comes for that time to a point just before or just after it writes something; 0 = never. */
+        /** The number of crash points (just before or after a write) until the server crashes, or 0 for never. */
         int crashCountdown;
 
-        /** The layer above goes no further than that. */
+        /** The highest index that the state machine may apply. */
         private long applyLimit = Long.MAX_VALUE;
 
         private boolean hasNewSnapshot;
 
-        /** The last index handed to the layer above. */
+        /** The last index passed to the state machine. */
         private long lastApplied;
 
-        /** When what this turn sends leaves the server: later than now if it had to sync a file first. */
+        /**
+         * The time at which this step's messages leave the server, which is later than now if the step synced a file.
+         */
         private long departure;
 
         Server(int id, RaftStorage storage) {
@@ -97,7 +99,7 @@ final class RaftHarness {
     RaftProfile profile = RaftProfile.V2_14_5;
     final List<Server> servers = new ArrayList<>();
 
-    /** The members the group began with; spares are nothing until they are added. */
+    /** The initial members. Spare servers have no storage until they are added. */
     final long initialPeers;
 
     final HarnessSafetyChecker checker = new HarnessSafetyChecker(this);
@@ -105,7 +107,7 @@ final class RaftHarness {
     private final PriorityQueue<PendingDelivery> queue = new PriorityQueue<>();
     final HarnessLinks links;
 
-    /** Which messages are shown in the trace, when they are sent. */
+    /** Selects the messages that are traced when they are sent. */
     Predicate<Message> traceFilter = message -> false;
 
     private final long[][] lastArrival;
@@ -115,7 +117,7 @@ final class RaftHarness {
     long fsync;
     double loss;
 
-    /** Every so many applied entries a member takes a snapshot; 0 = never by itself. */
+    /** The number of applied entries between automatic snapshots, or 0 to disable them. */
     int snapshotEvery;
 
     boolean recovering;
@@ -155,7 +157,7 @@ final class RaftHarness {
         return server(id).runningNode();
     }
 
-    // ---- life and death
+    // ---- server lifecycle
 
     void start(int id) {
         Server server = server(id);
@@ -172,7 +174,7 @@ final class RaftHarness {
         runStep(server, () -> node.start(now, server.sink));
     }
 
-    /** A server that was never in the group is given the peer set that it is to be part of, as the layer above does, and started. */
+    /** Starts a server, first bootstrapping it with {@code peers} if it has never been a member. */
     void join(int id, long peers) {
         if (server(id).storage.isEmpty()) {
             server(id).storage.rebootstrap(peers, Long.bitCount(peers));
@@ -199,7 +201,7 @@ final class RaftHarness {
         server(id).frozen = true;
     }
 
-    /** The backlog first, then timers. */
+    /** Resumes a frozen server. Its queued messages are delivered before its timers fire. */
     void thaw(int id) {
         Server server = server(id);
         server.frozen = false;
@@ -212,7 +214,7 @@ final class RaftHarness {
         applyUpTo(id, held ? 0 : Long.MAX_VALUE);
     }
 
-    /** The layer above applies up to that index and no further. */
+    /** Lets the state machine apply up to {@code index} and no further. */
     void applyUpTo(int id, long index) {
         Server server = server(id);
         server.applyLimit = index;
@@ -228,7 +230,7 @@ final class RaftHarness {
         loss = 0;
     }
 
-    /** What was kept back on that way arrives now. */
+    /** Delivers the messages held on a link now. */
     void deliverHeld(int from, int to) {
         for (Message message : links.takeHeld(from, to)) {
             if (server(to).isUp()) {
@@ -271,12 +273,12 @@ final class RaftHarness {
 
     // ---- time
 
-    /** Runs all that happens up to and including now + duration. */
+    /** Runs all events up to and including {@code now + duration}. */
     void run(long duration) {
         runUntil(now + duration, () -> false);
     }
 
-    /** Runs until the condition holds or the time is over; false then. */
+    /** Runs until the condition is true. Returns false if {@code until} is reached first. */
     boolean runUntil(long until, BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             long next = nextTime();
@@ -329,7 +331,7 @@ final class RaftHarness {
         runStep(to, () -> node.step(now, message, to.sink));
     }
 
-    /** One turn of a server, and what it leads to in the same instant. */
+    /** Runs one action on a server, then flushes proposals, applies commits and checks the invariants. */
     void runStep(Server server, Runnable action) {
         try {
             runStepOrCrash(server, action);
@@ -352,7 +354,7 @@ final class RaftHarness {
         checker.check(server);
     }
 
-    /** A server dies in the middle of a turn. */
+    /** Aborts a step when its server crashes. */
     private static final class KilledException extends RuntimeException {}
 
     private void applyAndSnapshot(Server server, RaftNode node) {
@@ -366,7 +368,9 @@ final class RaftHarness {
         }
     }
 
-    /** A snapshot that has come, then what is committed, each entry once: but again from a snapshot that is replayed. */
+    /**
+     * Applies a received snapshot and then the committed entries. Entries after a replayed snapshot are applied again.
+     */
     private void applyCommitted(Server server, RaftNode node) {
         if (server.hasNewSnapshot && node.snapshotIndex() <= server.applyLimit) {
             server.hasNewSnapshot = false;
@@ -386,7 +390,7 @@ final class RaftHarness {
 
     // ---- commands
 
-    /** Proposes through that server: itself if it leads, else forwarded. */
+    /** Proposes on the given server, which forwards to the leader if necessary. */
     void propose(int id, String... names) {
         Server server = server(id);
         RaftNode node = server.runningNode();
@@ -406,7 +410,7 @@ final class RaftHarness {
         return server(id).sink;
     }
 
-    /** The announced leader of the highest term, or nobody. */
+    /** Returns the announced leader with the highest term, or {@link RaftView#NO_PEER}. */
     int leader() {
         int leader = RaftView.NO_PEER;
         for (Server server : servers) {
@@ -429,9 +433,9 @@ final class RaftHarness {
         return String.format(java.util.Locale.ROOT, "%.4f", micros / 1e6);
     }
 
-    // ---- what a node wants done
+    // ---- effects
 
-    /** Carries out what one server's node wants. */
+    /** Executes the effects of one server's node. */
     private final class Sink implements RaftEffects {
         private final Server server;
 

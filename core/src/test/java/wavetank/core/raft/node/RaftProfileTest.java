@@ -18,7 +18,7 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
-/** What versions do differently (fault model, section 1.1): one test a row. */
+/** Tests the Raft behavior that differs between the profiles. */
 class RaftProfileTest {
     private static final EntryBatch PEERS = EntryBatch.of(new Entry.PeerState(0b111, 3));
 
@@ -44,7 +44,7 @@ class RaftProfileTest {
         fixture.call((node, out) -> node.proposeAddPeer(fixture.now(), peer, out));
     }
 
-    // ---- a damaged snapshot
+    // ---- corrupt snapshot
 
     private static NodeFixture startWithCorruptSnapshot(RaftProfile version) {
         NodeFixture fixture = fixtureFor(version).recovering().snapshot(5, 2).log(7, 2, 2);
@@ -78,7 +78,7 @@ class RaftProfileTest {
         assertThat(fixture.effects()).contains("-> 0 vote granted (empty) term=3");
     }
 
-    // ---- a vote that cannot be written
+    // ---- vote that cannot be persisted
 
     @ParameterizedTest
     @CsvSource({"2.14.5, false", "2.12.1, true", "textbook, false"})
@@ -125,7 +125,7 @@ class RaftProfileTest {
         assertThat(TEXTBOOK.confirmsReads()).isTrue();
     }
 
-    // ---- changes of the peer set: 2.12.1
+    // ---- membership changes: 2.12.1
 
     @Test
     void version2121RemovesPeerAtProposalTime() {
@@ -180,7 +180,7 @@ class RaftProfileTest {
         assertThat(fixture.node().commit()).isEqualTo(2);
     }
 
-    // ---- changes of the peer set: textbook
+    // ---- membership changes: textbook
 
     private static NodeFixture elected(RaftProfile version) {
         NodeFixture fixture = fixtureFor(version).started().electionTimeout();
@@ -196,7 +196,7 @@ class RaftProfileTest {
         assertThat(remove(fixture, 0)).isEqualTo(MembershipResult.PROPOSED);
     }
 
-    /** Two newcomers whose votes do not count yet would keep the others from electing anybody. */
+    /** Two new members whose votes do not count yet would prevent the others from electing a leader. */
     @ParameterizedTest
     @CsvSource({"2.14.5, true", "textbook, false"})
     void textbookLeaderAddsPeerOnlyAfterCatchup(String version, boolean immediately) {
@@ -208,7 +208,7 @@ class RaftProfileTest {
         assertThat(fixture.node().peers()).isEqualTo(0b1111);
     }
 
-    /** A meta group begins with one known member of many. */
+    /** A meta group member initially knows only itself. */
     @Test
     void textbookBootstrapNeedsQuorumOfFullClusterSize() {
         NodeFixture fixture =
@@ -267,7 +267,7 @@ class RaftProfileTest {
         assertThat(fixture.node().role()).isEqualTo(role);
     }
 
-    // ---- a lost log
+    // ---- log loss
 
     @Test
     void textbookFlagsVotesAsEmptyAfterLogLoss() {

@@ -19,11 +19,11 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.state.Membership;
 
 /**
- * Whatever is killed, frozen, cut off, lost, handed over: no invariant breaks as long as disks keep what they have. With peers added and
- * removed, none breaks but by the gaps of the real server that the checker knows.
+ * Property tests with random crashes, pauses, partitions, message loss and leadership transfers, but no disk faults. No
+ * invariant may be violated, except through known nats-server defects when the membership changes.
  */
 class RaftPropertiesTest {
-    /** What may happen. */
+    /** The kinds of random action. */
     enum Kind {
         KILL,
         KILL_WHILE_WRITING,
@@ -46,7 +46,7 @@ class RaftPropertiesTest {
         REMOVE
     }
 
-    /** One step of a plan: what happens, to whom, and how long the group then runs. */
+    /** One step of a plan: an action, its two arguments, and how long the group runs afterwards. */
     record Step(Kind kind, int a, int b, int millis) {}
 
     @Property(tries = 120, shrinking = ShrinkingMode.BOUNDED)
@@ -219,7 +219,7 @@ class RaftPropertiesTest {
         return steps(Arbitraries.of(Kind.class)).list().ofMinSize(20).ofMaxSize(80);
     }
 
-    /** Without changes of the membership, after which who has to agree is another question. */
+    /** Generates plans without membership changes. */
     @Provide
     Arbitrary<List<Step>> fixedMembershipPlans() {
         return steps(Arbitraries.of(Kind.class).filter(kind -> kind != Kind.ADD && kind != Kind.REMOVE))

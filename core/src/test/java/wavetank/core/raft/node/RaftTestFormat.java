@@ -6,7 +6,7 @@ import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.Operation;
 
-/** Entries, sets of peers and the like in few words. */
+/** Compact string forms of entries and peer sets for test output. */
 final class RaftTestFormat {
     private static final Pattern PEER = Pattern.compile("(?<=[{(,])\\d+(?=[,)}])");
 
@@ -58,7 +58,7 @@ final class RaftTestFormat {
         throw new AssertionError(entry);
     }
 
-    /** Peers as servers: {0,1} becomes {n1,n2}, (2) becomes (n3). */
+    /** Replaces peer indexes with server names: {0,1} becomes {n1,n2} and (2) becomes (n3). */
     static String withServerNames(String entries) {
         return PEER.matcher(entries).replaceAll(match -> RaftHarness.name(Integer.parseInt(match.group())));
     }

@@ -8,7 +8,7 @@ import wavetank.core.raft.RaftEffects;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.storage.RaftStorage;
 
-/** Effects as lines of text, in their order. */
+/** Records a node's effects as lines of text, in order. */
 final class RecordingEffects implements RaftEffects {
     final List<String> lines = new ArrayList<>();
     private final RaftStorage storage;

@@ -2,7 +2,7 @@ package wavetank.core.raft.node;
 
 import wavetank.core.raft.log.StateSnapshot;
 
-/** A snapshot that is no more than its text. */
+/** A test snapshot that consists of a string. */
 record TextSnapshot(String text) implements StateSnapshot {
     @Override
     public int size() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.raft.TestOperation;
 import wavetank.core.raft.node.NodeFixture;
 
-/** What of a log survives a power failure: all that was there at the last sync, nothing that came after it, unless it got lucky. */
+/** Tests which log entries survive a power failure. */
 class RaftStorageTest {
     private RaftStorage storage = RaftStorage.bootstrap(0b111, 3);
 
@@ -63,7 +63,10 @@ class RaftStorageTest {
         assertThat(storage.powerOff(1, UnsyncedWritePolicy.LOSE, 0)).isZero();
     }
 
-    /** Two changes in flight may leave nobody (a gap of 2.14.5): that set is on disk like any other. */
+    /**
+     * Two concurrent changes, a known defect of 2.14.5, can remove all peers. The empty set is persisted like any
+     * other.
+     */
     @Test
     void emptyPeerSetDiffersFromMissingPeerFile() {
         assertThat(RaftStorage.bootstrap(0, 0).isEmpty()).isFalse();
@@ -140,7 +143,7 @@ class RaftStorageTest {
                 .isEqualTo(210 * SECOND);
     }
 
-    /** Each number is a step: 0 syncs, 1 to 4 cut off so many entries, others append. */
+    /** Each number is a step: 0 syncs, 1 to 4 truncate that many entries, and the others append. */
     @Property(tries = 500)
     void powerFailureRestoresStateOfLastSync(@ForAll @Size(max = 60) List<@IntRange(min = 0, max = 12) Integer> steps) {
         storage = RaftStorage.bootstrap(0b111, 3);
@@ -163,7 +166,7 @@ class RaftStorageTest {
         assertThat(entries()).isEqualTo(atLastSync);
     }
 
-    /** A reset, a snapshot of the leader, and a reset again, all between two syncs. */
+    /** A reset, a snapshot from the leader and a second reset all happen between two syncs. */
     @Test
     void entriesRemovedByResetAreRestoredAtOriginalIndexes() {
         append(1, 1);
@@ -180,8 +183,8 @@ class RaftStorageTest {
     }
 
     /**
-     * Each number is a step: 0 syncs, 1 to 3 cut off so many entries, 4 resets the log, 5 and 6 compact it, 7 makes it go on from a snapshot of
-     * the leader, others append.
+     * Each number is a step: 0 syncs, 1 to 3 truncate that many entries, 4 resets the log, 5 and 6 compact it, 7
+     * installs a snapshot from the leader, and the others append.
      */
     @Property(tries = 1000)
     void powerFailureNeverMovesEntriesToOtherIndexes(
@@ -217,7 +220,7 @@ class RaftStorageTest {
         assertThat(storage.unsyncedCount(now)).isZero();
     }
 
-    /** A cut that has not reached the disk is over when a snapshot stands for all that came after it. */
+    /** An unsynced truncation becomes permanent when a snapshot covers all entries appended after it. */
     @Test
     void truncatedEntriesAreNotRestoredAfterSnapshot() {
         storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));
@@ -229,11 +232,11 @@ class RaftStorageTest {
         append(12 * SECOND, 2);
         storage.log.compactTo(9);
         storage.powerOff(13 * SECOND, UnsyncedWritePolicy.LOSE, 0);
-        storage.log.compactTo(9); // as the next start does
+        storage.log.compactTo(9); // as recovery would
         assertThat(entries()).isEmpty();
     }
 
-    /** What could not be read and is lost is written anew, and can be read then. */
+    /** An entry that replaces a corrupt, lost entry is readable. */
     @Test
     void losingEntriesClearsTheirCorruption() {
         storage.setSyncSchedule(0, new SyncSchedule(10 * SECOND, 2 * MINUTE));

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a message that waits in a stream is published next; 1 January 2026 is a Thursday. */
+/** Tests the next occurrence of schedule patterns. 1 January 2026 is a Thursday. */
 final class SchedulePatternTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:34:56.789Z");
 
@@ -52,7 +52,7 @@ final class SchedulePatternTest {
         assertThat(SchedulePattern.next(pattern, "", NOW)).isEmpty();
     }
 
-    /** By the clocks of that place, also while they go back; a single time and an interval have no place. */
+    /** Includes the end of daylight saving time. An interval cannot have a time zone. */
     @ParameterizedTest
     @CsvSource({
         "@daily, Europe/Berlin, 2026-01-01T12:00:00Z, 2026-01-01T23:00:00Z",

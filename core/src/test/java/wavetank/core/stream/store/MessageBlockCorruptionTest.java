@@ -8,7 +8,7 @@ import wavetank.core.api.common.Payload;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.raft.storage.FileCorruption;
 
-/** Messages of 1 MiB, so that eight of them fill a file. */
+/** Tests recovery from corrupt message blocks. Messages are 1 MiB, so eight fill a block. */
 final class MessageBlockCorruptionTest {
     private static final double IN_PAYLOAD = 0.5;
     private static final double IN_HEADER = 0;
@@ -22,7 +22,7 @@ final class MessageBlockCorruptionTest {
         }
     }
 
-    /** One bit a file: in its second half, there in a payload or a header. */
+    /** Flips one bit per block, in the middle record, at the given fraction of the record's length. */
     private void flip(double offsetFraction) {
         int[] draw = {0};
         blocks.corrupt(store, new FileCorruption.BitFlips(1, 0), () -> draw[0]++ % 2 == 0 ? 0.5 : offsetFraction);

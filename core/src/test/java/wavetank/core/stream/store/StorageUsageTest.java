@@ -7,7 +7,7 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.stream.StreamConfig;
 
-/** A sum of bytes is that of its stores at any time. */
+/** Tests that the total always equals the sum of its stores' bytes. */
 class StorageUsageTest {
     private static StreamStore store() {
         StreamConfig.Builder config = StreamConfig.builder();

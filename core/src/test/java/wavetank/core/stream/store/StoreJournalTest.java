@@ -15,7 +15,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.raft.storage.SyncSchedule;
 import wavetank.core.raft.storage.UnsyncedWritePolicy;
 
-/** What a crash takes from a stream's messages. Stores here are synced for the first time after five seconds. */
+/** Tests which messages a crash removes from a file store. The first sync happens after five seconds. */
 class StoreJournalTest {
     private long now;
 

@@ -16,8 +16,10 @@ import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.scenario.ScenarioException;
 
 /**
- * Makes a line on stderr and an exit status of whatever goes wrong. A class, where lambdas would do: those of interfaces in a format as
- * old as picocli's cannot be in the launcher's archive of classes, and each start would wait for them.
+ * Handler that converts exceptions to a message on stderr and an exit status.
+ *
+ * <p>This is a class rather than lambdas because class-data sharing cannot archive lambdas for picocli's interfaces,
+ * whose class file version is too old. Lambdas would slow down every start.
  */
 final class ErrorHandler implements IParameterExceptionHandler, IExecutionExceptionHandler {
     private static final String DEBUG = "--debug";
@@ -25,13 +27,13 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
     private final CliConsole console;
     private final BooleanSupplier debug;
 
-    /** {@code debug}: whether to show where in the program they arose. */
+    /** Creates a handler. {@code debug} reports whether to print stack traces. */
     ErrorHandler(CliConsole console, BooleanSupplier debug) {
         this.console = console;
         this.debug = debug;
     }
 
-    /** The exit status of something that is run. */
+    /** Runs a command and returns its exit status, handling any exception that it throws. */
     int execute(Callable<Integer> command) {
         try {
             return command.call();
@@ -74,7 +76,7 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
         return ExitCodes.BAD_INPUT;
     }
 
-    /** Something that holds in every run does not. */
+    /** Reports a failed internal assertion as a violation. */
     private int handleAssertionError(AssertionError e) {
         console.printError("violation: " + e.getMessage());
         printStackTrace(e);

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import wavetank.sim.cli.support.CliConsole;
 
-/** The process: {@code ./wavetank} starts it. Text is UTF-8 whatever the locale says. */
+/** The process entry point. Output is always UTF-8, regardless of the locale. */
 public final class Main {
     private Main() {}
 
@@ -36,7 +36,7 @@ public final class Main {
         return new PrintStream(new FileOutputStream(descriptor), false, StandardCharsets.UTF_8);
     }
 
-    /** Each text goes out at once, so that what is on both streams keeps its order. */
+    /** Returns a sink that flushes after every write, which keeps stdout and stderr in order. */
     private static Consumer<String> writer(PrintStream stream) {
         return text -> {
             stream.print(text);

@@ -3,7 +3,7 @@ package wavetank.sim.cli;
 import java.io.Writer;
 import java.util.function.Consumer;
 
-/** Hands on what is written, at each flush. */
+/** A writer that passes its buffered text to a sink on each flush. */
 final class SinkWriter extends Writer {
     private final Consumer<String> sink;
     private final StringBuilder text = new StringBuilder();

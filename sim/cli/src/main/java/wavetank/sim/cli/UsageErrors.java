@@ -8,7 +8,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 import wavetank.sim.scenario.text.SpellingSuggester;
 
-/** What is wrong with a command line, in one line. */
+/** Formatter that turns picocli parse errors into one-line messages. */
 final class UsageErrors {
     private UsageErrors() {}
 

@@ -30,17 +30,17 @@ import wavetank.sim.cli.command.VersionCommand;
 import wavetank.sim.cli.command.WavetankCommand;
 import wavetank.sim.cli.support.CliConsole;
 
-/** The program without a process. */
+/** The command-line interface, independent of the process so that tests can call it. */
 public final class WavetankCli {
-    /** Those that speak of all the others. */
+    /** Commands that describe the other commands and therefore need all of them registered. */
     private static final Set<String> NEED_ALL_COMMANDS = Set.of("completion", "help");
 
-    /** Those whose words belong to somebody else, from the first on that is not theirs. */
+    /** Commands that stop option parsing at the first unrecognized argument and pass the rest on. */
     private static final Set<String> PASS_THROUGH_COMMANDS = Set.of("nats", "explain", "ctl");
 
     private WavetankCli() {}
 
-    /** What makes each command, in the order of the help page. */
+    /** Returns the factory of each command, in help order. */
     private static Map<String, Function<CliConsole, Object>> commandFactories() {
         Map<String, Function<CliConsole, Object>> factories = new LinkedHashMap<>();
         factories.put("run", RunCommand::new);
@@ -63,7 +63,7 @@ public final class WavetankCli {
         return factories;
     }
 
-    /** Runs a command line. Nothing escapes: whatever goes wrong becomes a line on stderr and an exit status. */
+    /** Runs a command line and returns its exit status. Errors are printed to stderr rather than thrown. */
     public static int run(List<String> args, CliConsole console) {
         if (isPlainRun(args)) {
             return new ErrorHandler(console, () -> false)
@@ -77,19 +77,25 @@ public final class WavetankCli {
         return errorHandler.execute(() -> commands.execute(args.toArray(new String[0])));
     }
 
-    /** {@code run} and files, no options: nothing that needs a parser, which a tenth of such a run would wait for. */
+    /**
+     * Returns whether the command is {@code run} without options. That case bypasses picocli, whose initialization
+     * takes about a tenth of a short run.
+     */
     private static boolean isPlainRun(List<String> args) {
         return args.size() > 1
                 && args.get(0).equals("run")
                 && args.stream().noneMatch(arg -> arg.startsWith("-") || arg.startsWith("@"));
     }
 
-    /** All commands, ready to parse. */
+    /** Creates a parser with all commands registered. */
     static CommandLine createCommandLine(CliConsole console) {
         return createCommandLine(console, commandFactories().keySet());
     }
 
-    /** Reading all commands by reflection takes as long as many a run: who names one gets along with that. */
+    /**
+     * Returns the commands to register. Reflecting on all of them is slow, so only the requested one is registered if
+     * possible.
+     */
     private static Collection<String> requiredCommands(List<String> args) {
         Set<String> all = commandFactories().keySet();
         boolean isSingleCommand =

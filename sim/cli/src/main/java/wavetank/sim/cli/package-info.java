@@ -1,8 +1,7 @@
 /**
- * The command line of {@code ./wavetank}: {@link wavetank.sim.cli.Main} is where the process begins, {@link
- * wavetank.sim.cli.WavetankCli} is the same without a process, for tests. One class per command, named after it; {@link
- * wavetank.sim.cli.support.ExitCodes} says what a run may end with. Here, and nowhere below, are the process, its files and its
- * streams; nothing else uses this package.
+ * The {@code wavetank} command line. {@link wavetank.sim.cli.Main} is the process entry point, and
+ * {@link wavetank.sim.cli.WavetankCli} dispatches the arguments. Sub-package {@code command} has one class per command,
+ * {@code output} writes reports and result files, and {@code support} has the console, file access and exit statuses.
  */
 @NullMarked
 package wavetank.sim.cli;

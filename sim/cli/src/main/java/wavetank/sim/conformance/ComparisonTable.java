@@ -2,11 +2,11 @@ package wavetank.sim.conformance;
 
 import java.util.Locale;
 
-/** Comparisons as lines of fixed columns; times are ms. */
+/** Formats timing comparisons as a fixed-width table. Times are in ms. */
 public final class ComparisonTable {
     private ComparisonTable() {}
 
-    /** The titles of the columns, two lines. */
+    /** Returns the two header lines. */
     public static String header() {
         return line("", "", "", "wave-", "", "", "", "", "", "", "real", "", "", "ratio", "", "")
                 + line(
@@ -28,7 +28,7 @@ public final class ComparisonTable {
                         "");
     }
 
-    /** One comparison, one line. */
+    /** Returns the line for one comparison. */
     public static String row(TimingComparison c) {
         Quantiles s = c.simulated();
         String verdict = c.isOk() ? "ok" : "off";

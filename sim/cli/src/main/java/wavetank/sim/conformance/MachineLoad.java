@@ -3,23 +3,28 @@ package wavetank.sim.conformance;
 import wavetank.sim.cluster.ClusterSpec.Disk;
 
 /**
- * How busy the machine was that the real servers ran on, by its load over a minute on two cores. It is a condition of a measure, as the number of servers is: other
- * processes that compile and write make synced writes slow, and a hand-over of leadership is four or five of them in a row after 10 ms of waiting. The time of a sync
- * is fitted, once over all measures of that condition, so that agreement there confirms the shape and not the value.
+ * The load on the two-core machine on which real samples were taken (one-minute load average).
  *
- * @param label as reports name it
- * @param disk how long its writes and syncs take
+ * <p>Load is a parameter of a measurement, like the number of servers: other processes slow down fsync, and a
+ * leadership transfer takes a 10 ms wait plus four or five consecutive fsyncs. The fsync latency is fitted once per
+ * load level, over all its measurements. Agreement with those samples therefore confirms the shape of the distribution,
+ * not the absolute value.
+ *
+ * @param label the name shown in reports
+ * @param disk the write and fsync latencies at this load
  */
 public record MachineLoad(String label, Disk disk) {
-    /** Whatever it was: what is timed takes seconds, by timers. The disk is the product's default. */
+    /**
+     * For timings that take seconds and are dominated by timers, so that load does not matter. Uses the default disk.
+     */
     static final MachineLoad ANY = new MachineLoad("any", Disk.DEFAULT);
 
-    /** Load 0.4 to 2.2; own samples. */
+    /** Load 0.4 to 2.2; a separate series of samples. */
     static final MachineLoad QUIET = new MachineLoad("quiet", Disk.withSyncLatency(1_450, 4_000));
 
     /** Load 2 to 4.4. */
     static final MachineLoad BUSY = new MachineLoad("busy", Disk.withSyncLatency(1_500, 22_500));
 
-    /** Load 4.4 to 4.9; one measure only. */
+    /** Load 4.4 to 4.9; used by only one measurement. */
     static final MachineLoad BUSIEST = new MachineLoad("busiest", Disk.withSyncLatency(1_650, 75_000));
 }

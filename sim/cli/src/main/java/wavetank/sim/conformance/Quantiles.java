@@ -2,11 +2,17 @@ package wavetank.sim.conformance;
 
 import java.util.Arrays;
 
-/** Samples of a time, ms, in order. Quantiles are samples, not between them, as in the record of the real ones. */
+/**
+ * Sorted timing samples in ms. Quantiles are not interpolated, to match the statistics recorded for the real samples.
+ */
 public final class Quantiles {
     private final double[] sorted;
 
-    /** {@code samples}: at least one, in any order. */
+    /**
+     * Copies and sorts the samples.
+     *
+     * @throws IllegalArgumentException if there are none
+     */
     public Quantiles(double[] samples) {
         if (samples.length == 0) {
             throw new IllegalArgumentException("no samples");
@@ -27,13 +33,13 @@ public final class Quantiles {
         return sorted[sorted.length - 1];
     }
 
-    /** The mean of the two in the middle where there are two. */
+    /** Returns the median, which is the mean of the two middle samples if the count is even. */
     public double median() {
         int half = sorted.length / 2;
         return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
     }
 
-    /** The first sample that {@code fraction} of all lie below. */
+    /** Returns the smallest sample that has the given fraction (0 to 1) of all samples below it. */
     public double quantile(double fraction) {
         return sorted[Math.min(sorted.length - 1, (int) (fraction * sorted.length))];
     }

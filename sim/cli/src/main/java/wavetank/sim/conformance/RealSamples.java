@@ -7,14 +7,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/** Samples taken from real clusters: nats-server v2.14.5, defaults, loopback, one file a kind of measurement. */
+/**
+ * Timing samples from real clusters (nats-server v2.14.5, default options, loopback), with one CSV resource per series.
+ */
 final class RealSamples {
     private RealSamples() {}
 
     /**
-     * The values of one column of all these files, ms; empty fields are not measured.
+     * Reads one column, in ms, from all the files. Empty cells are skipped.
      *
-     * @param rowKey the value that the first column must have, empty: any
+     * @param rowKey the required value of the first column, or empty to read all rows
      */
     static Quantiles read(List<String> files, String column, String rowKey) {
         return new Quantiles(files.stream()

@@ -29,8 +29,8 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.json.ResponseReader;
 
 /**
- * A settled cluster with the stream {@code S} of three replicas and its durable consumer {@code C}, as the real ones were set up: file storage, all defaults.
- * Times are µs.
+ * A settled cluster with the R3 stream {@code S} and its durable consumer {@code C}, set up like the real clusters:
+ * file storage and default options. Times are in virtual µs.
  */
 final class TimingFixture {
     static final String ACCOUNT = "APP";
@@ -40,7 +40,7 @@ final class TimingFixture {
 
     private static final Payload MESSAGE = Payload.sized("message", 1_024);
 
-    /** Messages under way at a time. */
+    /** Maximum number of publishes in flight. */
     private static final int WINDOW = 512;
 
     private static final int FILL_STEP = 100;
@@ -55,12 +55,12 @@ final class TimingFixture {
 
     private static final long SETTLE_TIME = 12 * SECOND;
 
-    /** The longest period there is in a quiet cluster: what begins at any point of it begins anywhere. */
+    /** The longest timer period in an idle cluster. A random offset within it randomizes the phase of every timer. */
     private static final long QUORUM_PERIOD = 10 * SECOND;
 
     private static final long WAIT_LIMIT = 5 * MINUTE;
 
-    /** A real poller waits that long for an answer. */
+    /** The request timeout of the poller that took the real samples. */
     static final long REQUEST_TIMEOUT = 500 * MILLISECOND;
 
     private static final ResponseListener IGNORED = new ResponseListener() {
@@ -77,12 +77,12 @@ final class TimingFixture {
         this.cluster = cluster;
     }
 
-    /** So many servers in one cluster, with the disk of the default; what it does is a matter of the seed. */
+    /** Creates a cluster of the given size with the default disk. */
     static TimingFixture of(int servers, long seed) {
         return of(servers, MachineLoad.ANY, seed);
     }
 
-    /** So many servers in one cluster on such a machine. */
+    /** Creates a cluster of the given size with the disk latencies of {@code machine}. */
     static TimingFixture of(int servers, MachineLoad machine, long seed) {
         List<ClusterSpec.Server> specs = new ArrayList<>();
         for (int i = 1; i <= servers; i++) {
@@ -127,7 +127,7 @@ final class TimingFixture {
         cluster.loop().runUntil(now() + micros);
     }
 
-    /** Lets time pass until something holds; that time is returned. */
+    /** Runs until the condition holds and returns the time at which it did. */
     long runUntil(BooleanSupplier condition) {
         if (!cluster.loop().runUntil(now() + WAIT_LIMIT, condition)) {
             throw new AssertionError("seed " + cluster.spec().seed() + ": did not come about within "
@@ -136,7 +136,7 @@ final class TimingFixture {
         return now();
     }
 
-    /** Lets time pass until the stream's leader has heard from a follower again, one that is not {@code except}. */
+    /** Runs until the stream leader receives the next response from a follower other than {@code except}. */
     void awaitHeartbeatResponse(SimServer except) {
         RaftView leader = streamView(requireLeader(streamLeader()));
         int follower = followers().stream()
@@ -158,18 +158,18 @@ final class TimingFixture {
         return member.view();
     }
 
-    /** A draw below a bound, one for each counter. */
+    /** Returns a random number below {@code bound}. Each {@code counter} value gives an independent draw. */
     long randomBelow(long bound, int counter) {
         return cluster.random().below(bound, RandomStream.NEMESIS, counter, 0, 0);
     }
 
-    // ---- who does what
+    // ---- leaders and followers
 
     private interface LeaderPredicate {
         boolean test(ServerInspector insight);
     }
 
-    /** One that is paused may still believe to lead. */
+    /** Returns the first server that considers itself leader, or null. This may be a paused, stale leader. */
     private @Nullable SimServer findLeader(LeaderPredicate isLeader) {
         for (SimServer server : cluster.servers()) {
             ServerInspector insight = server.insightOrNull();
@@ -201,7 +201,7 @@ final class TimingFixture {
         });
     }
 
-    /** The leader that there must be. */
+    /** Returns the leader, or fails if there is none. */
     static SimServer requireLeader(@Nullable SimServer leader) {
         if (leader == null) {
             throw new AssertionError("no leader");
@@ -209,7 +209,7 @@ final class TimingFixture {
         return leader;
     }
 
-    /** Who holds the stream, but for its leader. */
+    /** Returns the servers that host the stream, except its leader. */
     List<SimServer> followers() {
         SimServer leader = requireLeader(streamLeader());
         List<SimServer> followers = new ArrayList<>();
@@ -222,7 +222,7 @@ final class TimingFixture {
         return followers;
     }
 
-    /** A server that runs and is not that one. */
+    /** Returns a running server other than the given one. */
     SimServer otherRunningServer(SimServer server) {
         return cluster.servers().stream()
                 .filter(s -> s != server && s.isRunning())
@@ -232,7 +232,7 @@ final class TimingFixture {
 
     // ---- requests
 
-    /** The first answer to a request of an application at that server; null: none came in time. */
+    /** Sends a request as an application client of the given server. Returns the first response, or null on timeout. */
     @Nullable
     Payload request(SimServer server, String subject, String body) {
         SimClient client = cluster.connect(server, ACCOUNT, "app");
@@ -241,7 +241,7 @@ final class TimingFixture {
         return response;
     }
 
-    /** Sends a request; whoever sends it looks elsewhere for what comes of it. The user {@code admin} is that of the system account. */
+    /** Sends a request and ignores the response. The user {@code admin} belongs to the system account. */
     void send(SimServer server, String user, String subject) {
         SimClient client = cluster.connect(server, user.equals("admin") ? "$SYS" : ACCOUNT, user);
         client.request(subject, Headers.NONE, Payload.EMPTY, IGNORED);
@@ -263,7 +263,7 @@ final class TimingFixture {
         return responses.isEmpty() ? null : responses.get(0);
     }
 
-    /** Who leads and follows, as the stream's information has it when asked at that server; null: no answer. */
+    /** Requests stream info at the given server and returns its cluster section, or null if the request fails. */
     @Nullable
     ClusterInfo streamCluster(SimServer server) {
         Payload response = request(server, "$JS.API.STREAM.INFO." + STREAM, "");
@@ -272,7 +272,7 @@ final class TimingFixture {
                 : null;
     }
 
-    /** Whether the stream's information, asked at that server, lists the peer and calls it current. */
+    /** Returns whether stream info, requested at the given server, lists the peer as current. */
     boolean isCurrent(SimServer server, SimServer peer) {
         ClusterInfo info = streamCluster(server);
         if (info != null) {
@@ -285,7 +285,7 @@ final class TimingFixture {
         return false;
     }
 
-    /** Whether all replicas are there and current. */
+    /** Returns whether stream info lists both followers as current. */
     boolean areAllReplicasCurrent(SimServer server) {
         ClusterInfo info = streamCluster(server);
         return info != null
@@ -293,7 +293,7 @@ final class TimingFixture {
                 && info.replicas().stream().allMatch(PeerInfo::current);
     }
 
-    /** Asks again and again, that long after each answer, until something holds. */
+    /** Evaluates the condition repeatedly, waiting between attempts, and returns the time at which it held. */
     long poll(long interval, BooleanSupplier condition) {
         long deadline = now() + WAIT_LIMIT;
         while (!condition.getAsBoolean()) {
@@ -308,7 +308,7 @@ final class TimingFixture {
 
     // ---- messages
 
-    /** Stores messages of 1 KiB, some at a time, and waits for their acknowledgments. */
+    /** Publishes 1 KiB messages in a window and waits for their acknowledgments. */
     void publish(SimServer server, int count) {
         SimClient client = cluster.connect(server, ACCOUNT, "app");
         BulkPublisher publisher = new BulkPublisher(client, SUBJECT, count, number -> MESSAGE);
@@ -317,7 +317,10 @@ final class TimingFixture {
         client.close();
     }
 
-    /** Publishes until the log of the stream's leader holds about so much, less than the 8 MiB at which it is compacted. */
+    /**
+     * Publishes until the stream leader's log holds about {@code bytes}, which must be below the 8 MiB compaction
+     * threshold.
+     */
     void fillLog(SimServer leader, long bytes) {
         RaftView log = streamView(leader);
         while (Math.abs(log.logBytes() - bytes) > (long) FILL_STEP * MESSAGE.size()) {
@@ -325,7 +328,10 @@ final class TimingFixture {
         }
     }
 
-    /** From now on that many messages of 1 KiB a second; nobody waits for their acknowledgments. What is returned ends it. */
+    /**
+     * Starts publishing 1 KiB messages at a fixed rate without waiting for acknowledgments. Returns a handle that stops
+     * it.
+     */
     Runnable publishSteadily(SimServer server, int perSecond) {
         SimClient client = cluster.connect(server, ACCOUNT, "app");
         SteadyPublisher publisher = new SteadyPublisher(client, SECOND / perSecond);

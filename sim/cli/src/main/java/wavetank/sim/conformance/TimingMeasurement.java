@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * One thing that is timed.
+ * A timing that is measured in the simulator and compared with samples from a real cluster.
  *
- * @param name what it is called on the command line
- * @param title what begins and what ends the time
- * @param servers of the one cluster that it is done to
- * @param machine how busy the machine of the real samples was
- * @param seedDivisor how many times fewer seeds than asked for are run: long runs
- * @param note what one must know of the real samples, or empty
+ * @param name the name used on the command line
+ * @param title the start and end events of the timing
+ * @param servers the cluster size
+ * @param machine the machine load during the real samples
+ * @param seedDivisor divisor for the requested number of seeds; greater than 1 for long trials
+ * @param note caveats about the real samples, or empty
  */
 public record TimingMeasurement(
         String name,
@@ -23,16 +23,19 @@ public record TimingMeasurement(
         SampleSource real,
         Trial trial,
         String note) {
-    /** Where the real samples are: files, column, and the value of the first column of the rows that count (empty: all). */
+    /**
+     * The location of the real samples: CSV files, a column, and the first-column value that selects rows (empty for
+     * all rows).
+     */
     record SampleSource(List<String> files, String column, String rowKey) {}
 
-    /** Does it to a settled cluster. */
+    /** Performs the timed operation on a settled cluster. */
     interface Trial {
-        /** The times that it took, µs; more than one where one follows the other on the same cluster. */
+        /** Returns the elapsed times in µs: several if the operation is repeated on the same cluster. */
         long[] times(TimingFixture fixture);
     }
 
-    /** A trial of one time, µs. */
+    /** A trial that yields a single time in µs. */
     private interface SingleTrial {
         long time(TimingFixture fixture);
     }
@@ -40,7 +43,7 @@ public record TimingMeasurement(
     private static final String REMOVALS = "f-stream-peer-remove-T5";
     private static final String ADVISORY = "to_advisory_timestamp_ms";
 
-    /** How often one follower after the other is started on one cluster: as in the first real series. */
+    /** Number of consecutive follower restarts on one cluster, as in the first real series. */
     private static final int RESTARTS = 30;
 
     private static final Map<String, String> NOTES = Map.ofEntries(
@@ -59,7 +62,7 @@ public record TimingMeasurement(
             Map.entry("e-T3q", "real: other samples, n 120"),
             Map.entry("e-T5q", "real: other samples, n 120"));
 
-    /** All that can be measured, in the order of the real record. */
+    /** All measurements, in the order in which the real samples were recorded. */
     public static final List<TimingMeasurement> ALL = List.of(
             untilAdvisory(
                     "a-T3",
@@ -182,7 +185,7 @@ public record TimingMeasurement(
         return new TimingMeasurement(name, title, servers, other, seedDivisor, real, trial, note);
     }
 
-    /** {@code files}: of the real samples; those of other numbers of messages in them do not count. */
+    /** Creates a peer-remove measurement. Only the rows of {@code files} with the same message count are used. */
     private static TimingMeasurement peerRemove(String name, int messages, int seedDivisor, String... files) {
         return new TimingMeasurement(
                 name,
@@ -223,12 +226,12 @@ public record TimingMeasurement(
         return NOTES.getOrDefault(name, "");
     }
 
-    /** How many seeds it runs of so many. */
+    /** Returns the number of runs for the requested number of seeds; at least 1. */
     public int runCount(int seeds) {
         return Math.max(1, seeds / seedDivisor);
     }
 
-    /** Its times with that seed, ms; as many with each seed. */
+    /** Runs the trial with a seed and returns the times in ms. Every seed yields the same number of times. */
     public double[] times(long seed) {
         return LongStream.of(trial.times(TimingFixture.of(servers, machine, seed)))
                 .mapToDouble(TimingFixture::toMillis)
@@ -239,7 +242,7 @@ public record TimingMeasurement(
         return RealSamples.read(real.files(), real.column(), real.rowKey());
     }
 
-    /** What its times, ms, are beside the real ones. */
+    /** Compares simulated times in ms with the real samples. */
     public TimingComparison compare(double[] times) {
         return new TimingComparison(this, new Quantiles(times), realSamples());
     }

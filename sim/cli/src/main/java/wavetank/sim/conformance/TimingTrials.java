@@ -10,25 +10,26 @@ import wavetank.core.api.common.ClusterInfo;
 import wavetank.sim.cluster.SimServer;
 
 /**
- * What was done to a real cluster and timed, done to a simulated one, with the same beginning and end of the time. Where the real time ends with an
- * advisory, this one ends when the new leader is told that it leads: that is when the advisory is made. Results are µs.
+ * The operations that were timed on real clusters, reproduced with the same start and end events. Where the real timing
+ * ends at an advisory, the simulated one ends when the new leader's state machine is notified, which is when the server
+ * creates that advisory. Results are in virtual µs.
  */
 final class TimingTrials {
-    /** Between two looks at stream information while something of seconds is awaited. */
+    /** Interval between stream info requests while waiting for an event that takes seconds. */
     private static final long POLL_INTERVAL = 10 * MILLISECOND;
 
-    /** From a pulse of the leader to the start of a follower, at least, and at most that much more. */
+    /** Minimum delay from a leader heartbeat to the follower's start. A random jitter is added to it. */
     private static final long RESTART_DELAY = 820 * MILLISECOND;
 
     private static final long RESTART_JITTER = 20 * MILLISECOND;
 
-    /** Messages of 1 KiB that fill a leader's log until it is compacted, at 8 MiB. */
+    /** Number of 1 KiB messages that fill a leader's log up to its 8 MiB compaction threshold. */
     private static final long MESSAGES_PER_SNAPSHOT = 7_300;
 
-    /** With so many messages the leader's log is filled up. */
+    /** Message count from which a trial fills the leader's log enough for four catch-up rounds. */
     private static final int FOUR_ROUNDS_FROM = 100_000;
 
-    /** More than three rounds of a catch-up, of 2 MiB each, and at most that much more. */
+    /** A log size that needs more than three catch-up rounds of 2 MiB. A random amount is added to it. */
     private static final long FOUR_ROUNDS_MIN_BYTES = 6_600_000;
 
     private static final long FOUR_ROUNDS_SPREAD_BYTES = 1_500_000;
@@ -37,7 +38,7 @@ final class TimingTrials {
 
     private TimingTrials() {}
 
-    // ---- leaders killed
+    // ---- leader killed
 
     static long killStreamLeader(TimingFixture fixture) {
         return kill(fixture, fixture::streamLeader);
@@ -54,7 +55,7 @@ final class TimingTrials {
         return fixture.runUntil(() -> leader.get() != null) - start;
     }
 
-    // ---- leaders told to step down
+    // ---- leader step-down
 
     static long stepDownStream(TimingFixture fixture) {
         return stepDown(
@@ -83,12 +84,14 @@ final class TimingTrials {
                 - start;
     }
 
-    // ---- a replica moved
+    // ---- replica replaced
 
     /**
-     * From the request until stream information calls the replacement current. The real requests came in the second half of the second between two pulses
-     * of the leader: the fractions of the real times are below half a second, all but three of 60. How much the leader's log holds decides how many rounds of 2 MiB the
-     * replacement is sent; with 100,000 messages the real times are those of four.
+     * Times a peer-remove, from the request until stream info lists the replacement as current.
+     *
+     * <p>The real requests arrived in the second half of the leader's one-second heartbeat period: in 57 of 60 samples,
+     * the fractional part of the time is below half a second. The size of the leader's log determines the number of 2
+     * MiB catch-up rounds; the real times for 100,000 messages correspond to four.
      */
     static long peerRemove(TimingFixture fixture, int messages) {
         SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
@@ -114,7 +117,7 @@ final class TimingTrials {
         return fixture.poll(POLL_INTERVAL, () -> isReplaced(fixture, leader, removed)) - start;
     }
 
-    /** The same without messages, and without any relation to the pulses of the leader. */
+    /** Times a peer-remove of an empty stream, at a random point in the heartbeat period. */
     static long peerRemoveAtAnyTime(TimingFixture fixture) {
         fixture.advance(fixture.randomBelow(2 * SECOND, 1));
         List<SimServer> followers = fixture.followers();
@@ -130,12 +133,15 @@ final class TimingTrials {
                                 replica -> replica.current() && !replica.name().equals(removed.name()));
     }
 
-    // ---- a follower behind
+    // ---- lagging follower
 
     /**
-     * From the start of a follower that missed messages until stream information of the leader calls it current, again and again on one stream, as the real ones
-     * were: whether the leader's snapshots have failed comes from the times before. How full its log is comes from them too, but in other steps than the real one's, which
-     * packs more messages into an entry; some more messages in between make it any fullness, as it was in the real series.
+     * Times the start of a follower that missed messages, until the leader's stream info lists it as current.
+     *
+     * <p>As in the real series, the restarts repeat on one stream, so a failed leader snapshot carries over to later
+     * repetitions. The size of the log carries over too, but it grows in different steps because the real server
+     * batches more messages per entry. A random number of extra messages between repetitions spreads the log size as in
+     * the real series.
      */
     static long[] restartLaggingFollowers(TimingFixture fixture, int repetitions, int missed, int perSecond) {
         long[] elapsed = new long[repetitions];
@@ -168,7 +174,8 @@ final class TimingTrials {
     }
 
     /**
-     * Inferred from the captured times, of which none is below 2.2 s and most are a little above whole seconds; the other real samples were taken so on purpose.
+     * Reproduces the phase inferred from the first real series, in which no time is below 2.2 s and most are just above
+     * a whole second. The second series used this phase deliberately.
      */
     private static void waitUntilLateInHeartbeatPeriod(TimingFixture fixture, SimServer follower, int counter) {
         fixture.awaitHeartbeatResponse(follower);
@@ -183,7 +190,7 @@ final class TimingTrials {
 
     // ---- quorum
 
-    /** From the death of both followers until the leader says that it lost its quorum. */
+    /** Times the interval from killing both followers until the leader steps down for lack of quorum. */
     static long loseQuorum(TimingFixture fixture) {
         SimServer leader = TimingFixture.requireLeader(fixture.streamLeader());
         List<SimServer> followers = fixture.followers();
@@ -192,12 +199,17 @@ final class TimingTrials {
         return fixture.runUntil(() -> fixture.streamLeader() != leader) - start;
     }
 
-    /** From the start of both followers, as soon as stream information shows no leader, until the stream has one. */
+    /**
+     * Restarts both followers as soon as stream info shows no leader, and times the interval until the stream has one.
+     */
     static long regainQuorum(TimingFixture fixture) {
         return timeStreamRecovery(fixture);
     }
 
-    /** The same until the meta group has one too: it was looked at after the stream. */
+    /**
+     * Like {@link #regainQuorum}, but continues until the meta group has a leader too. The real measurement checked it
+     * after the stream.
+     */
     static long regainMetaQuorum(TimingFixture fixture) {
         long stream = timeStreamRecovery(fixture);
         long start = fixture.now();

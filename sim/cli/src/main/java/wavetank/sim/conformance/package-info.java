@@ -1,7 +1,8 @@
 /**
- * The simulated cluster's timings beside those of a real one. A {@link wavetank.sim.conformance.TimingMeasurement} is one question, such as how long a stream is
- * without a leader when its leader is killed, answered many times, each time by a fresh {@link wavetank.sim.conformance.TimingFixture}: a settled cluster with one
- * stream. {@link wavetank.sim.conformance.RealSamples} holds what nats-server v2.14.5 answered; {@link wavetank.sim.conformance.TimingComparison} judges.
+ * Comparison of simulated timings with those of a real cluster. A {@link wavetank.sim.conformance.TimingMeasurement} defines one
+ * timing, such as the time to elect a new stream leader after a kill. It is repeated with many seeds, each on a fresh
+ * {@link wavetank.sim.conformance.TimingFixture}. {@link wavetank.sim.conformance.RealSamples} holds the timings of nats-server
+ * v2.14.5, and {@link wavetank.sim.conformance.TimingComparison} checks the tolerances.
  */
 @NullMarked
 package wavetank.sim.conformance;

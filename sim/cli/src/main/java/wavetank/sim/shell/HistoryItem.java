@@ -8,15 +8,15 @@ import wavetank.sim.scenario.TimelineEntry;
 import wavetank.sim.scenario.yaml.YamlNode;
 
 /**
- * A line that has been played.
+ * An executed line in the session's history.
  *
- * @param text as it was typed
- * @param entry what was played
- * @param node the entry as a file has it
- * @param answers what was said to the prompts of its command
- * @param start when it began, µs after t0
- * @param end when it was over
- * @param failed whether its command failed, or its condition did not come true
+ * @param text the input line
+ * @param entry the entry that was executed
+ * @param node the entry as a YAML node
+ * @param answers the replies to the command's prompts
+ * @param start start time in µs after t0
+ * @param end end time in µs after t0
+ * @param failed whether the command failed or the condition timed out
  */
 record HistoryItem(
         String text, TimelineEntry entry, YamlNode node, List<String> answers, long start, long end, boolean failed) {
@@ -24,7 +24,7 @@ record HistoryItem(
         answers = List.copyOf(answers);
     }
 
-    /** Whether it is time that passes: such an entry can be cut short. */
+    /** Returns whether the entry only waits, in which case a rewind can shorten it. */
     boolean isWait() {
         return entry.action().orElse(null) instanceof Action.Wait
                 || entry.action().isEmpty();
@@ -34,7 +34,7 @@ record HistoryItem(
         return entry.action().orElse(null) instanceof Action.Show;
     }
 
-    /** The entry for another time: with the answers that were given. */
+    /** Returns the entry with the recorded prompt replies filled in. */
     TimelineEntry forReplay() {
         return answers.isEmpty()
                 ? entry
@@ -46,7 +46,9 @@ record HistoryItem(
                 e.location(), e.trigger(), e.action(), e.forMicros(), e.via(), answers, e.expect(), e.as(), e.note());
     }
 
-    /** A command is looked at, and not judged, while somebody sees what it prints. */
+    /**
+     * Converts a {@code run} action to {@code show}, so that a failing command does not count as an unmet expectation.
+     */
     static TimelineEntry toExecutable(TimelineEntry e) {
         if (!(e.action().orElse(null) instanceof Action.Run run)) {
             return e;

@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 import wavetank.sim.natscli.prompt.Prompter;
 import wavetank.sim.natscli.prompt.ScriptedPrompter;
 
-/** Takes the lines after a command as the answers to its prompts (reports.md 5.4). */
+/** A prompter that takes the replies to a command's prompts from the following input lines. */
 public final class LinePrompter implements Prompter {
     private final Supplier<Optional<String>> lines;
     private final Consumer<String> out;
 
-    /** {@code lines}: the next line, empty when there is none. */
+    /** Creates a prompter. {@code lines} supplies the next line, or empty at end of input. */
     public LinePrompter(Supplier<Optional<String>> lines) {
         this(lines, text -> {});
     }

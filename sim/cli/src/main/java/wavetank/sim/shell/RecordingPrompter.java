@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import wavetank.sim.natscli.prompt.PromptTheme;
 import wavetank.sim.natscli.prompt.Prompter;
 
-/** Notes what is answered, so that it can be said again. */
+/** A prompter that records the user's replies so that they can be replayed. */
 final class RecordingPrompter implements Prompter {
     private final Prompter delegate;
     private final List<String> answers;

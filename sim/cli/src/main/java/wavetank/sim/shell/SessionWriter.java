@@ -10,19 +10,19 @@ import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;
 import wavetank.sim.scenario.yaml.YamlWriter;
 
-/** What was typed, as a scenario file that does it again. */
+/** Writer that converts a shell session to a scenario file that reproduces it. */
 final class SessionWriter {
-    /** What a file says about what comes after, or about several runs. */
+    /** Keys of the base scenario that the session replaces or that do not apply to it. */
     private static final List<String> OMITTED_KEYS =
             List.of("seed", "timeline", "nemesis", "run for", "settle", "expect", "show");
 
     private SessionWriter() {}
 
     /**
-     * The text of the file.
+     * Returns the scenario file's text.
      *
-     * @param base the file that the cluster comes from
-     * @param now how long it went on, µs after t0
+     * @param base source of the scenario that the session started from
+     * @param now the session's current time, in µs after t0
      */
     static String toYaml(String base, long seed, List<HistoryItem> history, long now) {
         YamlNode root = YamlReader.read("base", base).orElseThrow();

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import wavetank.sim.scenario.file.ActionLineParser;
 
-/** What the shell says about itself. */
+/** The text of the shell's {@code help} command. */
 final class ShellHelp {
-    /** How each looks when it is typed, where the word alone does not say it. */
+    /** Usage examples, by verb. */
     private static final ImmutableMap<String, String> EXAMPLES = ImmutableMap.ofEntries(
             Map.entry("nats", "nats stream report"),
             Map.entry("advance", "advance 5s"),

@@ -31,20 +31,20 @@ import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;
 
 /**
- * A run that is led line by line. What was played is kept, so that it can be played again: from the beginning up to an earlier moment
- * ({@code rewind}), with another seed, or from a file.
+ * A simulation that is driven one input line at a time. The session keeps a history of the executed entries, so that it
+ * can replay them up to an earlier time, replay them with another seed, or save them as a scenario.
  */
 public final class ShellSession {
-    /** The words that are no entries of a timeline, and what they do. */
+    /** The built-in commands, which are not timeline actions, with their descriptions. */
     static final ImmutableMap<String, String> BUILTINS = builtins();
 
-    /** Those of them that nothing follows. */
+    /** The built-in commands that take no argument. */
     private static final List<String> NO_ARGUMENT_COMMANDS = List.of("undo", "history", "quit", "exit");
 
-    /** How entries of the file's own timeline are kept. */
+    /** The history text of entries that came from the scenario's own timeline. */
     private static final String PLAY = "play";
 
-    /** How it may end, as {@code run} does. */
+    /** The outcome of a session, corresponding to the exit statuses of {@code run}. */
     public enum Status {
         OK,
         FAILED,
@@ -73,14 +73,14 @@ public final class ShellSession {
     private boolean echo = true;
 
     /**
-     * A session at t0.
+     * Creates a session at t0.
      *
-     * @param source as messages call what is typed
-     * @param scenario where it begins; its timeline waits for {@code runEntry}
-     * @param text the scenario as a file has it
-     * @param output takes what happens
-     * @param out takes what the shell itself says
-     * @param writer writes a text (second) to a file (first); a failure is a {@link ScenarioException}
+     * @param source the name to show as the file in error messages
+     * @param scenario the initial scenario; its timeline runs only on {@code runEntry}
+     * @param text the scenario's source text
+     * @param output receives the simulation's events
+     * @param out receives the shell's own messages
+     * @param writer takes a file name and the contents to write; throws {@link ScenarioException} on failure
      */
     public ShellSession(
             String source,
@@ -123,7 +123,7 @@ public final class ShellSession {
                 .buildOrThrow();
     }
 
-    /** Without its timeline, and called as what is typed is. */
+    /** Returns a copy without a timeline and with {@code source} as its file name. */
     private static Scenario withoutTimeline(Scenario scenario, String source) {
         Scenario.Builder builder = scenario.toBuilder();
         builder.timeline = List.of();
@@ -145,22 +145,25 @@ public final class ShellSession {
         return started;
     }
 
-    /** Who answers the prompts of commands from now on. */
+    /** Sets the prompter for subsequent commands. */
     public void setPrompter(Prompter newPrompter) {
         prompter = newPrompter;
     }
 
-    /** What the commands that are typed may run messages through; those of a file's timeline never may. */
+    /**
+     * Sets the runner for external programs. Only typed commands may use it; commands from a scenario's timeline never
+     * do.
+     */
     public void setPrograms(ProgramRunner runner) {
         programs = runner;
     }
 
-    /** Whether lines are repeated where they are played, as a run does; it is so until it is set otherwise. */
+    /** Sets whether input lines are echoed in the output, as in {@code run}. The default is true. */
     public void setEcho(boolean enabled) {
         echo = enabled;
     }
 
-    /** Time since t0, µs. */
+    /** Returns the virtual time in µs since t0. */
     public long time() {
         return run.time();
     }
@@ -171,7 +174,7 @@ public final class ShellSession {
         return hadBadInput ? Status.BAD_INPUT : failed ? Status.FAILED : Status.OK;
     }
 
-    /** What may be named now: servers, streams, consumers. */
+    /** Returns the names of the current servers, streams and consumers. */
     public SortedSet<String> names() {
         SortedSet<String> names = new TreeSet<>();
         for (SimServer server : run.cluster().servers()) {
@@ -183,7 +186,7 @@ public final class ShellSession {
         return names;
     }
 
-    /** What may follow the words before, as far as that can be listed. */
+    /** Returns the completion candidates for the word that follows the given prefix. */
     public SortedSet<String> completions(String prefix) {
         if (prefix.equals("nats") || prefix.startsWith("nats ")) {
             return NatsCli.completions(List.of(prefix.split("\\s+")).subList(1, prefix.split("\\s+").length), names());
@@ -201,7 +204,7 @@ public final class ShellSession {
         return words;
     }
 
-    /** What a line can begin with. */
+    /** Returns all verbs and built-in commands. */
     public static List<String> verbs() {
         List<String> verbs = new ArrayList<>(ActionLineParser.verbs());
         BUILTINS.keySet().forEach(word -> verbs.add(word.split(" ", 2)[0]));
@@ -209,10 +212,10 @@ public final class ShellSession {
     }
 
     /**
-     * Does what a line says.
+     * Executes one input line.
      *
-     * @return whether more lines are wanted
-     * @throws ScenarioException when the line is wrong: nothing has happened then, and more lines are welcome
+     * @return false if the line ends the session
+     * @throws ScenarioException if the line is invalid; the session is unchanged and remains usable
      */
     public boolean execute(String line) {
         lineNumber++;
@@ -244,7 +247,7 @@ public final class ShellSession {
         return true;
     }
 
-    /** A line was wrong, and whoever wrote it is not there to write another. */
+    /** Records that a scripted line was invalid, which determines the session's status. */
     public void markBadInput() {
         hadBadInput = true;
     }
@@ -253,7 +256,7 @@ public final class ShellSession {
         return new ScenarioException(source, new SourceLocation(lineNumber, Math.max(0, offset) + 1), problem);
     }
 
-    // ---- entries
+    // Executing entries
 
     private void runEntry(String line) {
         ActionLineParser.ParsedEntry parsed = run.parseLine(source, lineNumber, line);
@@ -313,7 +316,7 @@ public final class ShellSession {
         }
     }
 
-    /** Entries of the file's own timeline, from where it stopped. */
+    /** Continues the scenario's own timeline from where it last stopped. */
     private void runTimeline(String argument, int offset) {
         if (timeline.isEmpty()) {
             throw error(0, "there is no timeline to play (the shell was started without a scenario file that has one)");
@@ -340,9 +343,9 @@ public final class ShellSession {
         return entry.trigger() instanceof Trigger.After after ? run.time() + after.micros() : run.time();
     }
 
-    // ---- again
+    // Replaying the history
 
-    /** Everything that is kept, from the beginning; nobody hears of it. */
+    /** Restarts the run and replays the history with output muted. */
     private void replayHistory() {
         ScenarioRun fresh = startRun();
         output.setMuted(true);
@@ -411,7 +414,7 @@ public final class ShellSession {
                 + "\n");
     }
 
-    // ---- looking
+    // History, saving and help
 
     private void printHistory() {
         for (HistoryItem item : history) {

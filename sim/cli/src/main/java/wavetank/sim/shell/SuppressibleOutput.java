@@ -7,7 +7,7 @@ import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
 
-/** Passes on what happens, but not while it happens again. */
+/** An output that forwards events unless it is muted, as it is while the history is replayed. */
 final class SuppressibleOutput implements RunOutput {
     private final RunOutput delegate;
     private boolean muted;
@@ -32,7 +32,7 @@ final class SuppressibleOutput implements RunOutput {
         forward(() -> delegate.onRunStarted(seed));
     }
 
-    /** That line is not repeated: whoever typed it sees it. */
+    /** Suppresses the echo of a line that the user just typed. */
     void suppressEcho(String line) {
         suppressedEcho = line;
     }

@@ -14,8 +14,8 @@ import wavetank.sim.natscli.prompt.PromptTheme;
 import wavetank.sim.natscli.prompt.Prompter;
 
 /**
- * Asks at a terminal as the real tool does (survey v2): lines to edit, arrow keys to choose, a line that stays with the answer.
- * Ctrl-C ends the question.
+ * Interactive prompter that looks like the real CLI's (survey v2): line editing, arrow keys for selection, and a final
+ * line that shows the answer. Ctrl-C aborts the prompt.
  */
 public final class TerminalPrompter implements Prompter {
     private static final Pattern SGR_SEQUENCE = Pattern.compile("\u001b\\[[0-9;]*m");
@@ -36,7 +36,11 @@ public final class TerminalPrompter implements Prompter {
     private final boolean color;
     private PromptTheme theme = PromptTheme.MODERN;
 
-    /** @param color whether escape sequences for colour are wanted */
+    /**
+     * Creates a prompter.
+     *
+     * @param color whether to write color escape sequences
+     */
     public TerminalPrompter(Terminal terminal, boolean color) {
         this.terminal = terminal;
         this.color = color;
@@ -52,14 +56,14 @@ public final class TerminalPrompter implements Prompter {
         theme = newTheme;
     }
 
-    /** What a question does until it is answered. */
+    /** One prompt, from display to answer. */
     private interface Interaction<T> {
         T run() throws AbortedException;
     }
 
     /**
-     * Keys are taken one by one from before the question is shown until it is answered: the terminal itself shows none of them, however
-     * quickly they come. Ctrl-C is a key, too, which would otherwise end the process.
+     * Runs a prompt in raw mode, entered before the prompt is drawn so that the terminal never echoes a key. Signals
+     * are disabled, so Ctrl-C arrives as a key instead of ending the process.
      */
     private <T> T inRawMode(Interaction<T> interaction) throws AbortedException {
         Attributes saved = terminal.enterRawMode();
@@ -88,7 +92,7 @@ public final class TerminalPrompter implements Prompter {
         return inRawMode(() -> promptSelect(question));
     }
 
-    /** Ctrl-D at the beginning of a line ends the input, and so does Ctrl-C. */
+    /** Reads a line. Ctrl-C, or Ctrl-D at the start of a line, ends the input. */
     @Override
     public String readLine() {
         try {
@@ -229,7 +233,7 @@ public final class TerminalPrompter implements Prompter {
                 .toList();
     }
 
-    /** Gives the number of lines written. */
+    /** Draws a select prompt and returns the number of lines written. */
     private int draw(String message, boolean helpShown, StringBuilder filter, List<String> visible, int focus) {
         String hint = helpShown
                 ? "[Use arrows to move, type to filter]"
@@ -254,7 +258,7 @@ public final class TerminalPrompter implements Prompter {
         return terminal.getHeight() > 0 ? terminal.getHeight() : DEFAULT_HEIGHT;
     }
 
-    /** The line that stays. */
+    /** Replaces the prompt with the line that shows the answer. */
     private void printFinalLine(String message, String value) {
         write(ERASE_LINE + theme.questionIcon() + theme.message(message) + theme.hint(value) + "\r\n");
     }
@@ -265,7 +269,7 @@ public final class TerminalPrompter implements Prompter {
         out.flush();
     }
 
-    // Keys.
+    // ---- keys
 
     private static boolean isEnter(int key) {
         return key == '\r' || key == '\n';
@@ -275,7 +279,11 @@ public final class TerminalPrompter implements Prompter {
         return readKey(true);
     }
 
-    /** @param midLine whether the cursor stands in a line: an end without an answer leaves it */
+    /**
+     * Reads one key.
+     *
+     * @param midLine whether the cursor is inside a line, which must be terminated if the prompt is aborted
+     */
     private int readKey(boolean midLine) throws AbortedException {
         String lineEnd = midLine ? "\r\n" : "";
         try {
@@ -298,7 +306,7 @@ public final class TerminalPrompter implements Prompter {
         }
     }
 
-    /** What follows an escape: an arrow, or something that means nothing here. */
+    /** Reads the rest of an escape sequence. Returns {@link #UP}, {@link #DOWN}, or 0 for any other sequence. */
     private static int readArrowKey(NonBlockingReader in) throws IOException {
         in.read();
         int code = in.read();

@@ -1,6 +1,7 @@
 /**
- * A run led by hand, line by line: {@link wavetank.sim.shell.ShellSession} takes a line and does it, {@link wavetank.sim.shell.HistoryItem} is what it keeps of
- * each, {@link wavetank.sim.shell.SessionWriter} writes them as a scenario file. Whoever reads the lines, terminal or pipe, is elsewhere.
+ * The interactive shell, independent of terminal handling. {@link wavetank.sim.shell.ShellSession} executes input
+ * lines, {@link wavetank.sim.shell.HistoryItem} records each one, and {@link wavetank.sim.shell.SessionWriter} writes the
+ * history as a scenario file.
  */
 @NullMarked
 package wavetank.sim.shell;

@@ -3,19 +3,19 @@ package wavetank.sim.architecture;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cluster.SimCluster;
 
-/** Classes that know what they must not; nobody runs them. */
+/** Classes with forbidden dependencies, used to test the layer rule. They are never run. */
 @SuppressWarnings("all")
 final class LayerViolations {
     private LayerViolations() {}
 
-    /** Looks into the simulator. */
+    /** Depends on the engine. */
     static final class EngineUser {
         long readClock(SimCluster cluster) {
             return cluster.now();
         }
     }
 
-    /** Uses the command line. */
+    /** Depends on the command-line package. */
     static final class CliUser {
         int status(boolean ok) {
             return ok ? ExitCodes.OK : exitOf(ExitCodes.class);

@@ -29,7 +29,7 @@ final class SimArchitectureTest {
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("wavetank.sim");
 
-    /** All but the packages that face the machine. */
+    /** All packages except those that do I/O with the outside world. */
     private static final JavaClasses DETERMINISTIC =
             SIM.that(DescribedPredicate.not(DeterminismRules.in(CLI).or(DeterminismRules.in(SERVE))));
 
@@ -144,7 +144,7 @@ final class SimArchitectureTest {
                 Arguments.of("wavetank.sim.loop", LayerViolations.CliUser.class));
     }
 
-    /** The offender stands in for a class of that package. */
+    /** Checks the offending class as if it were in the given package. */
     @ParameterizedTest
     @MethodSource("offenders")
     void detectsLayerViolation(String layer, Class<?> offender) {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Files that show what is written; {@code -Dgolden.rewrite=true} writes them anew. */
+/** Comparison of output with golden files. {@code -Dgolden.rewrite=true} regenerates them. */
 public final class CliGoldenFiles {
     private static final Path DIRECTORY = Path.of("sim/testdata/cli");
 

@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import wavetank.sim.cli.support.CliConsole;
 
-/** A command line that was run, and what came of it. */
+/** The exit status and output of an in-process CLI invocation. */
 public record CliResult(int status, String out, String err) {
     public static CliResult run(String... args) {
         return runWithEnvironment(new TreeMap<>(), args);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.cli.support.ExitCodes;
 
-/** {@code docs/import.md} as somebody follows it, with a real archive. */
+/** Runs the commands of the import guide against a real archive. */
 final class ImportPageTest {
     private static final String ARCHIVE = "sim/testdata/importer/five-servers.zip";
 

@@ -18,11 +18,11 @@ import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.ScenarioFiles;
 import wavetank.sim.scenario.Scenario;
 
-/** What Jepsen found on NATS, with two seeds a row; {@code docs/jepsen.md} has a hundred. */
+/** Reproduces Jepsen's findings on NATS with two seeds per scenario. The table in the documentation uses 100. */
 final class JepsenTableTest {
     private static final String RUNS = "2";
 
-    /** A line of the table: runs that lose, and runs that differ. */
+    /** The run counts in one row of the sweep table. */
     private record Row(String lossyRuns, String divergentRuns, String failed) {}
 
     private static Map<String, Row> rows(Iterable<String> lines) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.cli.support.ExitCodes;
 
-/** What {@code run --metrics} writes, held against the grammar of OpenMetrics. */
+/** Tests of {@code run --metrics}, including conformance to the OpenMetrics grammar. */
 final class MetricsOptionTest {
     private static final String LOAD =
             """
@@ -62,7 +62,10 @@ final class MetricsOptionTest {
         assertThat(metrics(scenario)).isEqualTo(metrics);
     }
 
-    /** Each family has its type before its samples, and all of them together; each series goes on in time, counters do not fall. */
+    /**
+     * Each family is contiguous and starts with its type, timestamps increase within a series, and counters never
+     * decrease.
+     */
     @Test
     void followsTheOpenMetricsGrammar() throws IOException {
         List<String> lines = metrics("scenarios/administration.yaml").lines().toList();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code trace.json} of {@code run --out}, as Perfetto reads it. */
+/** Tests of the Perfetto trace that {@code run --out} writes. */
 final class PerfettoTraceTest {
     private static final String KILL =
             """
@@ -75,7 +75,7 @@ final class PerfettoTraceTest {
         assertThat(trace(KILL)).isEqualTo(trace);
     }
 
-    /** Perfetto leaves out what overlaps, and arrows that begin or end in no period. */
+    /** Perfetto drops overlapping slices, and flow events that do not lie within a slice. */
     @Test
     void slicesDoNotOverlapAndFlowEventsLieWithinSlices() throws IOException {
         String trace =

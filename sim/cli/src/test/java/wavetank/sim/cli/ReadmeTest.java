@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.cli.support.CliConsole;
 
-/** The README promises nothing that is not there. */
+/** Checks the README's commands, output and links. */
 final class ReadmeTest {
     private static final Path ROOT = Path.of("");
 
@@ -22,7 +22,7 @@ final class ReadmeTest {
         return Files.readString(ROOT.resolve("README.md"));
     }
 
-    /** Command lines in code blocks and in code within text. */
+    /** Returns the command lines in code blocks and inline code. */
     private static List<List<String>> commandLines() throws IOException {
         List<List<String>> lines = new ArrayList<>();
         for (String part : Splitter.on(CharMatcher.anyOf("`\n")).split(readme())) {
@@ -57,7 +57,7 @@ final class ReadmeTest {
         }
     }
 
-    /** {@code .ci/readme} puts fresh output in. */
+    /** {@code .ci/readme} regenerates the output. */
     @Test
     void theOutputItShowsIsReal() throws IOException {
         String path = "scenarios/administration.yaml";

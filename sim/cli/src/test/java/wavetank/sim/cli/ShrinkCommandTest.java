@@ -77,7 +77,7 @@ final class ShrinkCommandTest {
                 .endsWith("seed: 4\n");
     }
 
-    /** That nothing happens at all would be another failure. */
+    /** Without the fault there would be no election at all, which is a different failure. */
     @Test
     void keepsTheFaultBehindALateElection() throws IOException {
         CliResult shrunk = CliResult.run(

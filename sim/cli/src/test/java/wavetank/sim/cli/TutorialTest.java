@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.scenario.text.ShellWords;
 
 /**
- * Every command of the tutorial is run as it stands, and prints what is shown. {@code -Dgolden.rewrite=true} puts fresh output in. Pipes into {@code head -N} and
- * {@code tail -N} are understood.
+ * Runs every command in the tutorial and compares its output with the page. Pipes into {@code head -N} and
+ * {@code tail -N} are supported. {@code -Dgolden.rewrite=true} regenerates the output.
  */
 final class TutorialTest {
     private static final Path PAGE = Path.of("docs", "tutorial.md");
@@ -45,7 +45,7 @@ final class TutorialTest {
         return result.out();
     }
 
-    /** By their words: some commands are shown twice, beginning and end. */
+    /** Output by argument list. Some commands appear twice, piped into {@code head} and {@code tail}. */
     private final Map<List<String>, String> outputCache = new HashMap<>();
 
     private String output(MatchResult block) {

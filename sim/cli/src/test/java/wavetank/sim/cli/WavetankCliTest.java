@@ -88,7 +88,7 @@ final class WavetankCliTest {
         assertThat(CliResult.run("run", directory.toString(), "--jobs", "3")).isEqualTo(one);
     }
 
-    /** That two streams want the same subjects is known only when they are made. */
+    /** Overlapping subjects are detected only when the streams are created, not when the file is parsed. */
     @Test
     void setupFailureDoesNotStopOtherScenarios() throws IOException {
         file("a.yaml", SMALL + "streams: [{name: A, subjects: [s]}, {name: B, subjects: [s]}]\n");
@@ -207,7 +207,7 @@ final class WavetankCliTest {
         assertThat(result.status()).isEqualTo(ExitCodes.BAD_INPUT);
     }
 
-    /** As from a variable that is not set: the working directory is not meant. */
+    /** An empty argument, typically an unset shell variable, must not be taken as the working directory. */
     @Test
     void rejectsEmptyPath() {
         assertThat(CliResult.run("run", ""))

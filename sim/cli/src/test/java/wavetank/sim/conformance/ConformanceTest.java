@@ -10,11 +10,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Medians within 10 %, 95th percentiles within 25 % of the real ones, as {@code ./wavetank conformance} judges; looser by what 75 seeds scatter. */
+/**
+ * Checks simulated timings against real ones. {@code ./wavetank conformance} allows 10 % for medians and 25 % for 95th
+ * percentiles; this test allows slightly more because it uses only 75 seeds.
+ */
 final class ConformanceTest {
     private static final int SEEDS = 75;
 
-    /** Few of the longest ones would do, were not the times of one cluster alike: a series of failed snapshots goes through several. */
+    /**
+     * Even the long trials need several runs, because timings on one cluster are correlated: a failed snapshot affects
+     * several repetitions.
+     */
     private static final int MIN_RUNS = 6;
 
     static Stream<TimingMeasurement> measurements() {
@@ -46,7 +52,10 @@ final class ConformanceTest {
         assertThat(comparison.p95Ratio()).as(row).isBetween(0.7, 1.3);
     }
 
-    /** Of 30 captured replacements 15 were current between 1 and 1.5 s, the others a second later; on a busier machine 31 of 180 were that late. */
+    /**
+     * Of 30 real replacements, 15 became current after 1 to 1.5 s and the rest a second later. On a busier machine, 31
+     * of 180 were that late.
+     */
     @Tag("campaign")
     @Test
     void someReplacementsMissTheFirstEntryOfTheirLeader() {

@@ -7,11 +7,11 @@ import static wavetank.core.kernel.Micros.SECOND;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.cluster.SimServer;
 
-/** Followers that come back, and what the leader's snapshots have to do with how long that takes. */
+/** Tests how leader snapshots affect the catch-up time of a restarted follower. */
 final class FollowerRestartTest {
     private static final long SNAPSHOT_BYTES = 8 << 20;
 
-    /** Four rounds of 2 MiB, and so little below the 8 MiB that messages of six seconds go beyond them. */
+    /** Needs four catch-up rounds of 2 MiB, and is close enough to 8 MiB that six seconds of publishing exceed it. */
     private static final long NEARLY_FULL = SNAPSHOT_BYTES - 150_000;
 
     private final TimingFixture fixture = TimingFixture.of(3, 1);

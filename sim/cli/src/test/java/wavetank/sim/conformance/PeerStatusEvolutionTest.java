@@ -27,38 +27,42 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.json.ResponseReader;
 
 /**
- * How the row of a server that goes away changes: killed, stopped or paused at 0, back at 20 s, while a message is published every 50 ms and the rows are read
- * every 100 ms. The real series are in {@code evolution}, cut to the rows of the server concerned.
+ * Checks how the reported status of an unavailable peer changes over time. The server is killed, stopped or paused at 0
+ * s and returns at 20 s, while a message is published every 50 ms and the status is polled every 100 ms. The real
+ * series are in {@code evolution}, filtered to that server.
  */
 final class PeerStatusEvolutionTest {
-    /** A reading falls between two pulses of a second, and one more of 100 ms. */
+    /** Tolerance in ms: one heartbeat period plus one polling interval. */
     private static final long TOLERANCE = 1_100;
 
-    /** Less than a pulse of a leader: what the next pulse ends may last that long, or so short that no reading sees it. */
+    /**
+     * A status shorter than this (ms) is ignored. A status that the next heartbeat ends can last almost a second, or be
+     * too short for any poll to see.
+     */
     private static final long TRANSIENT_MILLIS = 950;
 
-    /** Times of elections lie that far apart. */
+    /** The spread of election timeouts in ms. */
     private static final long ELECTION_TOLERANCE = 6_000;
 
     private static final long DOWNTIME = 20_000;
 
-    /** What is done to the server. */
+    /** The signal sent to the server. */
     enum Signal {
         SIGKILL,
         SIGTERM,
         SIGSTOP
     }
 
-    /** A row became this at that time, ms; a message under way is no lag. */
+    /** A status change at a time in ms. A lag of one message, which is in flight, does not count as lagging. */
     private record Change(long at, boolean current, boolean offline, boolean lags) {
         boolean hasSameStatus(Change that) {
             return current == that.current && offline == that.offline && lags == that.lags;
         }
     }
 
-    // ---- the real series
+    // ---- real series
 
-    /** By repetition: the changes of one group's row, as far as its leader stays. */
+    /** Returns the peer's status changes in one group before {@code until} (ms), keyed by repetition. */
     private static SortedMap<String, List<Change>> readRealSeries(String file, String group, long until)
             throws IOException {
         SortedMap<String, List<Change>> byRepetition = new TreeMap<>();
@@ -80,7 +84,7 @@ final class PeerStatusEvolutionTest {
         return byRepetition;
     }
 
-    /** What is brief is seen in the one series and not in the other. */
+    /** Appends a change, dropping transient statuses, which one series may catch and another miss. */
     private static void add(List<Change> changes, Change next) {
         Change last = changes.isEmpty() ? null : changes.get(changes.size() - 1);
         if (last != null && last.hasSameStatus(next)) {
@@ -94,7 +98,7 @@ final class PeerStatusEvolutionTest {
         }
     }
 
-    // ---- the simulated one
+    // ---- simulated series
 
     private static List<Change> simulateSeries(Signal signal, boolean isLeader, String group, long seed, long until) {
         TimingFixture fixture = fixtureWithDistinctLeaders(seed);
@@ -129,7 +133,7 @@ final class PeerStatusEvolutionTest {
         return changes;
     }
 
-    /** A cluster whose stream and meta group have different leaders. */
+    /** Returns a cluster whose stream and meta group have different leaders. */
     private static TimingFixture fixtureWithDistinctLeaders(long seed) {
         for (long candidateSeed = seed; ; candidateSeed += 1_000) {
             TimingFixture fixture = TimingFixture.of(3, candidateSeed);
@@ -155,14 +159,17 @@ final class PeerStatusEvolutionTest {
         }
     }
 
-    /** As the leader says it, if there is one that is not the server itself. */
+    /**
+     * Returns the peer's status according to the stream leader, or null if there is no leader other than the peer
+     * itself.
+     */
     private static @Nullable PeerInfo streamPeerStatus(TimingFixture fixture, SimServer peer) {
         SimServer leader = fixture.streamLeader();
         ClusterInfo info = leader == null || leader == peer ? null : fixture.streamCluster(leader);
         return info == null || info.leader().isEmpty() ? null : findPeer(info.replicas(), peer);
     }
 
-    /** As {@code /jsz} of the meta leader has it. */
+    /** Returns the peer's status according to the meta leader's {@code /jsz}. */
     private static PeerInfo metaPeerStatus(TimingFixture fixture, SimServer peer) {
         SimClient client =
                 fixture.cluster().connect(TimingFixture.requireLeader(fixture.metaLeader()), "$SYS", "admin");
@@ -192,9 +199,9 @@ final class PeerStatusEvolutionTest {
                 .orElseThrow();
     }
 
-    // ---- both
+    // ---- comparison
 
-    /** One that comes back from a pause may unseat leaders, so it is followed until then. */
+    /** A server that resumes from a pause may depose leaders, so those series end when it resumes. */
     @ParameterizedTest
     @CsvSource({
         "SIGKILL, follower, stream, 23000",
@@ -216,7 +223,7 @@ final class PeerStatusEvolutionTest {
         for (List<Change> expected : readRealSeries(file, group, until).values()) {
             boolean wasMetaLeader = group.equals("meta") && expected.get(0).at() > -900;
             if (wasMetaLeader) {
-                continue; // the server led the meta group, too
+                continue; // in this repetition the server was also the meta leader
             }
             for (long seed = 1; seed <= 3; seed++) {
                 compare(
@@ -227,7 +234,10 @@ final class PeerStatusEvolutionTest {
         }
     }
 
-    /** {@code elected}: the first row is a new leader's, which takes office when its timer says so. */
+    /**
+     * Compares two series. If {@code elected}, the first status comes from a new leader, so its time depends on a
+     * random election timeout.
+     */
     private static void compare(List<Change> changes, List<Change> expected, boolean elected) {
         assertThat(changes).as("real %s", expected).hasSameSizeAs(expected);
         for (int i = 0; i < changes.size(); i++) {

@@ -6,7 +6,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class QuantilesTest {
-    /** The figures are those of the record that the samples were published with; where others have been added, those come after. */
+    /**
+     * The expected figures were recorded together with the first series of each measurement, so later series are
+     * excluded.
+     */
     @ParameterizedTest
     @CsvSource({
         "a-T3, 49, 3251, 4966, 7419, 7820",
@@ -33,7 +36,7 @@ final class QuantilesTest {
         assertClose(real.max(), max);
     }
 
-    /** The record has three digits or more. */
+    /** The recorded figures have at least three significant digits. */
     private static void assertClose(double value, double recorded) {
         assertThat(value).isBetween(recorded * 0.997, recorded * 1.003);
     }

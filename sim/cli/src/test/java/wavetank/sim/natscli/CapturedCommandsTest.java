@@ -23,7 +23,7 @@ import wavetank.sim.natscli.client.Dialer;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.prompt.Prompter;
 
-/** Every captured command of the tools played again: requests in order with their bodies, text byte for byte, exit status. */
+/** Replays every captured command and compares the requests, their order and bodies, the output and the exit status. */
 class CapturedCommandsTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Pattern RTT_CELL = Pattern.compile("^│ (\\S+) .* │ (\\d+)ms +│$", Pattern.MULTILINE);
@@ -35,7 +35,7 @@ class CapturedCommandsTest {
     private static final List<String> CONNECT_ERRORS =
             List.of("nats: Authorization Violation", "nats: no servers available for connection");
 
-    /** What the replica did, as lines; empty when it did what the capture shows. */
+    /** Replays a capture and returns the differences; empty if there are none. */
     private static List<String> replayAndCompare(CommandCapture capture) {
         StringBuilder out = new StringBuilder();
         boolean strict = capture.style() == CliStyle.MODERN;
@@ -64,7 +64,9 @@ class CapturedCommandsTest {
         return Prompter.piped(() -> lines.hasNext() ? lines.next() : "");
     }
 
-    /** What the real tool did in an order of its own: as its lines tell it. */
+    /**
+     * Sorts names in the order in which the captured output mentions them, to reproduce the real CLI's random choices.
+     */
     private static List<String> inCapturedOrder(List<String> names, String output) {
         return names.stream()
                 .sorted(Comparator.comparingInt(name -> firstMention(name, output)))
@@ -100,25 +102,30 @@ class CapturedCommandsTest {
         return mask(expected).equals(mask(output));
     }
 
-    /** The real tool counts from its own clock when a bucket was updated, the replica from the answer. */
+    /**
+     * Masks the update age in bucket lists. The real CLI computes it from its own clock, the simulated one from the
+     * response.
+     */
     private static String maskBucketAges(String text) {
         boolean isList = text.contains("Key-Value Buckets") || text.contains("Object Store Buckets");
         return isList ? text.replaceAll("(?m)[\\d.]+m?s +│$", "<age>") : text;
     }
 
-    /** The real tool shows the headers of a message in an order of chance. */
+    /** Sorts message headers, which the real CLI prints in random order. */
     private static String sortHeaders(String text) {
         return HEADERS.matcher(text)
                 .replaceAll(block -> Matcher.quoteReplacement(
                         block.group().lines().sorted().collect(Collectors.joining("\n", "", "\n"))));
     }
 
-    /** A captured screen has no blanks at the ends of lines, and empty lines where the cursor went. */
+    /** Removes trailing spaces and blank lines, which a captured screen does not preserve. */
     private static String normalizeScreen(String text) {
         return text.replaceAll("(?m) +$", "").replaceAll("\n+", "\n");
     }
 
-    /** Answers that are passed on as they are; the replay has them as trees, not as bytes. */
+    /**
+     * Parses JSON output for structural comparison, because the captures store responses as trees rather than bytes.
+     */
     private static List<JsonNode> parseJsonLines(String lines) {
         List<JsonNode> trees = new ArrayList<>();
         JSON.readerFor(JsonNode.class).<JsonNode>readValues(lines).forEachRemaining(trees::add);
@@ -149,7 +156,7 @@ class CapturedCommandsTest {
                         "<differences>\n");
     }
 
-    /** The list shows round-trip times that only the printed text tells; where they are equal, the first was a little faster. */
+    /** Extracts the round-trip times (µs), which only the captured output records. Ties are broken in row order. */
     private static Map<String, Long> parseRtts(CommandCapture capture) {
         Map<String, Long> rtts = new TreeMap<>();
         if (capture.args().subList(0, Math.min(2, capture.args().size())).equals(List.of("server", "list"))) {

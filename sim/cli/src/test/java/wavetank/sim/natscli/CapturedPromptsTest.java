@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import wavetank.sim.shell.TerminalPrompter;
 
-/** Captured sessions at a terminal, played again key by key: every screen at which somebody was asked, and its colours. */
+/** Replays captured terminal sessions key by key, and compares the screen at each prompt and the colors. */
 class CapturedPromptsTest {
     private static final Pattern COLORED_TEXT = Pattern.compile("\u001b\\[[0-9;]+m[^\u001b]*\u001b\\[0m");
 
@@ -30,7 +30,7 @@ class CapturedPromptsTest {
         return PromptCapture.all().stream();
     }
 
-    /** Hands out the keys; before the first of each answer the screen is looked at. */
+    /** Input stream that supplies the keys and records the screen before the first key of each answer. */
     private static final class KeyFeeder extends InputStream {
         private final List<String> keystrokes;
         private final ByteArrayOutputStream output;
@@ -70,7 +70,7 @@ class CapturedPromptsTest {
         }
     }
 
-    /** What was shown at each question and in the end, and all that was written. */
+    /** The screens at each prompt and at the end, and the raw terminal output. */
     private record Replay(List<String> screens, String rawOutput) {}
 
     private static Replay replay(PromptCapture session) {
@@ -104,7 +104,7 @@ class CapturedPromptsTest {
                 .containsExactlyElementsOf(coloredFragments(session.rawOutput()));
     }
 
-    /** The pieces of text that have a colour, each once. */
+    /** Returns the distinct colored fragments, in order of appearance. */
     private static Set<String> coloredFragments(String output) {
         Set<String> pieces = new LinkedHashSet<>();
         Matcher piece = COLORED_TEXT.matcher(output);

@@ -5,9 +5,9 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import wavetank.sim.shell.TerminalPrompter;
 
-/** A program that plays the captured sessions at the terminal it was started at, one after the other. */
+/** Program that replays all captured prompt sessions in turn on its own terminal. */
 final class PromptReplayMain {
-    /** What it writes after each. */
+    /** Marker written after each session. */
     static final char END = '\u0004';
 
     private PromptReplayMain() {}

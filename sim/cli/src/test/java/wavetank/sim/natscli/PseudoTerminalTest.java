@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The program at a pseudo-terminal, which {@code script} of util-linux gives it, asks as the real tool did. */
+/**
+ * Runs the CLI in a pseudo-terminal, provided by util-linux {@code script}, and compares its prompts with the real
+ * CLI's.
+ */
 @Tag("slow")
 class PseudoTerminalTest {
     private static final Path SCRIPT = Path.of("/usr/bin/script");
@@ -35,7 +38,7 @@ class PseudoTerminalTest {
         Assumptions.assumeTrue(available);
     }
 
-    /** The whole program, at its own servers. */
+    /** Runs the whole program against a simulated cluster. */
     @Test
     @Timeout(120)
     void promptsMatchTheRealCli() throws IOException {
@@ -45,12 +48,11 @@ class PseudoTerminalTest {
                 .orElseThrow();
         String captured = CommandCapture.readResource("/natscli/oracle/" + CAPTURE + ".prompts.txt");
         List<String> expected = promptLines(captured.substring(captured.lastIndexOf("=====")));
-        // A key that comes before the question listens is shown by the terminal itself: the question then stands there
-        // twice.
+        // The terminal echoes a key that arrives before the prompt enters raw mode, so a prompt line may appear twice.
         assertThat(promptLines(ScreenEmulator.render(runWithKeys(capture)))).containsSubsequence(expected);
     }
 
-    /** One process plays all captured sessions, one after the other; keys are typed when the screen is the captured one. */
+    /** Replays all captured sessions in one process, typing each input once the screen matches the capture. */
     @Test
     void everyCapturedSessionShowsItsScreens() throws IOException {
         List<PromptCapture> sessions = PromptCapture.all();
@@ -75,7 +77,11 @@ class PseudoTerminalTest {
                 .toList();
     }
 
-    /** @param program main class and arguments */
+    /**
+     * Starts a JVM in a pseudo-terminal.
+     *
+     * @param program main class and arguments
+     */
     private static Process startInPseudoTerminal(String program) throws IOException {
         String command = "exec " + Path.of(System.getProperty("java.home", ""), "bin", "java")
                 + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dwavetank.terminal=ioe -Dwavetank.columns=200 -cp '"
@@ -85,7 +91,7 @@ class PseudoTerminalTest {
         return script.redirectErrorStream(true).start();
     }
 
-    /** What the terminal got; each answer is typed when its question stands there. */
+    /** Runs the captured command, typing each input after its prompt appears, and returns the terminal output. */
     private static String runWithKeys(CommandCapture capture) throws IOException {
         Process process = startInPseudoTerminal("wavetank.sim.cli.Main nats " + String.join(" ", capture.args()));
         StringBuilder output = new StringBuilder();
@@ -115,7 +121,7 @@ class PseudoTerminalTest {
         }
     }
 
-    /** Sits at the terminal: looks at each screen and types what was typed at it when it was captured. */
+    /** Reads the screens of the process and types the captured input at each. */
     private static final class TerminalDriver implements AutoCloseable {
         private final Process process;
         private final InputStream stdout;
@@ -125,7 +131,7 @@ class PseudoTerminalTest {
             this.stdout = process.getInputStream();
         }
 
-        /** Up to the first that is another one than captured, and the last. */
+        /** Replays a session and returns its screens, stopping at the first one that differs from the capture. */
         List<String> replay(PromptCapture session) throws IOException {
             List<String> screens = new ArrayList<>();
             ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -146,7 +152,7 @@ class PseudoTerminalTest {
             return screens;
         }
 
-        /** Waits for a screen or, if it never comes, for the end of the session. */
+        /** Reads until the expected screen appears or the session ends, and returns the screen. */
         private String awaitScreen(String expected, ByteArrayOutputStream output) throws IOException {
             while (true) {
                 int next = stdout.read();

@@ -59,7 +59,7 @@ class ShellSessionTest {
         return text.toString();
     }
 
-    /** Without the line about the run and the one about its result. */
+    /** Returns the output without its header and result lines. */
     private static List<String> body(String text) {
         return text.lines()
                 .filter(line -> !line.startsWith("v") && !line.startsWith("wavetank "))

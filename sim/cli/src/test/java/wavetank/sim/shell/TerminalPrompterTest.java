@@ -16,7 +16,7 @@ import wavetank.sim.natscli.format.ColorScheme;
 import wavetank.sim.natscli.prompt.PromptTheme;
 import wavetank.sim.natscli.prompt.Prompter;
 
-/** Questions at a terminal: keys in, the lines that stay out. */
+/** Tests the terminal prompter's key handling and final lines. */
 class TerminalPrompterTest {
     private static final Prompter.Select PEERS =
             new Prompter.Select("Select a Peer", List.of("n4-c1", "n1-c1", "n2-c1"), "", "");
@@ -28,7 +28,7 @@ class TerminalPrompterTest {
                 new DumbTerminal(new ByteArrayInputStream(keys.getBytes(StandardCharsets.UTF_8)), screen), false);
     }
 
-    /** The last line that was written in full. */
+    /** Returns the last prompt line, without escape sequences. */
     private String finalLine() {
         String text = screen.toString(StandardCharsets.UTF_8)
                 .replaceAll("\u001b\\[[0-9;]*[A-Za-z]", "")
@@ -77,7 +77,7 @@ class TerminalPrompterTest {
                 .isEqualTo("? Where messages are stored\n? Storage memory");
     }
 
-    /** As seen with natscli v0.4.0 and {@code --colors yellow}. */
+    /** Observed with natscli v0.4.0 and {@code --colors yellow}. */
     @Test
     void colorSchemeAppliesToIconAndFocusedOption() throws Exception {
         TerminalPrompter prompter = new TerminalPrompter(

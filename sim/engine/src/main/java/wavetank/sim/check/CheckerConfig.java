@@ -7,14 +7,14 @@ import java.util.function.BooleanSupplier;
 import wavetank.core.raft.RaftProfile;
 
 /**
- * How a checker is to look.
+ * The configuration of the invariant checkers.
  *
- * @param serverNames the servers' names, by number; may grow
- * @param versions those that servers run, or have run; may grow
- * @param skip rules that are not looked at
- * @param checkInterval S2 and S5 at every so manieth event of a group only
- * @param faultActive whether a fault is in force
- * @param clockSkewed whether the wall clock of a server has been wrong
+ * @param serverNames server names by index; a live view that may grow
+ * @param versions the profiles that servers run or have run; a live view that may grow
+ * @param skip the invariants that are not checked
+ * @param checkInterval check log matching (S2) and state machine safety (S5) every N events per group; at least 1
+ * @param faultActive whether a fault is currently active
+ * @param clockSkewed whether any server's wall clock has been skewed
  */
 public record CheckerConfig(
         List<String> serverNames,
@@ -29,12 +29,12 @@ public record CheckerConfig(
         versions = Collections.unmodifiableList(versions);
     }
 
-    /** Whether a server runs, or has run, that version. */
+    /** Returns whether any server runs or has run the given version. */
     public boolean hasVersion(RaftProfile version) {
         return versions.contains(version);
     }
 
-    /** All rules, at every event. */
+    /** Returns a configuration that checks all invariants at every event. */
     public static CheckerConfig all(List<String> serverNames, RaftProfile profile) {
         return new CheckerConfig(serverNames, List.of(profile), Set.of(), 1, () -> false, () -> false);
     }

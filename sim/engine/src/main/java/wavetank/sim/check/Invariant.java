@@ -2,11 +2,14 @@ package wavetank.sim.check;
 
 import com.google.common.collect.ImmutableSet;
 
-/** The rules, by the ids under which people see them (section 6 of the fault model). */
+/**
+ * The invariants that the simulator checks, named by the ids used in output and scenario files. See
+ * {@code docs/reference/invariants.md}.
+ */
 public enum Invariant {
     /** Raft §5.2: at most one leader per term. */
     S1("election safety", Waiver.VOTE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
-    /** Raft §5.3: equal index and term, equal entry and equal prefix. */
+    /** Raft §5.3: entries with the same index and term are identical, and so are all entries before them. */
     S2("log matching", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
     /** Raft §5.3: a leader only appends to its log. */
     S3("leader append-only"),
@@ -17,26 +20,32 @@ public enum Invariant {
             Waiver.MEMBERSHIP_CHANGE_IGNORED,
             Waiver.GROUP_REBOOTSTRAPPED,
             Waiver.NON_MEMBER_ELECTED),
-    /** Raft §5.4.3: the same entry is applied everywhere; commit does not go back. */
+    /** Raft §5.4.3: all members apply the same entry at each index, and the commit index never decreases. */
     S5(
             "state machine safety",
             Waiver.STORAGE_LOSS,
             Waiver.MEMBERSHIP_CHANGE_IGNORED,
             Waiver.GROUP_REBOOTSTRAPPED,
             Waiver.NON_MEMBER_ELECTED),
-    /** A leader commits what a quorum of members has, and only through its own term. */
+    /** A leader commits an entry only if it is from the leader's term and a quorum of members has it. */
     S6("quorum commit", Waiver.UNSAFE_MEMBERSHIP_CHANGE, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.REMOVED_PEER_COUNTED),
-    /** Term and vote on disk: terms rise, one vote a term. */
+    /** The persisted term never decreases, and a member votes at most once per term. */
     S7("monotone term and vote", Waiver.VOTE_LOSS),
-    /** applied ≤ processed ≤ commit ≤ last index; the snapshot is applied, unless it has just been read or received. Who led beside another may have to start over. */
+    /**
+     * Applied ≤ processed ≤ commit ≤ last index, and a snapshot covers only applied entries unless it was just loaded
+     * or received.
+     */
     S8("index order", Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED, Waiver.SNAPSHOT_LOST),
-    /** Raft dissertation §4.1: a second change of the peer set waits for the first to be committed. Not looked at in 2.12.1, which has no such rule. */
+    /**
+     * Raft dissertation §4.1: at most one membership change is uncommitted. Not checked for 2.12.1, which does not
+     * enforce this.
+     */
     S9("one change at a time", Waiver.MEMBERSHIP_CHANGE_IGNORED),
-    /** Only members elect. */
+    /** Only votes from members count. */
     S10("no vote from outside", Waiver.UNSAFE_MEMBERSHIP_CHANGE, Waiver.MEMBERSHIP_CHANGE_IGNORED),
-    /** A publish is acknowledged when its entry is committed. */
+    /** A publish is acknowledged only after its entry is committed. */
     D1("ack after quorum"),
-    /** What was acknowledged is there. */
+    /** Every acknowledged message is still stored, unless it was removed legitimately. */
     D2(
             "acknowledged messages survive",
             Waiver.STORAGE_LOSS,
@@ -44,11 +53,11 @@ public enum Invariant {
             Waiver.GROUP_REBOOTSTRAPPED,
             Waiver.PREMATURE_DELETE,
             Waiver.CLOCK_SKEW),
-    /** Every stored message was sent by somebody. */
+    /** Every stored message was published by a client. */
     D3("nothing from nowhere"),
-    /** What was removed stays away, messages and streams. */
+    /** Deleted messages and streams do not reappear. */
     D4("no resurrection", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
-    /** Replicas that have applied the same hold the same. */
+    /** Replicas with the same applied index store the same messages. */
     D5(
             "replicas equal",
             Waiver.STORAGE_LOSS,
@@ -56,27 +65,30 @@ public enum Invariant {
             Waiver.GROUP_REBOOTSTRAPPED,
             Waiver.PREMATURE_DELETE,
             Waiver.CLOCK_SKEW),
-    /** What one client publishes after an acknowledgment lies behind what was acknowledged. */
+    /** A message that a client publishes after an acknowledgment gets a higher sequence than the acknowledged one. */
     D6("sequence order", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
-    /** What a consumer's leader knows to be acknowledged, the next one knows, too. */
+    /** A consumer's ack floor never decreases, even across leader changes. */
     C1("ack floor monotone", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
-    /** Acknowledged ≤ delivered ≤ stored. */
+    /** Ack floor ≤ delivered sequence ≤ the stream's last sequence. */
     C2(
             "floor ≤ delivered ≤ stream",
             Waiver.STORAGE_LOSS,
             Waiver.MEMBERSHIP_CHANGE_IGNORED,
             Waiver.GROUP_REBOOTSTRAPPED),
-    /** A consumer leaves out no message that is for it. */
+    /** A consumer skips no message that matches its filters. */
     C3("at least once", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
-    /** Open is what was given out and neither acknowledged nor given up, on every replica. */
+    /**
+     * On every replica, the pending messages are exactly those delivered and neither acknowledged nor past the delivery
+     * limit.
+     */
     C4("explicit-ack accounting", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
-    /** No message is given out more often than the consumer allows. */
+    /** No message is delivered more often than the consumer allows. */
     C5("redelivery bound"),
-    /** A replicated consumer that wants acknowledgments gives out what its log has committed. */
+    /** A replicated consumer with acknowledgments sends a message only after its delivery is committed. */
     C6("delivery after quorum"),
-    /** Servers that have applied the same of the meta log have the same assignments. */
+    /** Servers with the same applied meta index have the same assignments. */
     M1("assignment agreement", Waiver.STORAGE_LOSS, Waiver.SNAPSHOT_IGNORED),
-    /** The members of a group are those of its assignment. */
+    /** The members of each group are those in its assignment. */
     M2(
             "member agreement",
             Waiver.STORAGE_LOSS,
@@ -84,20 +96,20 @@ public enum Invariant {
             Waiver.GROUP_REBOOTSTRAPPED,
             Waiver.STALE_PEER_SET,
             Waiver.REPLACED_PEER_REJOINED),
-    /** Whoever is given a replica may have it. */
+    /** Every new replica satisfies the placement constraints. */
     M3("placement legal"),
-    /** Servers hold what they are assigned and nothing else. */
+    /** Each server hosts exactly the replicas assigned to it. */
     M4("no orphan", Waiver.STORAGE_LOSS),
-    /** A stream is deleted when somebody asks for it. */
+    /** A stream is deleted only at a client's request. */
     M5("deleted exactly by command", Waiver.STORAGE_LOSS, Waiver.SNAPSHOT_IGNORED),
-    /** After healing there is a leader within a bound. */
+    /** After faults are healed, each group elects a leader within a time bound. */
     L1(
             "leader exists",
             Waiver.REPLICA_HALTED,
             Waiver.STORAGE_LOSS,
             Waiver.MEMBERSHIP_CHANGE_IGNORED,
             Waiver.OWN_CHANGE_IN_FLIGHT),
-    /** Then all members become current within a bound. */
+    /** After faults are healed, all members catch up within a time bound. */
     L2(
             "all current",
             Waiver.REPLICA_HALTED,
@@ -105,18 +117,18 @@ public enum Invariant {
             Waiver.MEMBERSHIP_CHANGE_IGNORED,
             Waiver.GROUP_REBOOTSTRAPPED,
             Waiver.STALE_PEER_SET),
-    /** Then streams take messages, and consumers give them out, within a bound. */
+    /** After faults are healed, streams accept and consumers deliver messages within a time bound. */
     L3(
             "progress",
             Waiver.REPLICA_HALTED,
             Waiver.STORAGE_LOSS,
             Waiver.MEMBERSHIP_CHANGE_IGNORED,
             Waiver.GROUP_REBOOTSTRAPPED),
-    /** A group that nobody disturbs settles on a leader. */
+    /** Without faults, a group keeps a stable leader. */
     L4("no endless election"),
-    /** A command of the tool comes to an end. */
+    /** Every {@code nats} CLI command terminates. */
     L5("commands finish"),
-    /** What clients see of one stream can have happened one after the other. */
+    /** The publishes and leader reads of each stream are linearizable. */
     H1(
             "stream linearizable",
             Waiver.STORAGE_LOSS,
@@ -125,9 +137,9 @@ public enum Invariant {
             Waiver.PREMATURE_DELETE,
             Waiver.CLOCK_SKEW,
             Waiver.STALE_LEADER_READ),
-    /** Who wants to write after a certain sequence does, or is refused. */
+    /** A publish with an expected last sequence is either stored directly after that sequence or rejected. */
     H2("expected-sequence writes", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED),
-    /** Within its window an id is stored once. */
+    /** A message id is stored at most once within the duplicate window. */
     H3("duplicate window", Waiver.STORAGE_LOSS, Waiver.MEMBERSHIP_CHANGE_IGNORED, Waiver.GROUP_REBOOTSTRAPPED);
 
     private final String title;
@@ -138,11 +150,12 @@ public enum Invariant {
         this.waivers = ImmutableSet.copyOf(waivers);
     }
 
+    /** Returns the short name that is printed next to the id. */
     public String title() {
         return title;
     }
 
-    /** Each of them is enough. */
+    /** Returns the waivers of this invariant, any one of which is sufficient. */
     public ImmutableSet<Waiver> excuses() {
         return waivers;
     }

@@ -1,9 +1,12 @@
 package wavetank.sim.check;
 
-/** What a broken rule means for the run. */
+/** The consequence of a violated invariant for the run. */
 public enum Severity {
-    /** It must not happen: the run ends and fails. */
+    /** An unexpected violation. The run stops and fails. */
     VIOLATION,
-    /** It may happen under the faults that there were: counted; the run fails unless the scenario allows it. */
+    /**
+     * A known behavior of NATS under the injected faults. It is counted, and the run fails unless the scenario allows
+     * it.
+     */
     ANOMALY
 }

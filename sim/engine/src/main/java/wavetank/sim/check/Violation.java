@@ -3,11 +3,11 @@ package wavetank.sim.check;
 import java.util.List;
 
 /**
- * A broken rule: where, who, what should have been and what was.
+ * A violated invariant, with the expected and the actual state.
  *
- * @param at the cluster's virtual time, µs
- * @param servers those concerned, the one that shows it last; empty = nobody in particular
- * @param count how often
+ * @param at virtual time in µs
+ * @param servers indexes of the servers involved, ending with the one on which it was detected; may be empty
+ * @param count number of occurrences
  */
 public record Violation(
         Invariant invariant,
@@ -22,7 +22,7 @@ public record Violation(
         servers = List.copyOf(servers);
     }
 
-    /** Once. */
+    /** Creates a violation that occurred once. */
     public Violation(
             Invariant invariant,
             Severity severity,
@@ -34,7 +34,7 @@ public record Violation(
         this(invariant, severity, at, group, servers, 1, expected, actual);
     }
 
-    /** One that nothing excuses. */
+    /** Creates a violation that occurred once and is not waived. */
     public Violation(
             Invariant invariant, long at, String group, List<Integer> servers, String expected, String actual) {
         this(invariant, Severity.VIOLATION, at, group, servers, expected, actual);

@@ -1,60 +1,68 @@
 package wavetank.sim.check;
 
-/** Under which circumstances a broken rule is an anomaly instead of a violation: the right column of the fault model's table. */
+/**
+ * A condition under which a violated invariant is a known anomaly of NATS and not an unexpected violation. See
+ * {@code docs/reference/invariants.md}.
+ */
 public enum Waiver {
-    /** SL: a server of the group has lost something that it had stored. */
+    /** A server of the group has lost data that it had stored. */
     STORAGE_LOSS,
-    /** SL of {@code tav.idx}: a server has forgotten its term and vote, or whose votes count. Never in the textbook. */
+    /** A server has lost its term and vote ({@code tav.idx}) or its peer set. */
     VOTE_LOSS,
-    /** MR in 2.12.1: members were added or removed during a fault. */
+    /** In 2.12.1, members were added or removed while a fault was active. */
     UNSAFE_MEMBERSHIP_CHANGE,
     /**
-     * In 2.14.5, by its gaps (NATS {@code membChange}): a member did not heed a change of the peer set that its log held, since an older peer
-     * state overrode it or another change ended it. From then on members may disagree on who is one.
+     * In 2.14.5, a member ignored a membership change in its log because an older peer state overrode it or another
+     * change ended it (NATS {@code membChange}). Members may disagree on the peer set afterwards.
      */
     MEMBERSHIP_CHANGE_IGNORED,
-    /** In 2.14.5: what was committed had been acknowledged by a peer that is being removed, and counted. */
+    /** In 2.14.5, a commit counted the acknowledgment of a peer that is being removed. */
     REMOVED_PEER_COUNTED,
     /**
-     * Servers that were new to a group, more than half of it, have begun it anew under its name: a stream's replicas are reduced, and a consumer with
-     * a number of its own is given others of them (NATS {@code jsClusteredStreamUpdateRequest}). Seen on real servers of 2.14.5: in two of five cases
-     * with one member left the consumer had forgotten all that it had delivered.
+     * A majority of new members bootstrapped the group again under the same name. This happens when a stream is scaled
+     * down and a consumer with its own replica count is moved to other peers (NATS
+     * {@code jsClusteredStreamUpdateRequest}). Observed on nats-server 2.14.5: with one original member left, the
+     * consumer lost its delivery state in two of five trials.
      */
     GROUP_REBOOTSTRAPPED,
     /**
-     * A newcomer that was no peer of any leader has been elected without all that is committed: it counts votes by the peer set that it was started with. Seen on the
-     * code of 2.14.5.
+     * A node that no leader had added was elected without all committed entries, because it counts votes against its
+     * initial peer set. Reproduced with the 2.14.5 source.
      */
     NON_MEMBER_ELECTED,
-    /** After a storage loss, a member that had to start its log anew goes by the index of a snapshot that is gone (NATS {@code papplied}). Seen on the code of 2.14.5. */
+    /**
+     * After a storage loss, a member that reset its log still uses the index of a snapshot that no longer exists (NATS
+     * {@code papplied}). Reproduced with the 2.14.5 source.
+     */
     SNAPSHOT_LOST,
     /**
-     * A member goes by an older peer set of its log, or of the snapshot that it was given, than the meta group has told (NATS {@code processPeerState}): seen on a
-     * real server of 2.14.5 with 1 of 17 replicas of streams. Of a consumer such a member may become the leader and make the older set that of all, for good: seen with
-     * 20 of 33 consumers whose streams had shrunk and grown again before all servers were killed.
+     * A member uses a peer set from its log or from a received snapshot that is older than the meta group's assignment
+     * (NATS {@code processPeerState}). Observed on nats-server 2.14.5 in 1 of 17 stream replicas. In a consumer group,
+     * such a member can become the leader and make the old set permanent. That was observed in 20 of 33 consumers whose
+     * streams were scaled down and up before all servers were killed.
      */
     STALE_PEER_SET,
     /**
-     * The server of a replica that was replaced has come back and asked its old group for what it had missed, and the leader has taken it in (NATS {@code trackPeer}). Seen
-     * on real servers of 2.14.5.
+     * A replaced replica came back and requested a catch-up from its old group, and the leader added it again (NATS
+     * {@code trackPeer}). Observed on nats-server 2.14.5.
      */
     REPLACED_PEER_REJOINED,
-    /** In 2.14.5: a member's own change is in flight, so that it does not stand. */
+    /** In 2.14.5, a member does not campaign while a change of its own membership is in flight. */
     OWN_CHANGE_IN_FLIGHT,
     /**
-     * Somebody has asked for a message to be deleted that was not there yet. The order is in the log, and a replica that goes through its log again when the message
-     * has come deletes it. Seen on real servers of 2.14.5.
+     * A client deleted a sequence that did not exist yet. The delete stays in the log, and a replica that replays the
+     * log after the message has arrived deletes it. Observed on nats-server 2.14.5.
      */
     PREMATURE_DELETE,
     /** In 2.14.5: a stream replica has halted and applies no further entries. */
     REPLICA_HALTED,
-    /** In 2.12.1: a server goes on without the snapshot that it cannot read (NATS issue 7556). */
+    /** In 2.12.1, a server continues without a snapshot that it cannot read (NATS issue 7556). */
     SNAPSHOT_IGNORED,
-    /** The wall clock of a server has been wrong: each replica lets go of old messages by its own. */
+    /** A server's wall clock has been skewed. Each replica expires messages by its own clock. */
     CLOCK_SKEW,
     /**
-     * A client has read from a leader that others have replaced, and that does not know it yet: leaders answer without asking their group (NATS {@code
-     * jsMsgGetRequest}, {@code getDirectRequest}).
+     * A client read from a replaced leader that has not yet stepped down. NATS leaders serve reads without consulting
+     * their group (NATS {@code jsMsgGetRequest}, {@code getDirectRequest}).
      */
     STALE_LEADER_READ
 }

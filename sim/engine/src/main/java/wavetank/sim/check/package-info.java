@@ -1,7 +1,8 @@
 /**
- * What must never happen, looked for after every event. {@link wavetank.sim.check.raft.RaftChecker} holds the rules of RAFT against each member of a group that has
- * moved; its cost goes with what has changed. {@link wavetank.sim.check.jetstream.JetStreamChecker} holds what clients see, what replicas apply and what is assigned against
- * each other, as it happens and once more at rest. Checkers look through read-only views and change nothing.
+ * The invariants, their waivers and the checker configuration. {@code sim.check.raft} checks the Raft invariants
+ * incrementally after every event. {@code sim.check.jetstream} compares client responses, applied entries and
+ * assignments during the run and again in the final state. Checkers use read-only views and never change the
+ * simulation.
  */
 @NullMarked
 package wavetank.sim.check;

@@ -14,9 +14,13 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.cluster.host.ServerState;
 import wavetank.sim.cluster.raft.StorageLoss;
 
-/** Who watches the cluster: the trace, the story of a run, checkers. It changes nothing. */
+/**
+ * Receives the events of a simulated cluster; implemented by traces, event logs and invariant checkers.
+ *
+ * <p>An observer must not change the simulation. Times are virtual µs, and servers are identified by index.
+ */
 public interface ClusterObserver {
-    /** Nobody. */
+    /** An observer that ignores all events. */
     ClusterObserver NONE = new ClusterObserver() {
         @Override
         public boolean observesHeartbeats() {
@@ -30,8 +34,8 @@ public interface ClusterObserver {
     };
 
     /**
-     * Whether {@link #onRaftMessage} and {@link #afterStep} must be called for heartbeats of groups at rest, too, which change nothing but times; if
-     * not, they may be skipped.
+     * Returns whether {@link #onRaftMessage} and {@link #afterStep} must also be called for the heartbeats of idle groups. If
+     * not, those groups may be quiesced.
      */
     default boolean observesHeartbeats() {
         return true;
@@ -45,50 +49,60 @@ public interface ClusterObserver {
         return true;
     }
 
-    /** A member of a group was told that it leads in that term, or that it does not lead. */
+    /** Called when a member's state machine is notified that it is, or is no longer, the leader in {@code term}. */
     default void onLeadershipChange(long now, String group, int server, boolean leader, long term) {}
 
-    /** A member of a group is about to apply what is committed at that index; {@code stateMachine}: the replica above it. */
+    /** Called before a member applies the committed entries at {@code index} to its state machine. */
     default void beforeApply(
             long now, String group, RaftView view, long index, EntryBatch entries, StateMachine stateMachine) {}
 
-    /** A member of a group has taken an event, and all that followed has been done. */
+    /** Called after a member has handled an event and all work that it triggered. */
     default void afterStep(long now, String group, RaftView view) {}
 
-    /** All that a server had stored of a group is gone: deleted, or wiped. */
+    /** Called after all of a server's storage for the group was deleted or wiped. */
     default void onStorageDeleted(String group, int server) {}
 
-    /** A server loses something that it had stored of a group; when all is wiped, {@link #onStorageDeleted} follows. */
+    /** Called when a server loses stored data of the group. After a wipe, {@link #onStorageDeleted} follows. */
     default void onStorageLoss(String group, int server, StorageLoss loss) {}
 
-    /** A RAFT message is about to be taken by its receiver; the cell is valid during this call only. */
+    /**
+     * Called before a Raft message is handled by its receiver. The message is pooled and valid only during this call.
+     */
     default void onRaftMessage(long now, String group, Message message) {}
 
-    /** A server wrote a line to its log. */
+    /** Called when a server writes a log line. */
     default void onLog(long now, String server, LogLevel level, String line) {}
 
-    /** A client sends something on that subject. */
+    /** Called when a client sends a message on the subject. */
     default void onClientSend(long now, String user, String subject) {}
 
-    /** A client sends a message or a request. {@code request}: its number on the connection; 0 = it wants no answer. */
+    /**
+     * Called when a client sends a message.
+     *
+     * @param request the request number on the connection; 0 if no response is expected
+     */
     default void onRequest(
             long now, SimClient client, long request, String subject, Headers headers, Payload payload) {}
 
-    /** An answer of that server reaches its client. */
+    /** Called when a response from {@code server} reaches the client. */
     default void onResponse(long now, SimClient client, long request, int server, ApiResponse response) {}
 
-    /** A message, or a status, of that server reaches the client that has asked for it. */
+    /** Called when a message or status from {@code server} reaches the client that requested it. */
     default void onDeliveryReceived(long now, SimClient client, long request, int server, Delivery message) {}
 
-    /** A server sends the acknowledgment of a message that was published; {@code account}: its client's. */
+    /**
+     * Called when a server sends a PubAck.
+     *
+     * @param account the publisher's account
+     */
     default void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {}
 
-    /** A server has looked for the message that a client asks for, and is about to answer. */
+    /** Called when a server has looked up a requested message and is about to respond. */
     default void onMessageLookup(long now, int server, Inbox to) {}
 
-    /** A server gives out a message of a consumer, or a status, to a client of that account. */
+    /** Called when a server delivers a consumer's message or status to a client of {@code account}. */
     default void onDeliverySent(long now, int server, String account, Delivery message) {}
 
-    /** A server changed its state. */
+    /** Called after a server has changed its state. */
     default void onServerStateChange(long now, int server, ServerState state) {}
 }

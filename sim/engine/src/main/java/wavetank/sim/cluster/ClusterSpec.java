@@ -10,11 +10,11 @@ import wavetank.core.raft.RaftTimings;
 import wavetank.sim.net.Latency;
 
 /**
- * What a simulated cluster is made of.
+ * Configuration of a simulated cluster.
  *
- * @param epoch wall clock at the start of the run
- * @param servers in topology order; their place in the list is their peer index
- * @param profile the version of the servers
+ * @param epoch wall-clock time at the start of the run
+ * @param servers in topology order; a server's position is its peer index
+ * @param profile the initial version of all servers
  */
 public record ClusterSpec(
         long seed,
@@ -25,14 +25,16 @@ public record ClusterSpec(
         Disk disk,
         RaftTimings timings,
         RaftProfile profile) {
-    /** Instead of a cluster's name: a server that is alone has JetStream without clustering. */
+    /** Cluster name of a standalone server, which runs JetStream without clustering. */
     public static final String NO_CLUSTER = "";
 
-    /** One server. */
+    /** Configuration of one server. Memory and storage limits are in bytes. */
     public record Server(
             String name, String cluster, List<String> tags, long maxMemory, long maxStorage, Options options) {}
 
-    /** An account and who may use it. The system account always exists; it is listed for users that it has besides {@link #ADMIN}. */
+    /**
+     * An account and its users. The system account always exists; list it only to give it users besides {@link #ADMIN}.
+     */
     public record Account(String name, List<User> users, boolean jetStream, AccountLimits limits) {}
 
     /** A user of an account. */
@@ -43,11 +45,11 @@ public record ClusterSpec(
     }
 
     /**
-     * Options of a server's configuration; durations in nanoseconds.
+     * Server configuration options. Durations are in nanoseconds.
      *
-     * @param lameDuckNanos the grace period and the time over which clients are closed
-     * @param metaCompact entries of the meta group's log above which it is compacted; 0 = always
-     * @param metaCompactSize bytes of them, likewise
+     * @param lameDuckNanos the grace period plus the time over which clients are disconnected
+     * @param metaCompact number of meta log entries above which the log is compacted; 0 to always compact
+     * @param metaCompactSize the same threshold in bytes
      */
     public record Options(
             long syncIntervalNanos,
@@ -59,40 +61,45 @@ public record ClusterSpec(
             long lameDuckGraceNanos,
             long metaCompact,
             long metaCompactSize) {
-        /** NATS's own. */
+        /** The NATS defaults. */
         public static final Options DEFAULT =
                 new Options(120_000_000_000L, false, 0, "", 120_000_000_000L, 120_000_000_000L, 10_000_000_000L, 0, 0);
     }
 
-    /** Delays by kind of link, and of single links. */
+    /** Latencies by link type, and overrides for individual links. */
     public record Network(Latency route, Latency gateway, Latency client, List<LinkLatency> links) {
-        /** Section 2.1 of the fault model: route lognormal(250us, 1ms), gateway lognormal(20ms, 35ms), client 100us. */
+        /** Default latencies: route lognormal(250us, 1ms), gateway lognormal(20ms, 35ms), client 100us. */
         public static final Network DEFAULT = new Network(
                 Latency.lognormal(250, 1_000), Latency.lognormal(20_000, 35_000), Latency.fixed(100), List.of());
     }
 
-    /** The delay of one link, by names of servers. */
+    /** Latency of one link, identified by server names. */
     public record LinkLatency(String from, String to, Latency latency) {}
 
-    /** How long a write and a sync take. */
+    /** Latencies of a disk write and of an fsync. */
     public record Disk(Latency write, Latency sync) {
         /**
-         * 30us, lognormal(1600us, 13ms). The median is fitted to the real times of handing over leadership, four to five synced writes in a row (0.7 ms each
-         * were seen on an idle machine). The spread is that of synced writes on a loaded machine, not shown to be the one of those times: quantiles as 1
-         * (median) : 4.7 (p95) : 8.2 (p99).
+         * Write 30us, sync lognormal(1600us, 13ms).
+         *
+         * <p>The median is fitted to measured leadership transfers, which take four to five synced writes in sequence
+         * (0.7 ms each on an idle machine). The spread comes from synced writes on a loaded machine, with median : p95
+         * : p99 = 1 : 4.7 : 8.2; it was not validated against the transfer times.
          */
         public static final Disk DEFAULT = new Disk(Latency.fixed(30), Latency.lognormal(1_600, 13_000));
 
-        /** The default's writes and syncs that take lognormal times of that median and 99th percentile, µs. */
+        /**
+         * Returns a disk with the default write latency and a lognormal sync latency with this median and 99th
+         * percentile, in µs.
+         */
         public static Disk withSyncLatency(long median, long p99) {
             return new Disk(DEFAULT.write, Latency.lognormal(median, p99));
         }
     }
 
-    /** The user every topology has for the system account: {@code admin}, password {@code s3cr3t!}. */
+    /** The system account user of every topology: {@code admin}, password {@code s3cr3t!}. */
     public static final User ADMIN = new User("admin", "s3cr3t!");
 
-    /** The account every topology has by default: {@code APP}, user {@code app}, password {@code app}. */
+    /** The default account: {@code APP}, user {@code app}, password {@code app}. */
     public static final Account APP =
             new Account("APP", List.of(new User("app", "app")), true, AccountLimits.UNLIMITED);
 
@@ -103,12 +110,12 @@ public record ClusterSpec(
         accounts = List.copyOf(accounts);
     }
 
-    /** A server with the default limits: 1 GiB memory, 10 GiB file. */
+    /** Returns a server with the default limits: 1 GiB of memory and 10 GiB of file storage. */
     public static Server server(String name, String cluster) {
         return new Server(name, cluster, List.of(), GIB, 10 * GIB, Options.DEFAULT);
     }
 
-    /** Clusters of so many servers, all else by default. */
+    /** Returns a configuration with these servers and defaults for everything else. */
     public static ClusterSpec of(long seed, List<Server> servers) {
         return new ClusterSpec(
                 seed,
@@ -121,19 +128,19 @@ public record ClusterSpec(
                 RaftProfile.V2_14_5);
     }
 
-    /** What a clock shows that is right, {@code now} µs of virtual time into the run. */
+    /** Returns the wall-clock time, without skew, at virtual time {@code now} (µs). */
     public Instant wallClockAt(long now) {
         return epoch.plusNanos(now * Micros.NANOS_PER_MICRO);
     }
 
-    /** The same with one server more. */
+    /** Returns a copy with one more server. */
     ClusterSpec with(Server server) {
         List<Server> extended = new ArrayList<>(servers);
         extended.add(server);
         return new ClusterSpec(seed, epoch, extended, accounts, network, disk, timings, profile);
     }
 
-    /** The same with another disk. */
+    /** Returns a copy with different disk latencies. */
     public ClusterSpec with(Disk newDisk) {
         return new ClusterSpec(seed, epoch, servers, accounts, network, newDisk, timings, profile);
     }

@@ -11,7 +11,7 @@ import wavetank.core.server.JetStreamServer;
 import wavetank.core.server.env.ServerSockets;
 import wavetank.sim.cluster.client.SimClient;
 
-/** The connections of one process, with what has gone over those of its clients. */
+/** The route and client connections of one server process, with client traffic statistics for monitoring. */
 final class ConnectionRegistry implements ServerSockets {
     /** NATS {@code DEFAULT_MAX_CLOSED_CLIENTS}. */
     private static final int MAX_CLOSED_CLIENTS = 10_000;
@@ -19,14 +19,14 @@ final class ConnectionRegistry implements ServerSockets {
     private final SimCluster cluster;
     private final SimServer server;
 
-    /** When the connection to each server came up last. */
+    /** Time of the latest connection to each server, by server index. */
     private final SortedMap<Integer, Long> connectedSince = new TreeMap<>();
 
     private final SortedMap<Long, SimClient> clients = new TreeMap<>();
     private final Deque<ClosedClient> closed = new ArrayDeque<>();
     private long everConnected;
 
-    /** By account. */
+    /** Traffic of closed connections, by account. */
     private final SortedMap<String, DataStats> pastIn = new TreeMap<>();
 
     private final SortedMap<String, DataStats> pastOut = new TreeMap<>();
@@ -40,7 +40,7 @@ final class ConnectionRegistry implements ServerSockets {
         connectedSince.put(other.index(), cluster.now());
     }
 
-    /** The clients, in the order in which they came. */
+    /** Returns the connected clients in connection order. */
     List<SimClient> connectedClients() {
         return List.copyOf(clients.values());
     }
@@ -50,7 +50,7 @@ final class ConnectionRegistry implements ServerSockets {
         clients.put(client.id(), client);
     }
 
-    /** Remembers a client that has left; false when it had no connection here. */
+    /** Records a closed connection. Returns false if the client was not connected to this process. */
     boolean onClientClosed(SimClient client, String reason) {
         if (clients.remove(client.id()) == null) {
             return false;

@@ -15,9 +15,12 @@ import wavetank.sim.cluster.raft.MultiRaftRuntime;
 import wavetank.sim.cluster.raft.StorageLoss;
 import wavetank.sim.net.Latency;
 
-/** What disks do to the files of servers, and how they fail. Damage is noticed when a file is read: at the next start. */
+/**
+ * Injects disk faults: corruption, failed writes, lost syncs and slowness. Corruption is detected when a file is read,
+ * at the next start.
+ */
 public final class DiskController {
-    /** Bytes that are read at once. */
+    /** Bytes per read during recovery. */
     private static final long READ_BLOCK_BYTES = 64 << 10;
 
     private final MultiRaftRuntime runtime;
@@ -32,9 +35,9 @@ public final class DiskController {
         return runtime.now();
     }
 
-    // ---- damage
+    // ---- corruption
 
-    /** To the files that messages lie in. */
+    /** Corrupts the server's message files. */
     public void corruptMessages(SimServer server, FileCorruption corruption) {
         List<String> affected = server.disk()
                 .corruptMessages(
@@ -43,7 +46,7 @@ public final class DiskController {
         runtime.reportLoss(server, affected, StorageLoss.DAMAGED);
     }
 
-    /** To the logs of all RAFT groups. */
+    /** Corrupts the logs of all Raft groups on the server. */
     public void corruptLogs(SimServer server, FileCorruption corruption) {
         List<String> affected = new ArrayList<>();
         for (SimServer.StoredGroup file : server.fileBackedGroups()) {
@@ -54,7 +57,7 @@ public final class DiskController {
         runtime.reportLoss(server, affected, StorageLoss.DAMAGED);
     }
 
-    /** To the files with term and vote of all RAFT groups. */
+    /** Corrupts the term and vote files of all Raft groups on the server. */
     public void corruptVotes(SimServer server, FileCorruption corruption) {
         for (SimServer.StoredGroup file : server.fileBackedGroups()) {
             file.storage().corruptTermVote(corruption, randomNumbers(server, file));
@@ -62,7 +65,7 @@ public final class DiskController {
         runtime.reportLoss(server, server.storedGroupNames(false), StorageLoss.VOTE);
     }
 
-    /** To the files with the peer sets of all RAFT groups. */
+    /** Corrupts the peer files of all Raft groups on the server. */
     public void corruptPeerFiles(SimServer server, FileCorruption corruption) {
         for (SimServer.StoredGroup file : server.fileBackedGroups()) {
             file.storage().corruptPeers(corruption, randomNumbers(server, file));
@@ -70,7 +73,7 @@ public final class DiskController {
         runtime.reportLoss(server, server.storedGroupNames(false), StorageLoss.PEERS);
     }
 
-    /** To the files that consumers' states lie in. */
+    /** Corrupts the server's consumer state files. */
     public void corruptConsumers(SimServer server, FileCorruption corruption) {
         List<String> affected = server.disk()
                 .corruptConsumerStates(
@@ -79,24 +82,27 @@ public final class DiskController {
         runtime.reportLoss(server, affected, StorageLoss.DAMAGED);
     }
 
-    /** To the files with the configurations of streams: their checksums do not match. */
+    /** Corrupts the stream configuration files, so that their checksums do not match. */
     public void corruptStreamMetadata(SimServer server) {
         server.disk().corruptStreamConfigs();
     }
 
-    /** To the indexes of the files that messages lie in. */
+    /** Corrupts the indexes of the message files. */
     public void corruptIndexes(SimServer server) {
         server.disk().corruptIndexes();
     }
 
-    /** Numbers in [0, 1), others than those for the files of streams. */
+    /** Returns random numbers in [0, 1) that are independent of those used for stream files. */
     private DoubleSupplier randomNumbers(SimServer server, SimServer.StoredGroup file) {
         long[] draw = {0};
         long store = -1L - file.storage().number();
         return () -> random.unit(RandomStream.DAMAGE, store << 32 | server.index(), draw[0]++, now());
     }
 
-    /** The snapshots of these groups cannot be read any more; without the meta group's a server may forget any other. */
+    /**
+     * Makes the snapshots of the matching groups unreadable. Without the meta group's snapshot, the server may lose any
+     * other group too.
+     */
     public void corruptSnapshots(SimServer server, Predicate<String> names) {
         List<String> affected = new ArrayList<>();
         for (SimServer.StoredGroup file : server.fileBackedGroups()) {
@@ -114,14 +120,17 @@ public final class DiskController {
         }
     }
 
-    // ---- operations that fail
+    // ---- failing operations
 
-    /** The next {@code count} syncs of the files that messages lie in report success, and do nothing. */
+    /** Makes the next {@code count} syncs of message files report success without persisting anything. */
     public void loseMessageSyncs(SimServer server, int count) {
         server.disk().loseSyncs(count);
     }
 
-    /** The next {@code count} syncs of such files of each RAFT group report success, and do nothing. */
+    /**
+     * Makes the next {@code count} syncs of this file type, in each Raft group, report success without persisting
+     * anything.
+     */
     public void loseSyncs(SimServer server, WriteKind write, int count) {
         forEachStorage(server, storage -> storage.loseSyncs(now(), write, count));
         if (write == WriteKind.VOTE) {
@@ -129,7 +138,7 @@ public final class DiskController {
         }
     }
 
-    /** The next {@code count} such writes of each RAFT group fail. */
+    /** Makes the next {@code count} writes of this type fail in each Raft group. */
     public void failWrites(SimServer server, WriteKind write, int count) {
         forEachStorage(server, storage -> storage.failNext(write, count));
     }
@@ -138,7 +147,10 @@ public final class DiskController {
         server.fileBackedGroups().forEach(file -> action.accept(file.storage()));
     }
 
-    /** Whether that server runs and has all that its groups have, as far as it knows, and none of its damage is still to be found. */
+    /**
+     * Returns whether the server is running, considers itself current in all of its groups, and has no undetected
+     * corruption.
+     */
     public boolean isFullyRecovered(SimServer server) {
         return server.isRunning()
                 && !server.isPaused()
@@ -150,7 +162,10 @@ public final class DiskController {
 
     // ---- speed
 
-    /** µs until a server that starts has gone through the messages that it has no index of: a process that ends in good order writes one. */
+    /**
+     * Returns the time in µs that a starting server needs to scan messages that have no index. A clean shutdown writes
+     * the index.
+     */
     public long recoveryScanTime(SimServer server, Latency blockLatency) {
         long blocks = server.disk().bytesWithoutIndex() / READ_BLOCK_BYTES;
         return blocks
@@ -158,15 +173,15 @@ public final class DiskController {
                         random.bits(RandomStream.DISK, SimCluster.NO_GROUP, server.index(), server.startCount()));
     }
 
-    /** Whether that server's disk is slower than others. */
+    /** Returns whether a slow-disk fault is active on the server. */
     public boolean isSlow(SimServer server) {
         return runtime.disk().isSlow(server.index());
     }
 
     /**
-     * From now on each write and sync takes {@code factor} times as long, or, if there is one, a time of {@code latency}.
+     * Makes each write and sync take {@code latency} if it is given, otherwise {@code factor} times as long.
      *
-     * @return ends that
+     * @return an action that ends the slowdown
      */
     public Runnable slowDown(SimServer server, double factor, @Nullable Latency latency) {
         return runtime.disk().slowDown(server.index(), factor, latency);

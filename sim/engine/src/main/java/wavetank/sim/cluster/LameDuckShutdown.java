@@ -7,11 +7,11 @@ import wavetank.core.server.JetStreamServer;
 import wavetank.sim.cluster.client.SimClient;
 
 /**
- * Lame-duck mode of a server, after it has handed over what it led (NATS {@code lameDuckMode}): JetStream ends, clients have a grace period, are closed one by one, and
- * the process ends.
+ * The part of lame-duck mode that follows the leadership transfers (NATS {@code lameDuckMode}): JetStream stops,
+ * clients are disconnected one by one after a grace period, and the process exits.
  */
 final class LameDuckShutdown {
-    /** NATS: not slower, so that ten clients do not take two minutes. */
+    /** Upper bound as in NATS, so that ten clients do not take two minutes. */
     private static final long MAX_CLOSE_INTERVAL = Micros.SECOND;
 
     private final SimCluster cluster;
@@ -20,7 +20,6 @@ final class LameDuckShutdown {
     private final Runnable endProcess;
     private final int incarnation;
 
-    /** {@code endProcess}: ends the process. */
     LameDuckShutdown(SimCluster cluster, SimServer host, JetStreamServer server, Runnable endProcess) {
         this.cluster = cluster;
         this.host = host;
@@ -29,7 +28,7 @@ final class LameDuckShutdown {
         this.incarnation = host.incarnation();
     }
 
-    /** Does it, in so many µs, unless the process has ended by then. */
+    /** Runs the action after {@code delay} µs, unless the process has ended by then. */
     private void after(long delay, Runnable action) {
         cluster.loop().at(cluster.now() + delay, () -> {
             if (host.isRunning() && host.incarnation() == incarnation) {
@@ -38,7 +37,7 @@ final class LameDuckShutdown {
         });
     }
 
-    /** Begins, once what was handed over has had its time. */
+    /** Starts the shutdown after {@code delay} µs, which gives leadership transfers time to complete. */
     void start(long delay) {
         after(delay, () -> {
             server.stopJetStream();

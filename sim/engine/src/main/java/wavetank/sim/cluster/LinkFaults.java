@@ -13,7 +13,7 @@ import wavetank.sim.net.Impairment;
 import wavetank.sim.net.Latency;
 import wavetank.sim.net.Link;
 
-/** Faults of the network between servers; each is of one direction of one link. */
+/** Injects network faults. A fault between servers applies to one direction of one link. */
 public final class LinkFaults {
     /** NATS {@code defaultRouteMaxPingInterval}, {@code gwMaxPingInterval}. */
     private static final long ROUTE_PING = 30 * SECOND;
@@ -33,12 +33,12 @@ public final class LinkFaults {
         return cluster.links().link(from.index(), to.index());
     }
 
-    /** Nothing arrives from one server at another: what is sent is lost, and sent again once the link is healed. */
+    /** Cuts the link from one server to another. Messages are dropped, and retransmitted after the link is healed. */
     public void cut(SimServer from, SimServer to) {
         cut(from, to, true);
     }
 
-    /** As {@link #cut}, but what is sent waits on the way, and arrives as soon as the link is healed. */
+    /** Like {@link #cut}, but messages are only delayed and arrive as soon as the link is healed. */
     public void clog(SimServer from, SimServer to) {
         cut(from, to, false);
     }
@@ -52,7 +52,10 @@ public final class LinkFaults {
         }
     }
 
-    /** Whichever way is cut, both ends wait in vain for answers to their pings. */
+    /**
+     * Closes the connection if the same cut is still active. A cut in either direction leaves the pings of both ends
+     * without a response.
+     */
     private void closeIfStale(SimServer from, SimServer to, long since) {
         Link link = link(from, to);
         if (link.isCut() && link.cutSince() == since) {
@@ -60,34 +63,37 @@ public final class LinkFaults {
         }
     }
 
-    /** How often one server pings another, µs. */
+    /** Returns the interval in µs at which one server pings another. */
     public long pingInterval(SimServer from, SimServer to) {
         boolean sameCluster = from.cluster().equals(to.cluster());
         return Math.min(
                 from.spec().options().pingIntervalNanos() / NANOS_PER_MICRO, sameCluster ? ROUTE_PING : GATEWAY_PING);
     }
 
-    /** When the other end closes a connection that is silent from now on: at the third ping timer (NATS {@code processPingTimer}). */
+    /**
+     * Returns the time in µs until {@code other} closes a connection that goes silent now, which happens on the third
+     * ping timer (NATS {@code processPingTimer}).
+     */
     long staleAfter(SimServer silent, SimServer other) {
         long interval = pingInterval(other, silent);
         int number = link(other, silent).number();
         return 2 * interval + cluster.random().below(interval, RandomStream.TICKER, number, cluster.now(), 1);
     }
 
-    /** The connection between two servers is closed at both ends; what is on its way is lost. */
+    /** Closes the connection between two servers at both ends. In-flight messages are lost. */
     public void reset(SimServer a, SimServer b) {
         if (cluster.isConnected(a, b)) {
             cluster.disconnect(a, b);
         }
     }
 
-    /** Takes back one cut or clog of that link; servers that have lost their connection dial again. */
+    /** Removes one cut or clog from the link. Disconnected servers then reconnect. */
     public void heal(SimServer from, SimServer to) {
         runtime.linkController().heal(from.index(), to.index());
         redial(from, to);
     }
 
-    /** Servers that have lost their connection dial again, if there is a way. */
+    /** Reconnects two running, disconnected servers unless their link is cut. */
     public void redial(SimServer from, SimServer to) {
         boolean disconnected = from.isRunning() && to.isRunning() && !cluster.isConnected(from, to);
         if (disconnected && !isCut(from, to)) {
@@ -95,22 +101,22 @@ public final class LinkFaults {
         }
     }
 
-    /** Whether two servers cannot talk to each other, whichever way is cut. */
+    /** Returns whether the link between two servers is cut in either direction. */
     public boolean isCut(SimServer a, SimServer b) {
         return link(a, b).isCut() || link(b, a).isCut();
     }
 
-    /** A server's clients do not reach it, or it does not reach them; what is sent waits until {@link #healClients}. */
+    /** Cuts one direction between a server and its clients. Messages are held until {@link #healClients}. */
     public void cutClients(SimServer server, boolean toServer) {
         cluster.clientLinks().cut(server.index(), toServer);
     }
 
-    /** Takes back one cut between a server and its clients. */
+    /** Removes one cut between a server and its clients. */
     public void healClients(SimServer server, boolean toServer) {
         cluster.clientLinks().heal(server.index(), toServer);
     }
 
-    /** The connections of a server's clients are closed at both ends. */
+    /** Closes all client connections of the server at both ends. */
     public void resetClients(SimServer server) {
         List.copyOf(cluster.clientsOf(server)).forEach(client -> cluster.dropClient(client, "Read Error"));
         cluster.clientLinks().dropHeldMessages(server.index());
@@ -124,7 +130,7 @@ public final class LinkFaults {
         runtime.linkController().setLatency(from.index(), to.index(), latency);
     }
 
-    /** What is wrong with a link, latency apart. */
+    /** Returns the link's current impairment. */
     public Impairment impairment(SimServer from, SimServer to) {
         return link(from, to).impairment();
     }
@@ -133,12 +139,15 @@ public final class LinkFaults {
         runtime.linkController().impair(from.index(), to.index(), impairment);
     }
 
-    /** From now on RAFT messages are datagrams: each may be lost, come twice or overtake others, by what is wrong with its link. */
+    /**
+     * Sends Raft messages as datagrams from now on. Depending on the link's impairment, each may be lost, duplicated or
+     * reordered.
+     */
     public void useDatagrams() {
         runtime.setOrderedDelivery(false);
     }
 
-    /** Sets which messages that are not RAFT's never arrive; null: all do. */
+    /** Sets the filter that drops non-Raft messages; null removes it. */
     public void setServiceMessageFilter(@Nullable ServiceMessageFilter filter) {
         messageFilter = filter;
     }
@@ -148,7 +157,7 @@ public final class LinkFaults {
         return filter != null && filter.shouldDrop(kind, from, to);
     }
 
-    /** Sets which RAFT messages never arrive; null: all do. */
+    /** Sets the filter that drops Raft messages; null removes it. */
     public void setRaftMessageFilter(@Nullable RaftMessageFilter filter) {
         runtime.setMessageFilter(filter);
     }

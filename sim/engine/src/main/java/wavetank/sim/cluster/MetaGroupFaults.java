@@ -4,7 +4,7 @@ import java.util.List;
 import wavetank.sim.cluster.host.CrashPoints;
 import wavetank.sim.cluster.raft.GroupMember;
 
-/** Faults that single members of RAFT groups have, as the server's own tests cause them. */
+/** Injects faults into one server's member of the meta group, like the nats-server tests do. */
 public final class MetaGroupFaults {
     public static final String META = "_meta_";
 
@@ -20,14 +20,14 @@ public final class MetaGroupFaults {
                 .toList();
     }
 
-    /** The server stores and acknowledges what the meta group decides, and does not carry it out, until it is told to go on. */
+    /** Pauses or resumes applying meta entries. While paused, the server still persists and acknowledges them. */
     public void pauseApplies(SimServer server, boolean paused) {
         for (GroupMember member : metaMembers(server)) {
             CrashPoints.runCrashable(paused ? member::pauseApply : member::resumeApply);
         }
     }
 
-    /** The server's member of the meta group never stands for election; if it leads, it hands over. */
+    /** Turns observer mode on or off. An observer never campaigns, and steps down if it is the leader. */
     public void setObserver(SimServer server, boolean observer) {
         for (GroupMember member : metaMembers(server)) {
             CrashPoints.runCrashable(() -> setObserver(member, observer));
@@ -41,7 +41,7 @@ public final class MetaGroupFaults {
         }
     }
 
-    /** The directory of the meta group is deleted on a server that does not run; streams and consumers stay. */
+    /** Deletes the meta group's directory on a stopped server. Streams and consumers are kept. */
     public void wipeMeta(SimServer server) {
         assert !server.isRunning() : server.name() + " runs";
         cluster.runtime().wipe(server, META);

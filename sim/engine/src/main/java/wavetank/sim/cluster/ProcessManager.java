@@ -19,7 +19,10 @@ import wavetank.sim.cluster.raft.MultiRaftRuntime;
 import wavetank.sim.cluster.raft.StorageLoss;
 import wavetank.sim.net.LinkMatrix;
 
-/** The servers' processes: how they start and find each other, pause, and come to an end, and what others notice of it. */
+/**
+ * Lifecycle of the server processes: starting, connecting, pausing and ending them, and the effects on their peers and
+ * clients.
+ */
 final class ProcessManager {
     private static final long SHUTDOWN_FLUSH_TIME = 20 * MILLISECOND;
     private static final long LAME_DUCK_PAUSE = SECOND;
@@ -33,7 +36,7 @@ final class ProcessManager {
     private long idCounter;
     private long pauseCount;
 
-    /** By server: the number of its last pause. */
+    /** Id of the latest pause, by server. */
     private final long[] lastPauseId = new long[SimCluster.MAX_SERVERS];
 
     ProcessManager(SimCluster cluster, ServerDirectory directory, SubjectRouter router) {
@@ -45,7 +48,7 @@ final class ProcessManager {
         this.router = router;
     }
 
-    /** Starts a server that does not run. */
+    /** Starts a stopped server. */
     void start(SimServer host) {
         assert !host.isRunning() : host.name() + " runs already";
         if (host.state() == ServerState.POWER_OFF) {
@@ -67,7 +70,7 @@ final class ProcessManager {
         }
     }
 
-    /** µs; 0 = every write. */
+    /** Returns the sync interval in µs; 0 means every write is synced. */
     private long syncInterval(SimServer host) {
         ClusterSpec.Options options = host.spec().options();
         boolean always = options.syncAlways() || host.profile().syncsEveryWrite();
@@ -97,7 +100,7 @@ final class ProcessManager {
                 host.clock().at(cluster.now()));
     }
 
-    /** The shape of an nkey of a server: N and 55 characters of base 32. */
+    /** Returns an id shaped like a server nkey: N followed by 55 base-32 characters. */
     private String serverId() {
         String alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
         StringBuilder id = new StringBuilder("N");
@@ -143,7 +146,10 @@ final class ProcessManager {
         cluster.inProcess(b, p -> p.onRouteConnected(a));
     }
 
-    /** SIGKILL: the process is gone at once, its connections break, its files stay as the operating system has them. */
+    /**
+     * Sends SIGKILL: the process ends immediately and its connections close. Data written to the operating system
+     * survives.
+     */
     void kill(SimServer host) {
         terminate(host, ServerState.KILLED);
     }
@@ -154,7 +160,7 @@ final class ProcessManager {
         notifyStateChange(host);
     }
 
-    /** The process ends by itself: what it has written to its connections still arrives. */
+    /** Exits cleanly. Messages that the process has already written are still delivered. */
     private void exit(SimServer host) {
         halt(host, ServerState.DOWN);
         for (SimServer other : cluster.servers()) {
@@ -166,7 +172,7 @@ final class ProcessManager {
         notifyStateChange(host);
     }
 
-    /** The process is gone; nobody is told. */
+    /** Ends the process without notifying peers or clients. */
     private void halt(SimServer host, ServerState state) {
         runtime.crashPoints().disarm(host);
         for (GroupMember member : runtime.membersOf(host.index())) {
@@ -189,8 +195,8 @@ final class ProcessManager {
     }
 
     /**
-     * The machine stops, whether a process runs on it or not: what was written and not synced is lost, or not, as {@code mode} says. Others
-     * hear nothing: their connections to it are there, and dead, until it starts again.
+     * Powers off the machine, whether or not a process is running. {@code mode} decides what happens to unsynced
+     * writes. Peers are not notified; their connections stay open but dead until the server restarts.
      */
     void powerOff(SimServer host, UnsyncedWritePolicy mode) {
         if (host.isRunning()) {
@@ -205,7 +211,7 @@ final class ProcessManager {
         runtime.observer().onServerStateChange(cluster.now(), host.index(), host.state());
     }
 
-    /** SIGTERM: leaders hand over, the others are told, the process ends. */
+    /** Sends SIGTERM: the server transfers its leaderships, notifies its peers and exits. */
     void stop(SimServer host) {
         JetStreamServer server = host.serverOrNull();
         assert server != null : host.name() + " does not run";
@@ -225,12 +231,15 @@ final class ProcessManager {
         });
     }
 
-    /** Ends a process that is on its way out, at once. */
+    /** Immediately ends a process that is shutting down. */
     void exitNow(SimServer host) {
         terminate(host, ServerState.DOWN);
     }
 
-    /** Lame-duck mode: it takes no more clients, hands over, waits a second if it led anything, and ends when its clients have gone. */
+    /**
+     * Enters lame-duck mode: the server refuses new clients, transfers its leaderships, waits a second if it had any,
+     * and exits after disconnecting its clients.
+     */
     void lameDuck(SimServer host) {
         JetStreamServer server = host.serverOrNull();
         assert server != null : host.name() + " does not run";
@@ -241,7 +250,7 @@ final class ProcessManager {
         new LameDuckShutdown(cluster, host, server, () -> scheduleExit(host)).start(wasLeader ? LAME_DUCK_PAUSE : 0);
     }
 
-    /** SIGSTOP: nothing happens in it, what comes waits. */
+    /** Sends SIGSTOP: the process does nothing, and incoming messages are queued. */
     void pause(SimServer host) {
         runtime.unquiesceGroupsOn(host);
         host.setState(ServerState.PAUSED);
@@ -255,7 +264,10 @@ final class ProcessManager {
         }
     }
 
-    /** Another server closes its connection to a paused one in a while, unless that goes on or it is paused itself then. */
+    /**
+     * Makes a peer close its stale connection to a paused server, unless by then the server has resumed or the peer is
+     * paused too.
+     */
     private void scheduleStaleConnectionClose(SimServer paused, SimServer other) {
         long pauseId = lastPauseId[paused.index()];
         cluster.loop().at(cluster.now() + cluster.linkFaults().staleAfter(paused, other), () -> {
@@ -265,7 +277,7 @@ final class ProcessManager {
         });
     }
 
-    /** SIGCONT: what has come is taken in order, then what has run out meanwhile. */
+    /** Sends SIGCONT: the process handles its queued messages in order, then its expired timers. */
     void resume(SimServer host) {
         host.setState(ServerState.UP);
         host.resumeSyncing(cluster.now());

@@ -23,20 +23,22 @@ import wavetank.sim.net.Latency;
 import wavetank.sim.net.LinkMatrix;
 
 /**
- * RAFT groups on simulated servers without the layers of JetStream above them: the engine of {@link SimCluster} as benchmarks and property
- * tests of the protocol want it. Servers are numbered from 0 and run from the start; each may be killed and restarted, disconnected and
- * reconnected, and any link cut. Nothing here happens by itself: whoever drives it takes {@link #step} after step or runs up to a time.
+ * Raft groups on simulated servers, without JetStream: the engine of {@link SimCluster} for benchmarks and protocol
+ * property tests.
+ *
+ * <p>Servers are numbered from 0 and start out running and connected. Time advances only when the caller steps or runs
+ * the simulation. All times are virtual µs.
  */
 public final class RaftSimulation {
     /**
-     * What it is made of.
+     * Configuration of a simulation.
      *
-     * @param servers at most {@link SimCluster#MAX_SERVERS}
-     * @param network delay of each message between two servers
-     * @param disk delays of writes and syncs
-     * @param profile the version of the servers
-     * @param syncInterval time between two syncs of a log, µs; 0 = every write is synced
-     * @param snapshotEvery entries after which a member takes a snapshot and compacts its log
+     * @param servers number of servers, at most {@link SimCluster#MAX_SERVERS}
+     * @param network latency between any two servers
+     * @param disk write and sync latencies
+     * @param profile the server version
+     * @param syncInterval time between log syncs in µs; 0 to sync every write
+     * @param snapshotEvery number of entries after which a member takes a snapshot and compacts its log
      */
     public record Spec(
             long seed,
@@ -52,7 +54,7 @@ public final class RaftSimulation {
         /** NATS {@code defaultSyncInterval}. */
         private static final long SYNC_INTERVAL = 2 * MINUTE;
 
-        /** Delays and timers of a cluster as it is by default; rare snapshots. */
+        /** Returns a configuration with the default latencies and timers, and infrequent snapshots. */
         public static Spec of(long seed, int servers) {
             return new Spec(
                     seed,
@@ -107,7 +109,11 @@ public final class RaftSimulation {
         }
     }
 
-    /** Adds a group and starts its members. {@code peers}: the set of servers, a bit each. */
+    /**
+     * Adds a group and starts its members.
+     *
+     * @param peers bit set of server indexes
+     */
     public RaftSimulationGroup addGroup(long peers) {
         RaftSimulationGroup group =
                 new RaftSimulationGroup(this, runtime.getOrCreateGroup("G" + simulationGroups.size()), peers);
@@ -126,42 +132,45 @@ public final class RaftSimulation {
         return loop.now();
     }
 
-    /** Lets one event happen, if there is one up to {@code time}. */
+    /** Runs the next event if it is due by {@code time}, and returns whether it did. */
     public boolean step(long time) {
         return loop.step(time);
     }
 
-    /** Lets everything happen up to and at {@code time}, which then is the present. */
+    /** Runs all events up to and including {@code time}, then advances the clock to it. */
     public void runUntil(long time) {
         loop.runUntil(time);
     }
 
-    /** Lets things happen until {@code done} holds or for {@code micros}; whether it holds. */
+    /** Runs until {@code done} is true, for at most {@code micros}, and returns whether it became true. */
     public boolean runUntil(long micros, BooleanSupplier done) {
         return loop.runUntil(now() + micros, done);
     }
 
-    /** Runs until each group has an announced leader that all its running members know; half a minute at most. */
+    /**
+     * Runs for up to 30 s until every group has a leader known to all of its running members, and returns whether that
+     * happened.
+     */
     public boolean awaitLeaders() {
         return runUntil(30 * SECOND, () -> simulationGroups.stream().allMatch(RaftSimulationGroup::hasStableLeader));
     }
 
-    /** Events that have happened. */
+    /** Returns the number of events so far, including skipped ones. */
     public long eventCount() {
         return loop.eventCount();
     }
 
-    /** RAFT messages delivered. */
+    /** Returns the number of Raft messages delivered so far. */
     public long messageCount() {
         return runtime.messageCount();
     }
 
-    /** Over all that has changed: two runs are equal if their digests are. */
+    /** Returns a digest of all state changes. Equal runs have equal digests. */
     public long digest() {
         return runtime.digest();
     }
 
-    /** Whether heartbeats of groups at rest may be skipped where nobody would see it: nothing but the time it takes depends on it. */
+    /** Sets whether idle groups may be quiesced. This affects only the speed of the simulation. */
     public void skipHeartbeats(boolean skip) {
         runtime.setSkipHeartbeats(skip);
     }
@@ -174,19 +183,18 @@ public final class RaftSimulation {
         runtime.playApart(apart);
     }
 
-    /** Sets who watches. */
     public void setObserver(ClusterObserver observer) {
         runtime.setObserver(observer);
     }
 
     // ---- faults
 
-    /** Whether the process of that server runs. */
+    /** Returns whether the server is running and not paused. */
     public boolean isUp(int server) {
         return servers.get(server).state() == ServerState.UP;
     }
 
-    /** SIGKILL: its members are gone at once, its connections break, its files stay. */
+    /** Sends SIGKILL: the server's members stop immediately and its connections close. Its files survive. */
     public void kill(int server) {
         assert isUp(server) || isPaused(server) : server + " does not run";
         SimServer host = servers.get(server);
@@ -200,9 +208,9 @@ public final class RaftSimulation {
     }
 
     /**
-     * The machine stops: what it had written and not synced is lost, or not, as {@code mode} says. Here its connections break as well.
+     * Powers off the server and closes its connections. {@code mode} decides what happens to unsynced writes.
      *
-     * @return whether something of a log is lost
+     * @return whether any log entries were lost
      */
     public boolean powerOff(int server, UnsyncedWritePolicy mode) {
         if (isUp(server) || isPaused(server)) {
@@ -215,7 +223,7 @@ public final class RaftSimulation {
         return !affectedGroups.isEmpty();
     }
 
-    /** Starts it again over its files; it is connected at once. */
+    /** Restarts a stopped server from its files and connects it immediately. */
     public void restart(int server) {
         assert !isUp(server) && !isPaused(server) : server + " runs";
         SimServer host = servers.get(server);
@@ -227,12 +235,12 @@ public final class RaftSimulation {
         }
     }
 
-    /** Closes its connections: what it sends goes nowhere, nobody reaches it; its process runs on. */
+    /** Closes all connections of the server. Its process keeps running. */
     public void disconnect(int server) {
         connect(server, false);
     }
 
-    /** Opens its connections to all servers that run. */
+    /** Connects the server to all running servers. */
     public void reconnect(int server) {
         connect(server, true);
     }
@@ -245,7 +253,7 @@ public final class RaftSimulation {
         }
     }
 
-    /** SIGSTOP: nothing happens in it, what comes waits. */
+    /** Sends SIGSTOP: the process does nothing, and incoming messages are queued. */
     public void pause(int server) {
         assert isUp(server) : server + " does not run";
         runtime.unquiesceGroupsOn(servers.get(server));
@@ -253,7 +261,7 @@ public final class RaftSimulation {
         servers.get(server).pauseSyncing(now());
     }
 
-    /** SIGCONT: what has come is taken in order, then what has run out meanwhile. */
+    /** Sends SIGCONT: the process handles its queued messages in order, then its expired timers. */
     public void resume(int server) {
         SimServer host = servers.get(server);
         assert host.isPaused() : server + " is not paused";
@@ -266,38 +274,38 @@ public final class RaftSimulation {
         return servers.get(server).isPaused();
     }
 
-    /** Deletes all that a server that does not run has on its disk. */
+    /** Deletes all data of a stopped server. */
     public void wipe(int server) {
         assert !isUp(server) && !isPaused(server) : server + " runs";
         runtime.wipe(servers.get(server));
     }
 
-    /** Sets what loses messages; null: nothing does. */
+    /** Sets the filter that drops messages; null removes it. */
     public void setMessageFilter(@Nullable RaftMessageFilter filter) {
         runtime.setMessageFilter(filter);
     }
 
-    /** From now on messages are datagrams: each takes its own time, and may overtake others. */
+    /** Sends messages as datagrams from now on, so that they can overtake each other. */
     public void useDatagrams() {
         runtime.setOrderedDelivery(false);
     }
 
-    /** Changes the delay of a link, one way. */
+    /** Sets the latency of one direction of a link. */
     public void setLatency(int from, int to, Latency latency) {
         runtime.linkController().setLatency(from, to, latency);
     }
 
-    /** Cuts the link from one server to another, one way: what is sent waits. */
+    /** Cuts one direction of a link. Messages are held until it is healed. */
     public void cut(int from, int to) {
         runtime.linkController().cut(from, to, true);
     }
 
-    /** Takes back one cut of that link. */
+    /** Removes one cut from the link. */
     public void heal(int from, int to) {
         runtime.linkController().heal(from, to);
     }
 
-    // ---- for its groups
+    // ---- used by the groups
 
     void startMember(RaftSimulationGroup group, int server) {
         assert isUp(server) : server + " does not run";

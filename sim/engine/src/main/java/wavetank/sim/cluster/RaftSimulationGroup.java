@@ -15,18 +15,20 @@ import wavetank.sim.cluster.raft.GroupMember;
 import wavetank.sim.cluster.raft.RaftEffectHandler;
 import wavetank.sim.cluster.raft.SimGroup;
 
-/** A group of a {@link RaftSimulation}. What is committed is counted and forgotten. */
+/** One Raft group of a {@link RaftSimulation}. Its state machine only counts the committed entries. */
 public final class RaftSimulationGroup {
     private final RaftSimulation simulation;
     private final SimGroup group;
     private final long peers;
 
-    /** What those that joined later took for the peer set, by server, 0 for the first members; null = nobody has joined. */
+    /**
+     * Initial peer set of each member that joined later, by server; 0 for founding members. Null until the first join.
+     */
     private long @Nullable [] joinPeerSets;
 
     private int leader = RaftView.NO_PEER;
 
-    /** Its term: one of an earlier term may be announced later. */
+    /** Term of {@link #leader}. The notification of an earlier term's leader can arrive later. */
     private long leaderTerm;
 
     private int elections;
@@ -38,34 +40,37 @@ public final class RaftSimulationGroup {
         this.peers = peers;
     }
 
-    // ---- what there is
+    // ---- state
 
-    /** The server whose member was announced as leader last and has neither stepped down nor died; or {@link RaftView#NO_PEER}. */
+    /**
+     * Returns the server that most recently became leader and has neither stepped down nor stopped, or
+     * {@link RaftView#NO_PEER}.
+     */
     public int leader() {
         return leader;
     }
 
-    /** How often a leader was announced. */
+    /** Returns how many times a member has become leader. */
     public long elections() {
         return elections;
     }
 
-    /** Indices applied, each counted once a member. */
+    /** Returns the number of applied log indexes, summed over all members. */
     public long applied() {
         return applied;
     }
 
-    /** The last index that the member on that server has applied. */
+    /** Returns the last index applied by the member on the server. */
     public long applied(int server) {
         return member(server).view().applied();
     }
 
-    /** The node on that server, which must run. */
+    /** Returns the node on the server, which must be running. */
     public RaftView node(int server) {
         return member(server).view();
     }
 
-    /** Whether there is an announced leader that all running members follow. */
+    /** Returns whether the group has a leader that all running members follow. */
     public boolean hasStableLeader() {
         if (leader == RaftView.NO_PEER) {
             return false;
@@ -79,14 +84,18 @@ public final class RaftSimulationGroup {
         return true;
     }
 
-    /** Over what has changed in this group. */
+    /** Returns a digest of the group's state changes. */
     public long digest() {
         return group.digest;
     }
 
-    // ---- what may be done
+    // ---- operations
 
-    /** Proposes at the announced leader; false if there is none, or it refuses. Sent when {@link #flush} is called or an event has passed. */
+    /**
+     * Proposes an operation at the leader. It is sent on {@link #flush} or after the next event.
+     *
+     * @return false if there is no leader or it rejects the proposal
+     */
     public boolean propose(Operation operation) {
         if (leader == RaftView.NO_PEER) {
             return false;
@@ -95,7 +104,11 @@ public final class RaftSimulationGroup {
         return member.propose(member.view().term(), operation);
     }
 
-    /** Appends these entries as one at the announced leader and sends them; false if there is none, or it refuses. */
+    /**
+     * Appends the entries as one batch at the leader and sends them.
+     *
+     * @return false if there is no leader or it rejects the proposal
+     */
     public boolean proposeBatch(EntryBatch entries) {
         if (leader == RaftView.NO_PEER) {
             return false;
@@ -104,39 +117,41 @@ public final class RaftSimulationGroup {
         return member.proposeBatch(member.view().term(), entries);
     }
 
-    /** Sends what has been proposed. */
+    /** Sends the pending proposals. */
     public void flush() {
         simulation.runtime().afterTask();
     }
 
-    /** Does something that touches no other group every {@code period} µs from {@code first} on, as an event of this group. */
+    /** Runs {@code action} as an event of this group every {@code period} µs, starting at {@code first}. */
     public void every(long first, long period, Runnable action) {
         simulation.loop().every(first, period, group.id, action);
     }
 
-    /** Proposes at the member on that server, which must run; one that does not lead passes it on, without any promise. */
+    /** Proposes an operation at a running member. A follower forwards it to the leader on a best-effort basis. */
     public void propose(int server, Operation operation) {
         member(server).forward(operation);
     }
 
-    /** The announced leader hands over; false if there is none. */
+    /** Makes the leader transfer its leadership. Returns false if there is no leader. */
     public boolean stepDown() {
         return stepDown(RaftView.NO_PEER);
     }
 
-    /** The announced leader hands over, to that peer if it can; false if there is none. */
+    /**
+     * Makes the leader transfer its leadership, to {@code preferred} if possible. Returns false if there is no leader.
+     */
     public boolean stepDown(int preferred) {
         return leader != RaftView.NO_PEER && member(leader).stepDown(preferred, -1L);
     }
 
-    /** Whether the group has a running member on that server. */
+    /** Returns whether the group has a running member on the server. */
     public boolean runsOn(int server) {
         return group.member(server) != null;
     }
 
     /**
-     * A server that has no member gets one that takes itself and the leader's peers for the peer set, and does not stand before it has data; it
-     * belongs once it is added.
+     * Starts a new member whose peer set is itself plus the leader's peers. It does not campaign until it has data, and
+     * becomes part of the group through {@link #addPeer}.
      */
     public void join(int server) {
         assert !runsOn(server) && leader != RaftView.NO_PEER : server;
@@ -146,21 +161,21 @@ public final class RaftSimulationGroup {
         simulation.startMember(this, server);
     }
 
-    /** The announced leader, if there is one, adds a peer. */
+    /** Makes the leader propose adding a peer. */
     public MembershipResult addPeer(int peer) {
         return leader == RaftView.NO_PEER
                 ? MembershipResult.NOT_LEADER
                 : member(leader).proposeAddPeer(peer);
     }
 
-    /** The announced leader, if there is one, removes a peer. */
+    /** Makes the leader propose removing a peer. */
     public MembershipResult removePeer(int peer) {
         return leader == RaftView.NO_PEER
                 ? MembershipResult.NOT_LEADER
                 : member(leader).proposeRemovePeer(peer, -1L);
     }
 
-    /** The member on that server applies nothing until it is told to go on. */
+    /** Stops the member on the server from applying entries until {@link #resumeApply}. */
     public void pauseApply(int server) {
         member(server).pauseApply();
     }
@@ -169,12 +184,14 @@ public final class RaftSimulationGroup {
         member(server).resumeApply();
     }
 
-    /** The member on that server takes a snapshot. */
+    /** Makes the member on the server take a snapshot. */
     public void snapshot(int server) {
         member(server).snapshot(CountingStateMachine.SNAPSHOT, true);
     }
 
-    /** What lies on the disk of that server, or null; of one that runs, it is not to be kept while time passes. */
+    /**
+     * Returns the group's storage on the server, or null. Do not retain a running member's storage while time advances.
+     */
     public @Nullable RaftStorage storage(int server) {
         return simulation.storage(group.name, server);
     }
@@ -196,7 +213,7 @@ public final class RaftSimulationGroup {
         if ((initialPeers >>> index & 1) == 0) {
             return;
         }
-        boolean restarted = group.hasSlot(index); // a second start over an empty disk is a loss
+        boolean restarted = group.hasSlot(index); // Restarting on an empty disk means data was lost.
         RaftStorage storage = server.storage(group.name);
         boolean fresh = storage == null;
         if (storage == null) {
@@ -236,13 +253,13 @@ public final class RaftSimulationGroup {
         }
     }
 
-    /** The layer above one member: counts, and takes a snapshot now and then. */
+    /** State machine that counts entries and takes periodic snapshots. */
     private final class CountingStateMachine implements StateMachine {
         private static final StateSnapshot SNAPSHOT = () -> Long.BYTES;
 
         private final int server;
 
-        /** Whom it is above; set before anything happens to it. */
+        /** Set before the first callback. */
         private @Nullable GroupMember member;
 
         CountingStateMachine(int server) {
@@ -283,7 +300,7 @@ public final class RaftSimulationGroup {
 
         @Override
         public void onRecovered(long now) {
-            // nothing waits for it
+            // Nothing depends on recovery.
         }
     }
 }

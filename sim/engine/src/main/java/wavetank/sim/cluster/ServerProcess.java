@@ -33,7 +33,10 @@ import wavetank.sim.json.AdvisoryJson;
 import wavetank.sim.json.ResponseWriter;
 import wavetank.sim.loop.EventLoop;
 
-/** One run of a server on its machine: the world as that server sees it. What it scheduled dies with it. */
+/**
+ * One incarnation of a server process, and the runtime that its {@link JetStreamServer} sees. Tasks that it schedules
+ * are dropped when it ends.
+ */
 final class ServerProcess implements ServerRuntime {
     private final SimCluster cluster;
     private final SimServer host;
@@ -47,10 +50,10 @@ final class ServerProcess implements ServerRuntime {
     private final SourceTrafficPublisher sourceTraffic;
     private boolean connected;
 
-    /** Whether the loops of its nodes run. */
+    /** Whether the loops of its Raft nodes have started. */
     private boolean raftStarted;
 
-    @SuppressWarnings("NullAway.Init") // run() comes before anything else
+    @SuppressWarnings("NullAway.Init") // the server is set by run(), which is called first
     ServerProcess(
             SimCluster cluster, SimServer host, MultiRaftRuntime runtime, RandomSource random, RaftTimings timings) {
         this.cluster = cluster;
@@ -81,7 +84,7 @@ final class ServerProcess implements ServerRuntime {
         return host.incarnation() == incarnation && host.isRunning();
     }
 
-    /** The first connection to another server lets the nodes run. */
+    /** Handles a new route. The first route starts the Raft nodes. */
     void onRouteConnected(SimServer other) {
         sockets.onRouteConnected(other);
         if (!connected) {
@@ -119,7 +122,7 @@ final class ServerProcess implements ServerRuntime {
         cluster.loop().at(now() + micros, () -> whenAwake(task));
     }
 
-    /** Does something in this process: now, when it wakes up, or never if it has ended. */
+    /** Runs a task in this process: now, after it resumes, or never if it has ended. */
     void whenAwake(Runnable task) {
         if (!isAlive()) {
             return;
@@ -131,7 +134,7 @@ final class ServerProcess implements ServerRuntime {
         }
     }
 
-    // ---- others
+    // ---- messaging
 
     @Override
     public void broadcast(SystemMessage message) {
@@ -258,7 +261,7 @@ final class ServerProcess implements ServerRuntime {
         runtime.observer().onLog(now(), host.name(), level, line);
     }
 
-    // ---- RAFT
+    // ---- Raft
 
     @Override
     public RaftMember startMember(MemberConfig start, StateMachine stateMachine) {
@@ -288,7 +291,7 @@ final class ServerProcess implements ServerRuntime {
         return member;
     }
 
-    /** The files of a new member come into being: until then it hears nothing. */
+    /** Simulates creating a new member's files. The member receives no messages until they exist. */
     private void createFiles(GroupMember member) {
         member.beginCreatingFiles();
         schedule(runtime.disk().syncTime(member) + ServiceTimes.CREATE_GROUP_FILES, () -> {

@@ -39,15 +39,19 @@ import wavetank.sim.loop.EventLoop;
 import wavetank.sim.net.Latency;
 import wavetank.sim.net.LinkMatrix;
 
-/** A cluster, or several joined by gateways, in one process: servers, links, clients, faults, under virtual time. */
+/**
+ * A simulated NATS cluster, or several joined by gateways: servers, links, clients and faults under virtual time.
+ *
+ * <p>Times are virtual µs. This class is not thread-safe.
+ */
 public final class SimCluster {
-    /** Random bits that pick the middle of a distribution. */
+    /** Random bits that select the median of a distribution. */
     public static final long MEDIAN_BITS = 1L << 63;
 
-    /** More servers than that have no place in a set of peers. */
+    /** Maximum number of servers, because a peer set is a 64-bit mask. */
     public static final int MAX_SERVERS = 64;
 
-    /** Group number of everything that belongs to no group, in draws of latencies. */
+    /** The group number used in random draws that belong to no Raft group. */
     public static final int NO_GROUP = -1;
 
     private ClusterSpec spec;
@@ -116,29 +120,29 @@ public final class SimCluster {
         }
     }
 
-    // ---- what there is
+    // ---- accessors
 
     public ClusterSpec spec() {
         return spec;
     }
 
-    /** The servers, in topology order; the place in the list is the peer index. */
+    /** Returns the servers in topology order. A server's position is its peer index. */
     public List<SimServer> servers() {
         return servers;
     }
 
-    /** The server of that name, or null. */
+    /** Returns the server with this name, or null. */
     public @Nullable SimServer server(String name) {
         int index = directory.indexOfName(name);
         return index < 0 ? null : servers.get(index);
     }
 
-    /** Their names, in the same order; grows with the cluster. */
+    /** Returns a live view of the server names, in topology order. */
     public List<String> names() {
         return directory.names();
     }
 
-    /** The loop that moves it. */
+    /** Returns the event loop that drives the cluster. */
     public EventLoop loop() {
         return runtime.loop();
     }
@@ -159,22 +163,22 @@ public final class SimCluster {
         return links;
     }
 
-    /** Over all that has changed in its groups so far. */
+    /** Returns a digest of all Raft state changes so far. */
     public long digest() {
         return runtime.digest();
     }
 
-    /** RAFT messages delivered so far. */
+    /** Returns the number of Raft messages delivered so far. */
     public long raftMessageCount() {
         return runtime.messageCount();
     }
 
-    /** Whether heartbeats of groups at rest may be skipped where nobody would see it: nothing but the time it takes depends on it. */
+    /** Sets whether idle groups may be quiesced. This affects only the speed of the simulation. */
     public void skipHeartbeats(boolean skip) {
         runtime.setSkipHeartbeats(skip);
     }
 
-    /** Sets who watches. */
+    /** Sets the observer, replacing any previous one. */
     public void setObserver(ClusterObserver observer) {
         runtime.setObserver(observer);
     }
@@ -188,7 +192,7 @@ public final class SimCluster {
         }
     }
 
-    /** One server more, with an empty disk; it is started at once and finds the others. */
+    /** Adds a server with an empty disk, starts it and connects it to the others. */
     public SimServer add(ClusterSpec.Server server) {
         assert servers.size() < MAX_SERVERS : server.name();
         spec = spec.with(server);
@@ -204,55 +208,61 @@ public final class SimCluster {
         return host;
     }
 
-    /** Starts a server that does not run. */
+    /** Starts a stopped server. */
     public void start(SimServer host) {
         processes.start(host);
     }
 
-    /** SIGKILL: the process is gone at once, its connections break, its files stay as the operating system has them. */
+    /**
+     * Sends SIGKILL: the process ends immediately and its connections close. Data written to the operating system
+     * survives.
+     */
     public void kill(SimServer host) {
         processes.kill(host);
     }
 
     /**
-     * The machine stops, whether a process runs on it or not: what was written and not synced is lost, or not, as {@code mode} says. Others
-     * hear nothing: their connections to it are there, and dead, until it starts again.
+     * Powers off the machine, whether or not a process is running. {@code mode} decides what happens to unsynced
+     * writes. Peers are not notified; their connections stay open but dead until the server restarts.
      */
     public void powerOff(SimServer host, UnsyncedWritePolicy mode) {
         processes.powerOff(host, mode);
     }
 
-    /** SIGTERM: leaders hand over, the others are told, the process ends. */
+    /** Sends SIGTERM: the server transfers its leaderships, notifies its peers and exits. */
     public void stop(SimServer host) {
         processes.stop(host);
     }
 
-    /** Ends a process that is on its way out, at once. */
+    /** Immediately ends a process that is shutting down. */
     public void exitNow(SimServer host) {
         processes.exitNow(host);
     }
 
-    /** Lame-duck mode: it takes no more clients, hands over, waits a second if it led anything, and ends when its clients have gone. */
+    /**
+     * Enters lame-duck mode: the server refuses new clients, transfers its leaderships, waits a second if it had any,
+     * and exits after disconnecting its clients.
+     */
     public void lameDuck(SimServer host) {
         processes.lameDuck(host);
     }
 
-    /** SIGSTOP: nothing happens in it, what comes waits. */
+    /** Sends SIGSTOP: the process does nothing, and incoming messages are queued. */
     public void pause(SimServer host) {
         processes.pause(host);
     }
 
-    /** SIGCONT: what has come is taken in order, then what has run out meanwhile. */
+    /** Sends SIGCONT: the process handles its queued messages in order, then its expired timers. */
     public void resume(SimServer host) {
         processes.resume(host);
     }
 
-    /** Two servers that are not connected find each other soon. */
+    /** Connects two servers after the dial delay. */
     void dial(SimServer a, SimServer b) {
         processes.dial(a, b);
     }
 
-    /** Does something in a server's process, if there is one: now, or when it wakes up. */
+    /** Runs an action in the server's process: now, after it resumes, or never if no process is running. */
     void inProcess(SimServer host, Consumer<ServerProcess> action) {
         ServerProcess process = process(host);
         if (process != null) {
@@ -265,59 +275,57 @@ public final class SimCluster {
         return server == null ? null : (ServerProcess) server.world();
     }
 
-    /** Where servers die in the middle of what they do. */
+    /** Returns the injector for crashes in the middle of a step. */
     public CrashPoints crashPoints() {
         return runtime.crashPoints();
     }
 
-    /** What servers say to each other outside of groups. */
     public ServerTransport serverTransport() {
         return serverTransport;
     }
 
-    /** What clients and their servers say to each other. */
     public ClientTransport clientTransport() {
         return clientTransport;
     }
 
-    /** Between servers and their clients. */
+    /** Returns the fault state of the links between servers and their clients. */
     public ClientLinks clientLinks() {
         return clientLinks;
     }
 
-    /** Whether a client that dials that server gets through. */
+    /** Returns whether a client can connect to the server. */
     public boolean isReachable(SimServer server) {
         return server.acceptsClients() && !clientLinks.isCut(server.index());
     }
 
-    /** The clients that are connected to a server, in the order in which they came. */
+    /** Returns the server's clients in connection order. */
     List<SimClient> clientsOf(SimServer host) {
         ServerProcess process = process(host);
         return process == null ? List.of() : process.sockets().connectedClients();
     }
 
-    /** Which servers have too much to do. */
+    /** Returns the injector for server overload. */
     public OverloadModel overload() {
         return runtime.overload();
     }
 
-    /** What disks do to files, and how they fail. */
+    /** Returns the injector for disk faults. */
     public DiskController diskFaults() {
         return diskFaults;
     }
 
-    /** From now on nothing can be written to that server's disk, or again. */
+    /** Sets whether the server's disk is full. All writes to a full disk fail. */
     public void setDiskFull(SimServer host, boolean full) {
         host.setDiskFull(full);
     }
 
-    /** Deletes the store directory of a server that does not run. */
+    /** Deletes the store directory of a stopped server. */
     public void wipe(SimServer host) {
         assert !host.isRunning() : host.name() + " runs";
         runtime.wipe(host);
     }
 
-    /** Whether every server knows every other one well enough to place something there. */
+    /** Returns whether every server has a status report from every server, which placement requires. */
     public boolean haveAllServersReported() {
         for (SimServer server : servers) {
             ServerInspector insight = server.insightOrNull();
@@ -332,41 +340,41 @@ public final class SimCluster {
 
     // ---- links
 
-    /** What may go wrong on them. */
+    /** Returns the injector for network faults. */
     public LinkFaults linkFaults() {
         return linkFaults;
     }
 
-    /** The connection between two servers is closed at both ends. */
+    /** Closes the connection between two servers at both ends. */
     void disconnect(SimServer a, SimServer b) {
         runtime.linkController().connect(a.index(), b.index(), false);
         inProcess(a, p -> p.onRouteDisconnected(b));
         inProcess(b, p -> p.onRouteDisconnected(a));
     }
 
-    /** Whether a fault cuts the link from one server to another, or what it held back is still under way. */
+    /** Returns whether the link is cut, or healed but still waiting for its next retransmission. */
     public boolean isBlocked(SimServer from, SimServer to) {
         return links.link(from.index(), to.index()).isBlocked(now());
     }
 
-    /** Whether there is a connection from one server to another. */
+    /** Returns whether the connection from one server to another is open. */
     public boolean isConnected(SimServer from, SimServer to) {
         return links.isConnected(from.index(), to.index());
     }
 
     // ---- clients
 
-    /** Connects a client to a server that runs. */
+    /** Connects a client to a running server. */
     public SimClient connect(SimServer server, String account, String user) {
         return connect(server, account, user, ClientLibrary.NONE);
     }
 
-    /** Connects a client that says what it is to a server that runs. */
+    /** Connects a client that identifies its library to a running server. */
     public SimClient connect(SimServer server, String account, String user, ClientLibrary library) {
         return connect(nextConnectionId(), server, account, user, library);
     }
 
-    /** The number of a connection that begins; who it is may be said later. */
+    /** Allocates the id of a connection that has not authenticated yet. */
     public long nextConnectionId() {
         return router.nextConnectionId();
     }
@@ -381,7 +389,7 @@ public final class SimCluster {
         return client;
     }
 
-    /** The account of a user with that password, or null: no such user, or another password. */
+    /** Returns the user's account, or null if the user is unknown or the password is wrong. */
     public @Nullable String accountOf(String user, String password) {
         if (ClusterSpec.ADMIN.hasCredentials(user, password)) {
             return SubjectRouter.SYSTEM_ACCOUNT;
@@ -396,7 +404,12 @@ public final class SimCluster {
         return null;
     }
 
-    /** Connects a client that subscribes and publishes; {@code receiver} gets what its subscriptions get. {@code connection}: from {@link #nextConnectionId}. */
+    /**
+     * Connects a client that speaks the NATS protocol.
+     *
+     * @param connection an id from {@link #nextConnectionId}
+     * @param receiver receives the messages of the client's subscriptions
+     */
     public ProtocolClient connectProtocolClient(
             long connection,
             SimServer server,
@@ -412,7 +425,7 @@ public final class SimCluster {
         return client;
     }
 
-    /** Does something in a server's process: now, or when it wakes up; not at all when none runs. */
+    /** Runs an action in the server's process: now, after it resumes, or never if no process is running. */
     public void whenAwake(SimServer server, Runnable action) {
         inProcess(server, process -> action.run());
     }
@@ -422,7 +435,7 @@ public final class SimCluster {
         return router.onSocketMessage(client, message);
     }
 
-    /** A message of the server that a client is connected to, in the client's account. */
+    /** Publishes a message from the client's server in the client's account. */
     public void publish(ProtocolClient client, String subject, byte[] body) {
         interestTable(client.identity().server())
                 .publish(null, client.identity().account(), RoutedMessage.of(subject, subject, "", Headers.NONE, body));
@@ -432,24 +445,28 @@ public final class SimCluster {
         return interestTables.get(server);
     }
 
-    /** The number of the connection between two servers. */
+    /** Returns the number of the current connection between two servers. */
     public int connection(int from, int to) {
         return links.link(from, to).connection();
     }
 
-    /** Whether that connection is still there. */
+    /** Returns whether this connection is still open. */
     public boolean isConnectionOpen(int from, int to, int connection) {
         return links.isConnected(from, to) && connection(to, from) == connection;
     }
 
-    /** The servers whose routes to this one are up, itself not among them. */
+    /** Returns the other servers that have an open connection to this one. */
     public List<SimServer> connectedTo(SimServer server) {
         return servers.stream()
                 .filter(other -> other != server && links.isConnected(server.index(), other.index()))
                 .toList();
     }
 
-    /** {@code reason}: in NATS's words. */
+    /**
+     * Unregisters a closed client.
+     *
+     * @param reason the close reason as NATS reports it
+     */
     public void onClientClosed(SimClient client, String reason) {
         router.removeClient(client);
         ServerProcess process = process(servers.get(client.server()));
@@ -463,7 +480,7 @@ public final class SimCluster {
         }
     }
 
-    /** Its server breaks the connection. */
+    /** Closes a client connection from the server side. */
     void dropClient(SimClient client, String reason) {
         onClientClosed(client, reason);
         client.onDisconnected();
@@ -484,7 +501,7 @@ public final class SimCluster {
         }
     }
 
-    /** Whether anybody gets it. */
+    /** Sends a consumer's message and returns whether it has a recipient. */
     boolean deliver(int from, Inbox to, Delivery delivery) {
         if (to.isSubject()) {
             return router.publish(from, to, delivery);
@@ -498,29 +515,29 @@ public final class SimCluster {
         return router.subjectInbox(server, account, subject);
     }
 
-    /** Whose inbox that is; empty when nobody waits any more. */
+    /** Returns the account of the inbox, or an empty string if its client has disconnected. */
     String accountOf(Inbox inbox) {
         return router.accountOf(inbox);
     }
 
-    /** Whether a client is there still, as far as that server can know. */
+    /** Returns whether the inbox's client is still connected, as far as server {@code from} can tell. */
     boolean isConnected(int from, Inbox to) {
         return router.isConnected(to) && (from == to.server() || links.isConnected(from, to.server()));
     }
 
-    /** Whether somebody listens, or a stream keeps what is told on that subject. */
+    /** Returns whether a client or a stream subscribes to the subject. */
     boolean hasInterest(int from, String account, String subject) {
         return interestTable(from).hasInterest(account, subject) || router.hasStreamInterest(from, account, subject);
     }
 
-    /** Whether somebody has subscribed to exactly that, or a stream that has it among its subjects. */
+    /** Returns whether a client or a stream subscribes to exactly this subject. */
     boolean hasExactInterest(int from, Outbox.Interest interest) {
         return interestTable(from).hasExactInterest(interest)
                 || (interest.queue().isEmpty()
                         && router.hasExactStreamInterest(from, interest.account(), interest.subject()));
     }
 
-    /** A stream that is led at that server has begun to listen there, or has ceased to: word of it goes to those who want to know. */
+    /** Notifies the watchers that a stream leader has subscribed to or unsubscribed from these subjects. */
     void onStreamInterestChange(int from, String account, List<String> subjects) {
         for (SimServer server : servers) {
             for (String subject : subjects) {
@@ -536,18 +553,18 @@ public final class SimCluster {
         }
     }
 
-    /** A message without headers of a server's own, to all who listen in that account, streams among them. */
+    /** Publishes a server's message without headers to the account's subscribers and streams. */
     public void publish(int from, String account, String subject, Payload payload) {
         publish(from, account, subject, Headers.NONE, payload);
     }
 
-    /** A message of a server's own, to all who listen in that account, streams among them. */
+    /** Publishes a server's message to the account's subscribers and streams. */
     void publish(int from, String account, String subject, Headers headers, Payload payload) {
         router.routeToSubscribers(from, account, subject, "", headers, payload);
         router.routeToStreams(from, account, subject, new PublishRequest(subject, headers, payload, Inbox.NONE));
     }
 
-    /** The accounts, by name. */
+    /** Returns the accounts by name. */
     public SortedMap<String, AccountConfig> accounts() {
         return accounts;
     }

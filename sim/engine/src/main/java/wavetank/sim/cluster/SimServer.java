@@ -23,15 +23,15 @@ import wavetank.sim.cluster.host.ServerState;
 import wavetank.sim.cluster.raft.MultiRaftRuntime;
 import wavetank.sim.cluster.raft.SimGroup;
 
-/** A machine: its state, its disk, the process that runs on it, and what waits while it is paused. */
+/** A simulated machine: its state, clock and disk, and the server process that runs on it. */
 public final class SimServer {
-    /** What of one group lies on the disk. */
+    /** The persisted state of one group. */
     record StoredGroup(String group, RaftStorage storage) {}
 
     private final int index;
     private final ClusterSpec.Server spec;
 
-    /** Whose storages lie on the disk, too. */
+    /** Holds the Raft storage that is on this machine's disk. */
     private final MultiRaftRuntime runtime;
 
     private final WallClock clock;
@@ -44,22 +44,22 @@ public final class SimServer {
     private @Nullable ServerProcess process;
     private int incarnation;
 
-    /** How many nodes of RAFT groups run on it. */
+    /** Number of running Raft nodes. */
     private int memberCount;
 
-    /** How many stores there have been on it. */
+    /** Number of Raft stores created so far. */
     private int storeCount;
 
-    /** Time between two syncs of what a store has written, µs; 0 = every write is synced. */
+    /** Time between syncs of a store, in µs; 0 to sync every write. */
     private long syncInterval;
 
-    /** Where the phases of the stores' sync timers come from; null while nobody syncs. */
+    /** Source of the sync timers' phases; null while no process is syncing. */
     private @Nullable RandomSource syncRandom;
 
     private RaftProfile profile;
     private RaftProfile nextProfile;
 
-    /** {@code profile}: the version that runs on it first. */
+    /** Creates a stopped server that will first run the version {@code profile}. */
     SimServer(int index, ClusterSpec.Server spec, WallClock clock, RaftProfile profile, MultiRaftRuntime runtime) {
         this.index = index;
         this.spec = spec;
@@ -85,17 +85,17 @@ public final class SimServer {
         return spec;
     }
 
-    /** The version that runs on it, or has run last. */
+    /** Returns the version that is running or ran last. */
     public RaftProfile profile() {
         return profile;
     }
 
-    /** Another version will run on it from the next start on. */
+    /** Sets the version to run from the next start. */
     public void upgrade(RaftProfile to) {
         nextProfile = to;
     }
 
-    /** What it says of its version. */
+    /** Returns the version that the server reports. */
     public ServerRelease release() {
         return profile == RaftProfile.V2_12_1 ? ServerRelease.V2_12_1 : ServerRelease.V2_14_5;
     }
@@ -104,12 +104,12 @@ public final class SimServer {
         return state;
     }
 
-    /** Whether a process runs on it, paused or not. */
+    /** Returns whether a process is running, even if it is paused. */
     public boolean isRunning() {
         return process != null;
     }
 
-    /** Whether somebody may connect to it. */
+    /** Returns whether the server accepts new clients. */
     public boolean acceptsClients() {
         return state == ServerState.UP;
     }
@@ -118,7 +118,7 @@ public final class SimServer {
         return state == ServerState.PAUSED;
     }
 
-    /** Whether it takes at once what comes. */
+    /** Returns whether the server handles incoming messages immediately. */
     public boolean isResponsive() {
         return !overloaded && !isPaused();
     }
@@ -131,24 +131,24 @@ public final class SimServer {
         return overloaded;
     }
 
-    /** The server process, or null when none runs. */
+    /** Returns the server process, or null if none is running. */
     public @Nullable JetStreamServer serverOrNull() {
         ServerProcess running = process;
         return running == null ? null : running.server();
     }
 
-    /** What may be seen of the server process; null when none runs or it is paused. */
+    /** Returns a read-only view of the server process, or null if it is stopped or paused. */
     public @Nullable ServerInspector insightOrNull() {
         JetStreamServer running = isPaused() ? null : serverOrNull();
         return running == null ? null : running.inspector();
     }
 
-    /** Whether each write is synced at once. */
+    /** Returns whether every write is synced immediately. */
     public boolean syncsWrites() {
         return syncRandom != null && syncInterval == 0;
     }
 
-    /** How often a process has been started on it. */
+    /** Returns how many times the server has been started. */
     public int startCount() {
         return incarnation;
     }
@@ -165,7 +165,7 @@ public final class SimServer {
         return clock;
     }
 
-    /** Its wall clock shows so many µs more from now on; timers do not see it. */
+    /** Shifts the server's wall clock by this many µs. Timers are not affected. */
     public void moveClock(long micros) {
         clock.setSkew(clock.skewMicros() + micros);
     }
@@ -200,9 +200,9 @@ public final class SimServer {
     }
 
     /**
-     * The process is gone; what was in its memory is lost.
+     * Ends the process and discards its in-memory state.
      *
-     * @return the groups of consumers whose files were behind
+     * @return the consumer groups whose latest state had not been written
      */
     List<String> onProcessEnded(ServerState newState, long now) {
         process = null;
@@ -218,7 +218,7 @@ public final class SimServer {
         return affectedGroups;
     }
 
-    /** All that lies on the disk of groups, in their order. */
+    /** Returns the Raft storage on this machine, in group order. */
     private List<StoredGroup> storedGroups() {
         List<StoredGroup> all = new ArrayList<>();
         for (SimGroup group : runtime.allGroups()) {
@@ -242,7 +242,7 @@ public final class SimServer {
         storage.setSyncSchedule(now, syncSchedule(storage.number(), now));
     }
 
-    /** From now on nothing can be written to its files, or again. */
+    /** Sets whether the disk is full. All writes to a full disk fail. */
     void setDiskFull(boolean full) {
         disk.setFull(full);
         storedGroups().forEach(stored -> updateWriteFailure(stored.storage()));
@@ -252,32 +252,32 @@ public final class SimServer {
         storage.failWrites(storage.isFile() && disk.isFull() ? ServerDisk.NO_SPACE : null);
     }
 
-    /** From {@code now} on, a process syncs what it writes to the disk, every {@code interval}; 0 = every write. */
+    /** Starts syncing the stores every {@code interval} µs, or on every write if it is 0. */
     void startSyncing(long now, long interval, RandomSource random) {
         syncInterval = interval;
         syncRandom = random;
         resetSyncTimers(now);
     }
 
-    /** The process is paused: nothing is synced until it goes on. */
+    /** Suspends syncing while the process is paused. */
     void pauseSyncing(long now) {
         storedGroups().forEach(stored -> stored.storage().pauseSyncs(now));
         disk.pauseSyncs();
     }
 
-    /** It goes on: what was to be synced meanwhile is synced now. */
+    /** Resumes syncing. Syncs that came due during the pause happen now. */
     void resumeSyncing(long now) {
         storedGroups().forEach(stored -> stored.storage().resumeSyncs(now));
         disk.resumeSyncs();
     }
 
-    /** The process is gone: nothing is synced any more. */
+    /** Stops syncing after the process has ended. */
     void stopSyncing(long now) {
         syncRandom = null;
         resetSyncTimers(now);
     }
 
-    /** A stream's store has a timer of its own, not that of its log. */
+    /** Restarts the sync timers. A stream's message store and its Raft log have separate timers. */
     private void resetSyncTimers(long now) {
         for (StoredGroup stored : storedGroups()) {
             stored.storage().setSyncSchedule(now, syncSchedule(stored.storage().number(), now));
@@ -296,9 +296,9 @@ public final class SimServer {
     }
 
     /**
-     * The machine has lost its power; the process has ended before.
+     * Applies a power loss to the disk. The process must have ended.
      *
-     * @return the names of the groups that have lost something of their logs
+     * @return the names of the groups that lost data
      */
     List<String> powerOff(long now, UnsyncedWritePolicy mode, RandomSource random) {
         List<String> affectedGroups = new ArrayList<>(disk.powerOff(
@@ -313,14 +313,18 @@ public final class SimServer {
         return affectedGroups;
     }
 
-    /** What lies on the disk of groups that have their logs there. */
+    /** Returns the groups whose logs are stored in files. */
     List<StoredGroup> fileBackedGroups() {
         return storedGroups().stream()
                 .filter(stored -> stored.storage().isFile())
                 .toList();
     }
 
-    /** A process is about to start over the files; {@code warnings} is told what is damaged besides messages. */
+    /**
+     * Reads the files for a starting process.
+     *
+     * @param warnings receives log lines about corrupted files other than message files
+     */
     void readFiles(LongSupplier clock, Consumer<String> warnings) {
         profile = nextProfile;
         for (String group : disk.recover(profile, clock, warnings)) {
@@ -338,7 +342,11 @@ public final class SimServer {
         }
     }
 
-    /** Groups of which something lies on the disk; {@code memoryOnly}: those whose log does not, or, without a log, what they hold. */
+    /**
+     * Returns the names of the groups stored on this machine.
+     *
+     * @param memoryOnly return only groups whose log, or whose data if they have no log, is in memory
+     */
     public List<String> storedGroupNames(boolean memoryOnly) {
         List<String> names = new ArrayList<>();
         for (StoredGroup stored : storedGroups()) {
@@ -354,13 +362,13 @@ public final class SimServer {
         return names;
     }
 
-    /** The store directory is deleted. */
+    /** Deletes the store directory. */
     public void wipe() {
         disk.wipe();
         runtime.allGroups().forEach(group -> runtime.setStorage(group, index, null));
     }
 
-    /** Something has come while the process is paused: the kernel keeps it. */
+    /** Queues an event that arrived while the process is paused or overloaded. */
     public void addToBacklog(Event event) {
         backlog.add(event);
     }
@@ -369,12 +377,12 @@ public final class SimServer {
         return !backlog.isEmpty();
     }
 
-    /** The first thing that waits, or null. */
+    /** Removes and returns the oldest queued event, or null. */
     public @Nullable Event pollBacklog() {
         return backlog.poll();
     }
 
-    /** What has come meanwhile, in order; forgotten here. */
+    /** Removes and returns all queued events, in order. */
     public Deque<Event> drainBacklog() {
         Deque<Event> waiting = new ArrayDeque<>(backlog);
         backlog.clear();

@@ -1,8 +1,10 @@
 /**
- * The simulated cluster: {@link wavetank.sim.cluster.SimCluster} joins the servers of {@code wavetank.core.server} to the loop, the links and their disks. {@link
- * wavetank.sim.cluster.raft.SimGroup} is a RAFT group with its members and a {@link wavetank.sim.cluster.raft.PeerChannel} from each to each,
- * {@link wavetank.sim.cluster.raft.RaftEffectHandler} makes its effects happen, {@link wavetank.sim.cluster.raft.QuiescenceManager} skips the heartbeats of those at rest, {@link wavetank.sim.cluster.SimServer} is a machine,
- * {@link wavetank.sim.cluster.client.SimClient} somebody connected to one.
+ * The simulated cluster. {@link wavetank.sim.cluster.SimCluster} is the entry point: it runs the servers of
+ * {@code wavetank.core.server} on simulated machines ({@link wavetank.sim.cluster.SimServer}), connects clients and
+ * injects faults. {@link wavetank.sim.cluster.RaftSimulation} runs Raft groups on the same engine without JetStream.
+ *
+ * <p>The sub-packages, lowest first, are {@code host}, {@code raft}, {@code transport} and {@code client}. None of them
+ * depends on this package.
  */
 @NullMarked
 package wavetank.sim.cluster;

@@ -6,17 +6,21 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
 
-/** Virtual time, and what happens in it: one event after the other, on one thread. */
+/**
+ * Single-threaded discrete-event loop that owns virtual time.
+ *
+ * <p>All times are virtual µs since the start of the run. Events run in the order defined by {@link EventQueue}.
+ */
 public final class EventLoop {
-    /** Takes the events that are not tasks. */
+    /** Handler for all events other than tasks. */
     public interface Handler {
-        /** Lets an event happen, and all that it sets off. */
+        /** Handles the event and all work that it triggers. */
         void handle(Event event);
 
-        /** A task is done: what it has set off is to happen. */
+        /** Processes the work triggered by the task that has just run. */
         void afterTask();
 
-        /** Events that have happened so far without being handed over. */
+        /** Returns the number of events that the handler has accounted for without putting them through the loop. */
         default long skippedEvents() {
             return 0;
         }
@@ -31,7 +35,9 @@ public final class EventLoop {
             return true;
         }
 
-        /** Somebody is going to look between two events: from now on, and until the run is over, none is skipped. */
+        /**
+         * Stops skipping events until the current run ends, because the caller inspects the state after every event.
+         */
         default void stopSkipping() {}
     }
 
@@ -48,13 +54,13 @@ public final class EventLoop {
 
     private boolean running;
 
-    /** When the event of the present was scheduled; NEVER: everything up to {@link #now} has happened. */
+    /** Scheduling time of the current event; NEVER if all events up to {@link #now} have run. */
     private long currentScheduledAt;
 
-    /** The group of the event of the present. */
+    /** Raft group of the current event. */
     private int currentGroup;
 
-    /** Whether somebody looks between two events, or has done so last. */
+    /** Whether the current or most recent run inspects the state after every event. */
     private boolean singleStepping;
 
     /** Whether a group is being played that others may be ahead of, or behind. */
@@ -67,17 +73,17 @@ public final class EventLoop {
         this.settled = handler::isSettled;
     }
 
-    /** The present, µs since the start of the run. */
+    /** Returns the current virtual time in µs since the start of the run. */
     public long now() {
         return now;
     }
 
-    /** Events that have happened, those that the handler skipped among them. */
+    /** Returns the number of events so far, including those that the handler skipped. */
     public long eventCount() {
         return handledEvents + handler.skippedEvents();
     }
 
-    /** Whether an event of that group and time that was scheduled at {@code scheduledAt} has happened by now. */
+    /** Returns whether an event with this time, scheduling time and group would already have run. */
     public boolean isPast(long time, long scheduledAt, int group) {
         return time < now
                 || (time == now
@@ -85,30 +91,32 @@ public final class EventLoop {
                                 || (scheduledAt == currentScheduledAt && group < currentGroup)));
     }
 
-    /** Whether somebody looks between two events, so that none may be skipped. */
+    /** Returns whether the state is inspected after every event, in which case no event may be skipped. */
     public boolean isSingleStepping() {
         return singleStepping;
     }
 
-    /** Sets what looks at the world after each event; it must change nothing. */
+    /** Sets a callback that runs after every event. It must not change the simulation. */
     public void setAfterEachEvent(Runnable observer) {
         afterEachEvent = observer;
     }
 
-    /** Adds an event, at its own {@link Event#time}. */
+    /** Schedules the event at its {@link Event#time}, which must not be in the past. */
     public void schedule(Event event) {
         event.schedulingOrder = now;
         enqueue(event);
     }
 
-    /** Adds an event where it would be if it had been scheduled at {@code scheduledAt}, which is past. */
+    /** Schedules the event in the position it would have if it had been scheduled at the earlier time {@code scheduledAt}. */
     public void scheduleAsOf(long scheduledAt, Event event) {
         assert scheduledAt <= now : scheduledAt + " is not past at " + now;
         event.schedulingOrder = scheduledAt;
         enqueue(event);
     }
 
-    /** An event that has had to wait goes on at {@code time}, before all of that time that have not come as far. */
+    /**
+     * Reschedules a held event at {@code time}, ahead of events at that time that are at an earlier stage of delivery.
+     */
     public void release(Event event, long time, WaitStage stage) {
         event.time = time;
         event.schedulingOrder = now - stage.headStart;
@@ -137,19 +145,19 @@ public final class EventLoop {
         }
     }
 
-    /** Runs {@code action} at {@code time}. */
+    /** Schedules {@code action} to run at {@code time}. */
     public void at(long time, Runnable action) {
         schedule(new TaskEvent(time, action));
     }
 
-    /** A task that is kept somewhere before it is scheduled. */
+    /** Returns an unscheduled task, for callers that queue it before it runs. */
     public static Event task(Runnable action) {
         return new TaskEvent(0, action);
     }
 
     /**
-     * Runs {@code action}, which touches nothing of other groups, every {@code period} µs from {@code first} on, after what was scheduled before that
-     * time.
+     * Runs {@code action} as an event of {@code group} every {@code period} µs, starting at {@code first}. Each run
+     * follows the events that were scheduled earlier for the same time.
      */
     public void every(long first, long period, int group, Runnable action) {
         scheduleRepeating(new TaskEvent(first, period, group, action));
@@ -160,7 +168,10 @@ public final class EventLoop {
         enqueue(task);
     }
 
-    /** Lets everything happen up to and at {@code time}, which then is the present. A time that has passed changes nothing. */
+    /**
+     * Runs all events up to and including {@code time}, then advances the clock to it. Does nothing if {@code time} is
+     * in the past.
+     */
     public void runUntil(long time) {
         boolean early = runUntilHandled(time, mayPart() ? settled : EventLoop::notBefore);
         if (early && !runApart(time)) {
@@ -236,12 +247,11 @@ public final class EventLoop {
         }
     }
 
-    // ---- one event after the other
-
     /**
-     * Lets things happen until {@code condition} holds, looked at after each event, or until {@code time}.
+     * Runs events until {@code condition} is true or {@code time} is reached. The condition is checked after every event,
+     * and no event is skipped.
      *
-     * @return whether it holds
+     * @return whether the condition became true
      */
     public boolean runUntil(long time, BooleanSupplier condition) {
         if (condition.getAsBoolean()) {
@@ -251,7 +261,7 @@ public final class EventLoop {
         return runUntilDone(time, condition);
     }
 
-    /** From now on no event is skipped, and all come in the order of time. */
+    /** Disables event skipping. */
     private void enterSingleStepping() {
         if (!singleStepping) {
             singleStepping = true;
@@ -260,7 +270,10 @@ public final class EventLoop {
         }
     }
 
-    /** As {@link #runUntil(long, BooleanSupplier)}, where neither time alone nor an event that may be skipped can make {@code condition} true. */
+    /**
+     * Like {@link #runUntil(long, BooleanSupplier)}, but allows events to be skipped. The condition must not depend on
+     * the clock or on skippable events.
+     */
     public boolean runUntilHandled(long time, BooleanSupplier condition) {
         singleStepping = false;
         return runUntilDone(time, condition);
@@ -287,7 +300,11 @@ public final class EventLoop {
         }
     }
 
-    /** Lets one event happen, if there is one up to {@code time}; else {@code time} is the present. */
+    /**
+     * Runs the next event if it is due by {@code time}; otherwise advances the clock to {@code time}.
+     *
+     * @return whether an event ran
+     */
     public boolean step(long time) {
         enterSingleStepping();
         @Nullable Event event = queue.poll(time);
@@ -307,8 +324,8 @@ public final class EventLoop {
     }
 
     private void dispatch(Event event) {
-        if (event.schedulingOrder >= 0
-                || event.time != now) { // what is released into the present does not undo what is past
+        // An event released at the current time must not move the position used by isPast() backwards.
+        if (event.schedulingOrder >= 0 || event.time != now) {
             now = event.time;
             currentScheduledAt = event.schedulingOrder;
             currentGroup = event.group;

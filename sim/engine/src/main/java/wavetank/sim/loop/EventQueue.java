@@ -5,25 +5,29 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
 
 /**
- * What will happen, in the order of (time, made, group, order of scheduling). Nothing is allocated; an event cannot be taken back.
+ * Allocation-free priority queue of events, ordered by time, scheduling time, group and insertion order. Events cannot
+ * be cancelled.
  *
- * <p>Most events are messages, of which a handful are under way, and chance decides which comes first: a processor guesses wrong at every other comparison of two. So they are
- * not sorted. Each takes one of sixteen seats with a key that says all about its place, and the least key is found without a branch. Timers, crowds and whatever else has
- * no key lie in a {@link TimingWheel}.
+ * <p>Most events are messages. Only a few are in flight at once and their order is random, so comparison-based sorting
+ * suffers from branch mispredictions. Instead, each such event takes one of 16 slots with an integer key that encodes
+ * its position, and the minimum key is found without branches. Timers, bursts and other events that get no slot go to a
+ * {@link TimingWheel}.
  *
- * <p>Keys hold for one round, which covers 65 ms. Events that are seated in it come in the order of (made, group), so that a serial number can stand for both. What falls into
- * a round and cannot be seated ends it, and all move to the wheel: of two equals, that in the wheel is always the older.
+ * <p>Keys are valid for one window of 65 ms. Within a window, events enter the slots in (scheduling time, group) order,
+ * so a serial number can stand for both. An event that falls within the window but cannot get a slot ends the window,
+ * and all slotted events move to the wheel. Of two events that compare equal, the one in the wheel is therefore always
+ * the older.
  */
 public final class EventQueue {
     private static final int SLOTS = 16;
 
-    /** A key is, from its high bits down: µs since the round began (16 bits), serial number (11), seat (4). */
+    /** Key layout, from the high bits down: µs since the window start (16 bits), serial number (11), slot (4). */
     private static final int TIME_SHIFT = 15;
 
     private static final int EMPTY_KEY = Integer.MAX_VALUE;
     private static final long WINDOW = EMPTY_KEY >> TIME_SHIFT;
 
-    /** What happens within so many µs is worth a new round. */
+    /** An event due within this many µs justifies starting a new window. */
     private static final long SHORT_DELAY = WINDOW / 4;
 
     private final TimingWheel wheel = new TimingWheel();
@@ -31,22 +35,22 @@ public final class EventQueue {
     private final int[] keys = new int[SLOTS];
     private int minKey = EMPTY_KEY;
 
-    /** The seats that are free, a bit each. */
+    /** Bit set of the free slots. */
     private int freeSlots = -1;
 
-    /** When the round began. */
+    /** Start time of the current window. */
     private long windowStart;
 
-    /** The next serial number, as it stands in a key. */
+    /** Next serial number, shifted to its position in a key. */
     private int serial;
 
-    /** The {@link #rank} of the last event that was seated. */
+    /** The {@link #rank} of the last event that took a slot. */
     private long lastRank;
 
-    /** What has a key below that comes before all in the wheel. */
+    /** Events with a key below this bound precede every event in the wheel. */
     private int wheelKeyBound;
 
-    /** Behind it, linked by their {@code next}: those that wait for the next {@link #poll} to find a place, in the order of scheduling. */
+    /** Sentinel of the list of events that the next {@link #poll} will place, in insertion order. */
     private final Event deferred = new TimingWheel.Sentinel();
 
     private Event lastDeferred = deferred;
@@ -63,7 +67,7 @@ public final class EventQueue {
         return size;
     }
 
-    /** Adds an event; its time must not lie before that of the last event taken, nor before it was made. */
+    /** Adds an event. Its time must not precede its scheduling time or the time of the last polled event. */
     public void schedule(Event event) {
         if (!tryInsertIntoSlot(event)) {
             lastDeferred.next = event;
@@ -72,7 +76,7 @@ public final class EventQueue {
         }
     }
 
-    /** Whether it has got a seat. If not, no equal of it gets one before the next {@link #poll} either. */
+    /** Returns whether the event got a slot. If it did not, no equal event gets one before the next {@link #poll}. */
     private boolean tryInsertIntoSlot(Event event) {
         long offset = event.time - windowStart;
         long rank = rank(event);
@@ -94,12 +98,15 @@ public final class EventQueue {
         return true;
     }
 
-    /** (made, group) as one number, of an event that was made in this round. */
+    /** Packs (scheduling time, group) into one number, for an event scheduled in the current window. */
     private long rank(Event event) {
         return (event.schedulingOrder - windowStart << Integer.SIZE) + event.group;
     }
 
-    /** Here, not where they are scheduled: a call, however rare, makes the compiled code of every sender save its registers. */
+    /**
+     * Places the deferred events. This is kept out of {@link #schedule} because even a rare call there forces the
+     * compiled code of every sender to save its registers.
+     */
     private void placeDeferred() {
         Event event = deferred.next;
         deferred.next = null;
@@ -120,7 +127,7 @@ public final class EventQueue {
         if (event.schedulingOrder < windowStart || (beyondWindow && !shortDelay)) {
             wheel.schedule(event);
         } else if (Integer.bitCount(~freeSlots) == SLOTS || (!beyondWindow && rank(event) < lastRank)) {
-            startWindow(event.time); // a crowd: until it has come, more would only be seated to be moved
+            startWindow(event.time); // A burst: until it is due, slotted events would only be moved to the wheel again.
             wheel.schedule(event);
         } else {
             startWindow(event.schedulingOrder);
@@ -142,7 +149,7 @@ public final class EventQueue {
         return (int) Math.max(0, Math.min(time - windowStart, WINDOW)) << TIME_SHIFT;
     }
 
-    /** Takes the next event if it happens at {@code limit} or before, else null. */
+    /** Removes and returns the next event if it is due at or before {@code limit}; otherwise returns null. */
     public @Nullable Event poll(long limit) {
         return minKey < wheelKeyBound && slots[minKey & (SLOTS - 1)].time <= limit
                 ? removeFirstSlotted()
@@ -161,7 +168,7 @@ public final class EventQueue {
         return next;
     }
 
-    /** Takes the first of those that are seated. */
+    /** Removes and returns the slotted event with the smallest key. */
     private Event removeFirstSlotted() {
         int slot = minKey & (SLOTS - 1);
         keys[slot] = EMPTY_KEY;
@@ -171,7 +178,7 @@ public final class EventQueue {
         return slots[slot];
     }
 
-    /** In pairs, so that no step waits for more than three others. */
+    /** Computes the minimum pairwise, which limits the dependency chain to three steps. */
     private static int minOfEight(int[] k, int i) {
         return Math.min(
                 Math.min(Math.min(k[i + 7], k[i + 6]), Math.min(k[i + 5], k[i + 4])),

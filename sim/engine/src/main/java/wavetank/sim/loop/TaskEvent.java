@@ -2,11 +2,11 @@ package wavetank.sim.loop;
 
 import wavetank.core.kernel.Event;
 
-/** An event of the rare kind: a piece of code. */
+/** Event that runs arbitrary code; used for everything off the hot path. */
 public final class TaskEvent extends Event {
     final Runnable action;
 
-    /** It is done again so many µs later; 0 = once. */
+    /** Repeat interval in µs; 0 to run once. */
     final long period;
 
     TaskEvent(long time, Runnable action) {
@@ -20,7 +20,6 @@ public final class TaskEvent extends Event {
         this.action = action;
     }
 
-    /** Does it. */
     public void run() {
         action.run();
     }

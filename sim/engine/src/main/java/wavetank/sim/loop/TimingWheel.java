@@ -6,54 +6,57 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
 
 /**
- * What will happen, in the order of (time, made, group, order of scheduling). The soonest events lie in a list, in order; all others in a wheel: levels of
- * 64 slots, of 1 µs each on the lowest and of 64 slots of the level below on each other. An event lies on the level of the highest digit in which its time
- * differs from the present, so that the next slot is the first one of the lowest level that has any. When the list has run out, that slot takes its
- * place if it holds a few events or a single microsecond, else it is shared out among the levels below. A list that grows too long leaves its end to the
- * wheel.
+ * Hierarchical timing wheel that orders events by time, scheduling time, group and insertion order. It does not
+ * allocate, and events cannot be cancelled.
  *
- * <p>So a queue of a handful of events is a list, and a message among thousands of timers finds its place after a few looks, too. Nothing is allocated; an
- * event cannot be taken back.
+ * <p>The earliest events are kept in a sorted list and all others in the wheel. Each level has 64 slots; a slot covers
+ * 1 µs on the lowest level and 64 lower-level slots on the others. An event is stored on the level of the highest
+ * base-64 digit in which its time differs from the clock, so the next slot is the first occupied slot of the lowest
+ * occupied level. When the list is empty, that slot becomes the list if it holds few events or covers a single
+ * microsecond; otherwise it cascades to the lower levels. A list that grows too long moves its tail to the wheel.
+ *
+ * <p>A small queue is therefore just a list, and inserting a message among thousands of timers also takes only a few
+ * comparisons.
  */
 final class TimingWheel {
     private static final int BITS_PER_LEVEL = 6;
     private static final int SLOTS = 1 << BITS_PER_LEVEL;
     private static final int LEVELS = (63 + BITS_PER_LEVEL - 1) / BITS_PER_LEVEL;
 
-    /** A slot with more events is not listed whole. */
+    /** A slot with more events cascades instead of becoming the list. */
     private static final int MAX_LISTED_SLOT_SIZE = 16;
 
-    /** Looks after which the list is too long. */
+    /** An insertion that needs more comparisons shortens the list. */
     private static final int MAX_INSERT_COMPARISONS = 32;
 
-    /** What stands before the first event of a list: no event goes before it. */
+    /** List head that sorts before every event. */
     static final class Sentinel extends Event {
         Sentinel() {
             time = Long.MIN_VALUE;
         }
     }
 
-    /** Behind it, linked by their {@code next}: the soonest events, in order. */
+    /** Sentinel of the sorted list of the earliest events. */
     private final Event head = new Sentinel();
 
     private Event last = head;
 
-    /** The event in the list behind which the last one was put, or its head: the next one mostly belongs behind it, too. */
+    /** Most recently inserted event, or the sentinel. The next insertion usually belongs after it. */
     private Event lastInserted = head;
 
-    /** All up to that time lie in the list, all later ones in the wheel. */
+    /** Events up to this time are in the list; later ones are in the wheel. */
     private long listedUntil = NEVER;
 
-    /** By slot: its last event, whose next is its first: a ring, so that one array does. */
+    /** Last event of each slot. A slot is a circular list, so the tail also gives the first event. */
     private final @Nullable Event[] tail = new Event[LEVELS * SLOTS];
 
-    /** By level: one bit for each slot that holds something. */
+    /** Bit set of the non-empty slots of each level. */
     private final long[] occupied = new long[LEVELS];
 
-    /** One bit for each level that holds something. */
+    /** Bit set of the non-empty levels. */
     private int occupiedLevels;
 
-    /** No event lies before it. */
+    /** Lower bound of all event times. */
     private long clock;
 
     private long size;
@@ -62,7 +65,7 @@ final class TimingWheel {
         return size;
     }
 
-    /** The time of an empty queue begins anew. */
+    /** Resets the clock of an empty wheel. */
     void restart() {
         assert size == 0 : size;
         startAt(0);
@@ -73,7 +76,7 @@ final class TimingWheel {
         listedUntil = NEVER;
     }
 
-    /** Adds an event; its time must not lie before that of the last event taken. */
+    /** Adds an event. Its time must not precede that of the last polled event. */
     void schedule(Event event) {
         assert event.time >= clock : describePastEvent(event);
         size++;
@@ -92,14 +95,17 @@ final class TimingWheel {
         }
     }
 
-    /** Takes the next event if it happens at {@code limit} or before, else null. */
+    /** Removes and returns the next event if it is due at or before {@code limit}; otherwise returns null. */
     @Nullable
     Event poll(long limit) {
         Event event = peek(limit);
         return event == null ? null : take(event);
     }
 
-    /** The same, but it stays. Nothing may be scheduled before that event from now on, or before {@code limit} if there is none. */
+    /**
+     * Like {@link #poll}, but does not remove the event. Afterwards, no event may be scheduled before the returned one,
+     * or before {@code limit} if the result is null.
+     */
     @Nullable
     Event peek(long limit) {
         Event event = head.next;
@@ -112,7 +118,7 @@ final class TimingWheel {
         return event.time > limit ? null : event;
     }
 
-    /** A time before which nothing happens. */
+    /** Returns a lower bound for the time of the next event. */
     long earliestPossibleTime() {
         if (head.next != null) {
             return head.next.time;
@@ -121,7 +127,7 @@ final class TimingWheel {
         return occupiedLevels == 0 ? NEVER : startOf(level, Long.numberOfTrailingZeros(occupied[level]));
     }
 
-    /** Takes what {@link #peek} has given. */
+    /** Removes the event returned by {@link #peek}. */
     Event take(Event event) {
         Event rest = event.next;
         head.next = rest;
@@ -151,7 +157,7 @@ final class TimingWheel {
         return head;
     }
 
-    // ---- the list
+    // ---- sorted list
 
     private void addToList(Event event) {
         if (isBefore(event, last)) {
@@ -162,7 +168,7 @@ final class TimingWheel {
         }
     }
 
-    /** Puts an event before the first one that it goes before; it goes before the last. */
+    /** Inserts an event that sorts before the last event of the list. */
     private void insert(Event event) {
         Event before = isBefore(event, lastInserted) ? head : lastInserted;
         Event after = before.next;
@@ -184,13 +190,15 @@ final class TimingWheel {
         return event.time < other.time || (event.time == other.time && isBeforeAtSameTime(event, other));
     }
 
-    /** The same for two events of one time. */
+    /** Compares two events that have the same time. */
     private static boolean isBeforeAtSameTime(Event event, Event other) {
         return event.schedulingOrder < other.schedulingOrder
                 || (event.schedulingOrder == other.schedulingOrder && event.group < other.group);
     }
 
-    /** The list ends before that time, or with the present if it is that. */
+    /**
+     * Moves the tail of the list to the wheel. The list then ends before {@code time}, or at it if it equals the clock.
+     */
     private void shortenList(long time) {
         long end = time == clock ? clock : endOfSlot(clock, levelOf(time));
         if (end == listedUntil) {
@@ -219,14 +227,14 @@ final class TimingWheel {
         }
     }
 
-    // ---- the wheel
+    // ---- wheel
 
-    /** The level of an event at that time, which is not the present. */
+    /** Returns the level for an event at {@code time}, which must differ from the clock. */
     private int levelOf(long time) {
         return (63 - Long.numberOfLeadingZeros(time ^ clock)) / BITS_PER_LEVEL;
     }
 
-    /** The last time of the slot of that level in which {@code time} lies. */
+    /** Returns the last time covered by the slot that contains {@code time} on this level. */
     private static long endOfSlot(long time, int level) {
         return time | ((1L << level * BITS_PER_LEVEL) - 1);
     }
@@ -248,8 +256,8 @@ final class TimingWheel {
     }
 
     /**
-     * The list, which is empty, goes on with the next slot, or that is shared out among the slots of lower levels; false if it begins after {@code limit},
-     * or there is none.
+     * Refills the empty list from the next slot, or cascades that slot to the lower levels. Returns false if no slot
+     * starts by {@code limit}.
      */
     private boolean refill(long limit) {
         if (occupiedLevels == 0) {
@@ -270,14 +278,14 @@ final class TimingWheel {
         return true;
     }
 
-    /** The first time of a slot that lies ahead. */
+    /** Returns the first time covered by a future slot. */
     private long startOf(int level, int digit) {
         int shift = level * BITS_PER_LEVEL;
         long above = shift + BITS_PER_LEVEL >= 63 ? 0 : clock & (-1L << shift + BITS_PER_LEVEL);
         return above | (long) digit << shift;
     }
 
-    /** Empties a slot; its events, linked in the order of scheduling. */
+    /** Empties a slot and returns its events, linked in insertion order. */
     private Event take(int level, int digit) {
         int slot = level * SLOTS + digit;
         Event end = tail[slot];
@@ -301,15 +309,15 @@ final class TimingWheel {
         return event == null;
     }
 
-    // ---- many events of one microsecond
+    // ---- sorting many events of the same microsecond
 
-    /** The same events in order; a slot has them in the order of scheduling, in which many groups may take turns. */
+    /** Sorts a chain of events. A slot holds them in insertion order, which may interleave many groups. */
     private static Event mergeSort(Event chain) {
         Event half = split(chain);
         return half == null ? chain : merge(mergeSort(chain), mergeSort(half));
     }
 
-    /** Cuts a chain in the middle and gives its second half; null if it has one event. */
+    /** Splits a chain in the middle and returns the second half, or null if the chain has one event. */
     private static @Nullable Event split(Event chain) {
         Event middle = chain;
         Event end = chain.next;

@@ -2,16 +2,19 @@ package wavetank.sim.loop;
 
 import wavetank.core.kernel.Event;
 
-/** Where something has had to wait, in the order of its way: what has come farther was sent earlier. */
+/**
+ * Stage of delivery at which a message was held. A message held at a later stage was sent earlier, so it is released
+ * first.
+ */
 public enum WaitStage {
-    /** Its link was cut. */
+    /** The link was cut. */
     ON_LINK(1),
-    /** Its server was paused or had too much to do. */
+    /** The receiving server was paused or overloaded. */
     IN_SERVER(2),
-    /** The loop of its node did not run yet. */
+    /** The receiving Raft node was not running yet. */
     AT_NODE(3);
 
-    /** How much earlier it counts as made, µs. */
+    /** Amount in µs by which the scheduling time of a released event is backdated. */
     final long headStart;
 
     WaitStage(int driver) {

@@ -4,22 +4,24 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A distribution of delays, µs, as a table of its quantiles: a draw is one look-up. Tables are made with {@link StrictMath}, so that they are the same on
- * every machine. A table of delays beyond half an hour keeps them to a few µs.
+ * Distribution of delays in µs, stored as a quantile table so that sampling is one array lookup.
+ *
+ * <p>Tables are computed with {@link StrictMath} and are identical on every platform. A table with delays above half an
+ * hour has a resolution of a few µs.
  */
 public final class Latency {
     private static final int BITS = 12;
     private static final int SIZE = 1 << BITS;
 
-    /** z of the 99th percentile of the normal distribution. */
+    /** The z-score of the 99th percentile of the normal distribution. */
     private static final double Z99 = 2.3263478740408408;
 
     private static final char[] EMPTY_TABLE = {};
 
-    /** µs, if all fit: a table as narrow as it can be, since it lies in the innermost cache. */
+    /** Delays in µs, if all fit into 16 bits. The smaller table stays in the L1 cache. */
     private final char[] charTable;
 
-    /** In units of 2^{@link #shift} µs, if {@link #charTable} does not do. */
+    /** Delays in units of 2^{@link #shift} µs, if they do not fit into {@link #charTable}. */
     private final int[] intTable;
 
     private final int shift;
@@ -27,7 +29,7 @@ public final class Latency {
     private final long max;
     private final String description;
 
-    /** {@code micros}: in ascending order. */
+    /** Creates a distribution from delays in ascending order. */
     private Latency(long[] micros, String description) {
         long largest = micros[SIZE - 1];
         boolean fits = largest <= Character.MAX_VALUE;
@@ -46,38 +48,41 @@ public final class Latency {
         this.description = description;
     }
 
-    /** Always the same. */
+    /** Returns a constant delay. */
     public static Latency fixed(long micros) {
         long[] table = new long[SIZE];
         Arrays.fill(table, micros);
         return new Latency(table, micros + "us");
     }
 
-    /** Uniform in [from, to]. */
+    /** Returns a uniform distribution over [from, to]. */
     public static Latency uniform(long from, long to) {
         return fromQuantileFunction(p -> from + p * (to - from), "uniform " + from + "us.." + to + "us");
     }
 
-    /** Normal, cut at 0. */
+    /** Returns a normal distribution, clamped at 0. */
     public static Latency normal(long mean, long deviation) {
         return fromQuantileFunction(
                 p -> mean + deviation * normalQuantile(p), "normal(" + mean + "us, " + deviation + "us)");
     }
 
-    /** At least {@code min}, exponential above it, {@code mean} in all. */
+    /** Returns an exponential distribution shifted by {@code min}, with the overall mean {@code mean}. */
     public static Latency exponential(long min, long mean) {
         return fromQuantileFunction(
                 p -> min - (mean - min) * StrictMath.log(1 - p), "exp(" + min + "us, " + mean + "us)");
     }
 
-    /** Lognormal by its median and its 99th percentile. */
+    /** Returns the lognormal distribution with this median and 99th percentile. */
     public static Latency lognormal(long median, long p99) {
         double sigma = StrictMath.log((double) p99 / median) / Z99;
         return fromQuantileFunction(
                 p -> median * StrictMath.exp(sigma * normalQuantile(p)), "lognormal(" + median + "us, " + p99 + "us)");
     }
 
-    /** By its quantiles at equal steps from 0 to 1, linear between; at least two. */
+    /**
+     * Returns a distribution that interpolates linearly between equally spaced quantiles from 0 to 1. At least two
+     * values are required.
+     */
     public static Latency quantiles(List<Long> values) {
         return fromQuantileFunction(
                 p -> {
@@ -102,7 +107,7 @@ public final class Latency {
         return new Latency(table, description);
     }
 
-    /** The delay that belongs to these random bits, µs. */
+    /** Returns the delay in µs selected by 64 random bits. */
     public long sample(long bits) {
         return at((int) (bits >>> (64 - BITS)));
     }
@@ -111,17 +116,17 @@ public final class Latency {
         return charTable.length != 0 ? charTable[i] : (long) intTable[i] << shift;
     }
 
-    /** Whether there is only one delay, so that nothing need be drawn. */
+    /** Returns whether the delay is constant, so that sampling needs no random bits. */
     public boolean isFixed() {
         return isFixed;
     }
 
-    /** The shortest delay that can come out, µs. */
+    /** Returns the smallest possible sample in µs. */
     public long min() {
         return at(0);
     }
 
-    /** The longest delay that can come out, µs. */
+    /** Returns the largest possible sample in µs. */
     public long max() {
         return max;
     }

@@ -9,60 +9,64 @@ import wavetank.core.kernel.Micros;
 import wavetank.core.kernel.RandomSource;
 
 /**
- * One way from a server to another: whether there is a connection, how long messages take, what is cut. A cut link keeps what comes in order (TCP) until it
- * is healed.
+ * One direction of the connection between two servers: connection state, latency, cuts and impairments.
+ *
+ * <p>Like TCP, a cut link holds messages in order until it is healed. All times are virtual µs.
  */
 public final class Link {
-    /** When TCP sends a lost message again, and the longest time between two attempts, µs. */
+    /** Initial and maximum TCP retransmission timeout, in µs. */
     public static final long INITIAL_RTO = 200 * Micros.MILLISECOND;
 
     public static final long MAX_RTO = 120 * Micros.SECOND;
 
-    /** Something that is to leave at {@code departure}, and then takes {@code latency}, µs. */
+    /**
+     * A message waiting for bandwidth. It leaves no earlier than {@code departure} and then travels for {@code latency}
+     * µs.
+     */
     public record QueuedMessage(Event event, long departure, long latency, int bytes) {}
 
     private final int number;
     private boolean connected;
 
-    /** How often its connection has been closed: the number of the present one. */
+    /** Number of the current connection, incremented whenever a connection is closed. */
     private int connection;
 
     private Latency latency;
 
-    /** When it lets messages through: {@link #openAt}, but never while it is cut. */
+    /** Time from which messages pass: {@link #openAt}, or NEVER while the link is cut. */
     private long blockedUntil;
 
     private long openAt;
     private int cuts;
     private long cutSince;
 
-    /** Since when it has lost what was sent; {@link Micros#NEVER}: what comes only waits. */
+    /** Time since which the cut drops messages; {@link Micros#NEVER} if it only delays them. */
     private long lostAt;
 
-    /** Whether its connection is closed, but what is under way on it still arrives. */
+    /** Whether the connection is closed but its in-flight messages are still delivered. */
     private boolean draining;
 
     private Impairment impairment = Impairment.NONE;
     private boolean impaired;
 
-    /** Whether something has been wrong with it, and may still show. */
+    /** Whether the link is impaired or still affected by an earlier impairment. */
     private boolean degraded;
 
-    /** What waits to leave, since little fits through at a time. */
+    /** Messages waiting for bandwidth. */
     private final Deque<QueuedMessage> queue = new ArrayDeque<>();
 
-    /** When the datagrams leave that have not yet; kept where there is room for so many only. */
+    /** Departure times of the queued datagrams; tracked only if the capacity is limited. */
     private final LongArrayFIFOQueue datagramDepartures = new LongArrayFIFOQueue(0);
 
-    /** A lost message, and all behind it, that wait to be sent again; null = none do. */
+    /** A lost message and the messages behind it, awaiting retransmission; null if there are none. */
     private @Nullable Deque<Event> retransmitQueue;
 
-    /** When all that was sent while something was wrong with it has left, and when the last of it arrives. */
+    /** Time at which all messages sent under impairment have been transmitted. */
     private long transmitterFreeAt;
 
     private long lastArrival;
 
-    /** How many messages have left while something was wrong with it: a coordinate of their draws. */
+    /** Number of messages sent under impairment; an input to their random draws. */
     private long impairedSendCount;
 
     private @Nullable Deque<Event> stalled;
@@ -72,7 +76,7 @@ public final class Link {
         this.latency = latency;
     }
 
-    /** Its number; a coordinate of its draws. */
+    /** Returns the unique number of this link, which is an input to its random draws. */
     public int number() {
         return number;
     }
@@ -81,7 +85,7 @@ public final class Link {
         return connected;
     }
 
-    /** The number of its connection: what left on an earlier one never arrives. */
+    /** Returns the number of the current connection. Messages sent on an earlier connection are never delivered. */
     public int connection() {
         return connection;
     }
@@ -90,7 +94,11 @@ public final class Link {
         return latency;
     }
 
-    /** How long what leaves at that time is under way, µs. {@code randomStream}: what the draws of its sender on this link have in common. */
+    /**
+     * Returns the delay in µs of a message that leaves at {@code departure}.
+     *
+     * @param randomStream the sender's random stream for this link
+     */
     public long delay(long randomStream, long departure) {
         return latency.sample(RandomSource.bits(randomStream, departure));
     }
@@ -99,7 +107,7 @@ public final class Link {
         latency = value;
     }
 
-    // ---- its connection
+    // ---- connection
 
     void connect(boolean up) {
         if (!up || draining) {
@@ -126,37 +134,45 @@ public final class Link {
         connected = false;
     }
 
-    /** Whether what left on that connection arrives now: it still stands, and nothing must wait. */
+    /**
+     * Returns whether a message sent on this connection can be delivered now: the connection is current and the link is
+     * not blocked.
+     */
     public boolean canDeliver(int sentOnConnection, long now) {
         return sentOnConnection == connection && !isBlocked(now);
     }
 
     // ---- cuts
 
-    /** Whether messages must wait now. */
+    /** Returns whether messages are held at this time. */
     public boolean isBlocked(long now) {
         return now < blockedUntil;
     }
 
-    /** Whether a fault cuts it. */
+    /** Returns whether at least one fault cuts the link. */
     public boolean isCut() {
         return cuts > 0;
     }
 
-    /** When the cut began that is in force. */
+    /** Returns the start time of the current cut. */
     public long cutSince() {
         return cutSince;
     }
 
     /**
-     * When what cannot pass at {@code now} tries again; {@link Micros#NEVER}: it is to be {@linkplain #stall stalled}. A link that is cut again before it has
-     * opened keeps to that attempt, for what waits for it is older.
+     * Returns when a message blocked at {@code now} is retried, or {@link Micros#NEVER} if it must be
+     * {@linkplain #stall stalled}. If the link is cut again before it reopens, the earlier retry time still applies,
+     * which keeps the messages in order.
      */
     public long nextAttempt(long now) {
         return now < openAt ? openAt : blockedUntil;
     }
 
-    /** One fault more cuts it; {@code dropsMessages}: what is sent is lost and must be sent again, it does not wait on the way. */
+    /**
+     * Adds a cut.
+     *
+     * @param dropsMessages whether messages are dropped and must be retransmitted, rather than just delayed
+     */
     public void cut(long now, boolean dropsMessages) {
         if (cuts++ == 0) {
             cutSince = now;
@@ -168,7 +184,7 @@ public final class Link {
         }
     }
 
-    /** Keeps a message that has arrived while it is cut. */
+    /** Holds a message that arrived while the link is cut. */
     public void stall(Event message) {
         stalled = append(stalled, message);
     }
@@ -179,7 +195,7 @@ public final class Link {
         return messages;
     }
 
-    /** Takes away what is stalled; null = nothing is. */
+    /** Removes and returns the stalled messages, or null if there are none. */
     public @Nullable Deque<Event> takeStalled() {
         Deque<Event> waiting = stalled;
         stalled = null;
@@ -187,9 +203,11 @@ public final class Link {
     }
 
     /**
-     * One fault less cuts it. When none is left, it opens: at the next retransmission if anything was lost.
+     * Removes one cut. Without cuts the link reopens: at the next retransmission if messages were dropped, otherwise
+     * immediately.
      *
-     * @return what waited, in order, to be delivered at the {@link #nextAttempt}; empty while it is still cut
+     * @return the stalled messages in order, to be delivered at {@link #nextAttempt}; empty if the link is still
+     *     cut
      */
     public Deque<Event> heal(long now) {
         assert cuts > 0 : number + " is not cut";
@@ -204,7 +222,7 @@ public final class Link {
         return waiting == null ? new ArrayDeque<>() : waiting;
     }
 
-    /** TCP tries again 0.2 s after a loss, then at twice the distance each time. */
+    /** Returns the next TCP retransmission time: 0.2 s after the loss, with the timeout doubling on each attempt. */
     private static long nextRetransmission(long lostAt, long now) {
         long timeout = INITIAL_RTO;
         long at = lostAt + timeout;
@@ -217,7 +235,7 @@ public final class Link {
 
     // ---- impairments
 
-    /** Whether messages take their latency, and nothing else happens to them. */
+    /** Returns whether messages are subject to latency only. */
     public boolean isUnimpaired(long now) {
         return !degraded || hasRecovered(now);
     }
@@ -237,22 +255,22 @@ public final class Link {
         degraded |= impaired;
     }
 
-    /** The number of the next message that leaves while something is wrong. */
+    /** Returns the number of the next message sent under impairment. */
     public long nextSendNumber() {
         return impairedSendCount++;
     }
 
-    /** What waits to leave, the first one on its way out. */
+    /** Returns the messages waiting for bandwidth. The first one is being transmitted. */
     public Deque<QueuedMessage> queue() {
         return queue;
     }
 
-    /** How long so many bytes take to leave, µs. */
+    /** Returns the time in µs needed to transmit this many bytes. */
     public long transmissionTime(int bytes) {
         return impairment.transmissionTime(bytes);
     }
 
-    /** Whether a datagram that is to leave at that time still finds room behind those that wait. */
+    /** Returns whether the queue has room for a datagram that leaves at {@code departure}. */
     public boolean hasRoom(long departure) {
         while (!datagramDepartures.isEmpty() && datagramDepartures.firstLong() <= departure) {
             datagramDepartures.dequeueLong();
@@ -260,7 +278,7 @@ public final class Link {
         return datagramDepartures.size() < impairment.capacity();
     }
 
-    /** So many bytes are to leave at that time; gives when the last of them does: after those before them, as fast as they fit through. */
+    /** Reserves bandwidth after all earlier messages and returns the time at which the last byte is transmitted. */
     public long transmit(long departure, int bytes) {
         transmitterFreeAt = Math.max(departure, transmitterFreeAt) + transmissionTime(bytes);
         if (impairment.capacity() != Impairment.UNLIMITED) {
@@ -269,7 +287,7 @@ public final class Link {
         return transmitterFreeAt;
     }
 
-    /** When something arrives that would at that time: not before what was sent before it. */
+    /** Returns {@code arrival}, delayed if necessary so that the message does not overtake an earlier one. */
     public long orderedArrival(long arrival) {
         lastArrival = Math.max(lastArrival, arrival);
         return lastArrival;
@@ -279,12 +297,12 @@ public final class Link {
         return retransmitQueue != null;
     }
 
-    /** Keeps a message that has been lost, or is behind one. */
+    /** Queues a lost message, or a message behind one, for retransmission. */
     public void queueForRetransmission(Event message) {
         retransmitQueue = append(retransmitQueue, message);
     }
 
-    /** Takes away what waits to be sent again; null = nothing does. */
+    /** Removes and returns the messages awaiting retransmission, or null if there are none. */
     public @Nullable Deque<Event> takeRetransmitQueue() {
         Deque<Event> waiting = retransmitQueue;
         retransmitQueue = null;

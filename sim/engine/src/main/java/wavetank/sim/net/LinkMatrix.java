@@ -1,11 +1,11 @@
 package wavetank.sim.net;
 
-/** The links between servers, by ordered pair. */
+/** The {@link Link} of every ordered pair of servers. */
 public final class LinkMatrix {
     private int servers;
     private Link[] links;
 
-    /** {@code initial}: the latency of every link until it is set otherwise. */
+    /** Creates disconnected links that all have the latency {@code initial}. */
     public LinkMatrix(int servers, Latency initial) {
         this.servers = servers;
         this.links = new Link[servers * servers];
@@ -14,7 +14,7 @@ public final class LinkMatrix {
         }
     }
 
-    /** Links from and to one server more, and its own; those there are keep their numbers. */
+    /** Adds the links of one more server. Existing links keep their numbers. */
     public void addServer(Latency initial) {
         Link[] grown = new Link[(servers + 1) * (servers + 1)];
         int number = links.length;
@@ -28,7 +28,7 @@ public final class LinkMatrix {
         servers++;
     }
 
-    /** The link from one server to another. */
+    /** Returns the link from one server to another. */
     public Link link(int from, int to) {
         return links[from * servers + to];
     }
@@ -37,15 +37,18 @@ public final class LinkMatrix {
         return link(from, to).isConnected();
     }
 
-    /** Opens or closes the connection between two servers, both ways; a closed one loses what is stalled on it and what is under way. */
+    /**
+     * Opens or closes the connection between two servers in both directions. Closing drops stalled and in-flight
+     * messages.
+     */
     public void connect(int a, int b, boolean up) {
         link(a, b).connect(up);
         link(b, a).connect(up);
     }
 
     /**
-     * Closes the connection of two servers in good order on the side of {@code from}, as TCP does for a process that ends by itself: what it has
-     * written still arrives, unless there is a new connection before; what is on its way to it is lost.
+     * Closes the connection gracefully from the {@code from} side, as TCP does when a process exits. Messages that it
+     * has written are still delivered unless a new connection opens first; messages sent to it are lost.
      */
     public void closeGracefully(int from, int to) {
         link(from, to).drain();

@@ -1,6 +1,6 @@
 /**
- * Links between servers and clients: {@link wavetank.sim.net.Latency} is how long a message takes, {@link wavetank.sim.net.LinkMatrix} which servers can hear each other. Knows
- * nothing of what the messages say.
+ * The network model: delay distributions ({@link wavetank.sim.net.Latency}) and the links between servers
+ * ({@link wavetank.sim.net.LinkMatrix}). This package does not depend on message contents.
  */
 @NullMarked
 package wavetank.sim.net;

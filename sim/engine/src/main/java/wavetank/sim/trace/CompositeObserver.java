@@ -16,7 +16,7 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.cluster.host.ServerState;
 import wavetank.sim.cluster.raft.StorageLoss;
 
-/** Several who watch one cluster, told in order. */
+/** Observer that forwards every notification to several observers, in order. */
 public final class CompositeObserver implements ClusterObserver {
     private final ClusterObserver[] observers;
 

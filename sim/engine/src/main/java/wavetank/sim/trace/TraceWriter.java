@@ -10,8 +10,8 @@ import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.host.ServerState;
 
 /**
- * Writes what happens in a cluster, one line an event, in fixed columns: time in seconds, kind of event, server, group, what it is. Two runs are the same if
- * their traces are.
+ * Observer that writes one line per event, in fixed columns: time in seconds, event kind, server, group and details.
+ * Equal traces mean equal runs.
  */
 public final class TraceWriter implements ClusterObserver {
     private final IntFunction<String> serverNames;
@@ -19,11 +19,11 @@ public final class TraceWriter implements ClusterObserver {
     private final Consumer<String> out;
 
     /**
-     * A writer.
+     * Creates a writer.
      *
-     * @param serverNames names by index
-     * @param clock from the cluster's time to the one to print, µs
-     * @param out takes whole lines, each with its line feed
+     * @param serverNames maps a server index to its name
+     * @param clock maps cluster time to the time to print, both in µs
+     * @param out receives complete lines, including the line feed
      */
     public TraceWriter(IntFunction<String> serverNames, LongUnaryOperator clock, Consumer<String> out) {
         this.serverNames = serverNames;

@@ -1,4 +1,4 @@
-/** A run in words: {@link wavetank.sim.trace.TraceWriter} writes one line for each event that somebody may want to look for. */
+/** Text traces of a run. {@link wavetank.sim.trace.TraceWriter} writes one line per event. */
 @NullMarked
 package wavetank.sim.trace;
 

@@ -7,14 +7,14 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.core.raft.RaftProfile;
 
 /**
- * What happens to a group, one step after another.
+ * A sequence of faults and operations to apply to one Raft group.
  *
- * @param peers how many members the group begins with; two servers more stand by
+ * @param peers the initial number of members; two spare servers are also started
  */
 record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile network, List<Step> steps) {
     static final int SPARE_SERVERS = 2;
 
-    /** What may happen. */
+    /** The type of a step. */
     enum Kind {
         KILL,
         KILL_LEADER,
@@ -29,16 +29,16 @@ record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile n
         SLOW,
         LOSE_MESSAGES,
         PROPOSE,
-        /** Through each that believes to lead. */
+        /** Proposes on every node that considers itself the leader. */
         LEADERS_PROPOSE,
         STEP_DOWN,
         SNAPSHOT,
         PAUSE_APPLY,
         RESUME_APPLY,
-        /** These change the membership. */
+        /** This and the next kind change the membership. */
         ADD,
         REMOVE,
-        /** These take something from a disk. */
+        /** This and the following kinds lose stored data. */
         WIPE,
         CORRUPT_SNAPSHOT,
         POWER_OFF;
@@ -52,23 +52,26 @@ record FaultSchedule(RaftProfile profile, int peers, long seed, NetworkProfile n
         }
     }
 
-    /** The network: as in one place; across the world; each link slow in its own way, so that rounds of election overlap. */
+    /**
+     * The latencies of the network: a LAN, uniformly slow links, or a different latency per link so that election
+     * rounds overlap.
+     */
     enum NetworkProfile {
         LAN,
         SLOW,
         UNEVEN,
-        /** Datagrams, with delays so different that they overtake each other. */
+        /** Unordered delivery, with latencies that vary enough to reorder messages. */
         DATAGRAMS
     }
 
-    /** One step: what happens, to whom, and how long the group then runs. */
+    /** One step: its kind, two arguments that select servers or amounts, and the time to run afterwards. */
     record Step(Kind kind, int a, int b, int millis) {}
 
     FaultSchedule {
         steps = List.copyOf(steps);
     }
 
-    /** The one that belongs to a seed: {@code length} steps of those kinds. */
+    /** Generates {@code length} steps of the given kinds from a seed. */
     static FaultSchedule of(RaftProfile profile, long seed, NetworkProfile network, int length, List<Kind> kinds) {
         RandomSource random = new RandomSource(seed);
         List<Step> steps = new ArrayList<>();

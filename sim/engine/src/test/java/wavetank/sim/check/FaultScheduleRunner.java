@@ -23,31 +23,31 @@ import wavetank.sim.cluster.RaftSimulationGroup;
 import wavetank.sim.net.Latency;
 
 /**
- * Plays a schedule on the product's engine under the product's checkers: faults for five virtual minutes at least, then all is healed and the
- * group has to come to rest.
+ * Runs a fault schedule on one simulated Raft group with the checkers enabled. Faults last at least five virtual
+ * minutes. All faults are then healed and the group must converge.
  */
 final class FaultScheduleRunner {
     private static final long MIN_FAULT_DURATION = 5 * MINUTE;
     private static final int SNAPSHOT_EVERY = 40;
 
-    /** faults.md B1: ten failed rounds of election, and what the network takes. */
+    /** Ten failed election rounds plus network delay. */
     private static final long LEADER_TIMEOUT = 182 * SECOND;
 
-    /** faults.md B2, beyond B1. */
+    /** Time allowed for catching up once there is a leader. */
     private static final long CATCHUP_TIMEOUT = 150 * SECOND;
 
-    /** So many elections in that time are a duel (faults.md L4); with fewer, something else keeps a member back. */
+    /** More terms than this during the catch-up timeout indicate competing candidates and not a stuck member. */
     private static final int LIVELOCK_TERMS = 20;
 
-    /** After which nothing is under way that a killed server has said. */
+    /** Time after which no message from a killed server is still in flight. */
     private static final long MAX_MESSAGE_DELAY = 4 * SECOND;
 
-    /** What the tank calls its first group. */
+    /** The name of the simulation's first group. */
     private static final String GROUP = "G0";
 
     static final String OWN_REMOVAL = "; waits for its own change that is in flight: peer ";
 
-    /** Its own, so that a seed means the same whatever the defaults become. */
+    /** Fixed here so that changes to the defaults do not change the meaning of a seed. */
     private static final ClusterSpec.Disk DISK =
             new ClusterSpec.Disk(Latency.fixed(30), Latency.lognormal(1_000, 8_000));
 
@@ -66,7 +66,7 @@ final class FaultScheduleRunner {
     private final List<Violation> violations = new ArrayList<>();
     private final int servers;
 
-    /** Directed links that are cut, a bit each: from × servers + to. */
+    /** The directed links that are cut, indexed by sender and receiver. */
     private final boolean[][] cut;
 
     private final boolean[] appliesPaused;
@@ -106,12 +106,12 @@ final class FaultScheduleRunner {
         this.group = simulation.addGroup((1L << schedule.peers()) - 1);
     }
 
-    /** What was violated in the first event that violated something. */
+    /** Runs the schedule and returns the violations of the first event that had any. */
     static List<Violation> run(FaultSchedule schedule) {
         return run(schedule, EnumSet.allOf(Invariant.class));
     }
 
-    /** The same, as if there were only those rules. */
+    /** Runs the schedule with only the given invariants checked. */
     static List<Violation> run(FaultSchedule schedule, Set<Invariant> checked) {
         FaultScheduleRunner runner = new FaultScheduleRunner(schedule, checked);
         runner.execute();
@@ -157,14 +157,14 @@ final class FaultScheduleRunner {
         }
     }
 
-    /** Lets time pass, until something is violated. */
+    /** Advances virtual time, stopping early at a violation. */
     private void advance(long micros) {
         if (micros > 0) {
             simulation.runUntil(micros, () -> !violations.isEmpty());
         }
     }
 
-    // ---- what happens
+    // ---- steps
 
     private void applyStep(FaultSchedule.Step step) {
         int a = step.a() % servers;
@@ -344,7 +344,7 @@ final class FaultScheduleRunner {
         }
     }
 
-    /** Of one member at a time: others must not be down or have lost theirs, and be a quorum without it. */
+    /** Wipes a server's disk, provided that all other members are up to date and form a quorum without it. */
     private void wipe(int server) {
         if (othersFormHealthyQuorum(server)) {
             dataLost = true;
@@ -387,9 +387,9 @@ final class FaultScheduleRunner {
         return healthy >= leader.quorumSize();
     }
 
-    // ---- afterwards
+    // ---- liveness
 
-    /** faults.md L1 and L2: all is healed; a leader must be there, then all must have what it has. */
+    /** Heals all faults, then checks that a leader is elected (L1) and all members catch up (L2). */
     private void checkLiveness() {
         heal();
         for (int server = 0; server < servers; server++) {
@@ -437,17 +437,23 @@ final class FaultScheduleRunner {
         return runUntil(CATCHUP_TIMEOUT, this::allAreCurrent);
     }
 
-    /** The one that was paused while it led may have led on for a moment. */
+    /** Reports L1. A leader that was paused may have appeared to lead briefly after resuming. */
     private void reportNoLeader() {
         report(Invariant.L1, "a leader within " + LEADER_TIMEOUT / SECOND + " s", "none" + describeBlockedMembers());
     }
 
-    /** Whether {@code goal} is reached in time. What comes after a violation is its consequence and not looked at. */
+    /**
+     * Returns whether {@code goal} is reached in time. A violation also ends the wait, since later failures would be
+     * its consequences.
+     */
     private boolean runUntil(long micros, BooleanSupplier goal) {
         return simulation.runUntil(micros, () -> goal.getAsBoolean() || !violations.isEmpty());
     }
 
-    /** nats-server 2.14.5: a member whose own removal is in flight never stands, not even if only its log is long enough to win. */
+    /**
+     * Lists the members whose own removal is in flight. On nats-server 2.14.5 they never campaign, even if only their
+     * log can win.
+     */
     private String describeBlockedMembers() {
         StringBuilder text = new StringBuilder();
         for (int server = 0; server < servers; server++) {

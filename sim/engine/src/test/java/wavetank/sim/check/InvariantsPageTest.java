@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The page on rules has a row for each, with its name and what excuses it, and explains each excuse. */
+/** Tests that the invariants reference lists every invariant with its title and waivers, and explains every waiver. */
 final class InvariantsPageTest {
     private static final Path PAGE = Path.of("docs", "checks.md");
 
@@ -19,7 +19,7 @@ final class InvariantsPageTest {
         return waiver.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    /** Without what must hold, which the page says in its own words. */
+    /** Returns the expected table row without the description column. */
     private static String row(Invariant invariant) {
         String waivers = invariant.excuses().stream()
                 .map(InvariantsPageTest::displayName)

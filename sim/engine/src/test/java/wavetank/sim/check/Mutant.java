@@ -30,17 +30,20 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The product with a mistake in it: some lines of a class of {@code core} read otherwise. The class is compiled anew and the product is
- * loaded a second time around it; the product itself knows nothing of this.
+ * A deliberate bug, injected by replacing lines in the source of {@code core} classes. The modified classes are
+ * compiled in memory and loaded with a second copy of the project, so production code needs no test hooks.
  */
 final class Mutant {
     private static final Path SOURCES = Path.of("core/src/main/java");
     private static final String CORE = "wavetank.core.";
 
-    /** Changed sources, by name of their class. */
+    /** Modified sources by class name. */
     private final Map<String, String> sources = new LinkedHashMap<>();
 
-    /** In that class of {@code core.raft}, or {@code stream.StreamNode} and the like, those lines, which it must have exactly once, read otherwise. */
+    /**
+     * Replaces text that must occur exactly once in the class. The name is relative to {@code wavetank.core}; a name
+     * without a package refers to {@code core.raft}.
+     */
     Mutant with(String className, String original, String replacement) {
         String name = CORE + (className.contains(".") ? "" : "raft.") + className;
         String source = sources.computeIfAbsent(name, Mutant::source);
@@ -69,7 +72,7 @@ final class Mutant {
         }
     }
 
-    /** A loader in which the product has the mistake. */
+    /** Compiles the mutant and returns a class loader that contains it. */
     ClassLoader loader() {
         return new Loader(compile());
     }
@@ -108,7 +111,7 @@ final class Mutant {
         }
     }
 
-    /** Keeps what the compiler makes in memory. */
+    /** A file manager that keeps the compiled classes in memory. */
     private static final class InMemoryFileManager extends ForwardingJavaFileManager<StandardJavaFileManager> {
         private final Map<String, ByteArrayOutputStream> outputs = new LinkedHashMap<>();
 
@@ -139,7 +142,10 @@ final class Mutant {
         }
     }
 
-    /** Defines the whole product and its tests anew, so that they meet the changed class; libraries are shared. */
+    /**
+     * A class loader that redefines all project and test classes so that they link against the mutant. Libraries are
+     * shared.
+     */
     private static final class Loader extends ClassLoader {
         private final Map<String, byte[]> changed;
 

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import wavetank.sim.check.SeedSearch.FaultMix;
 
 /**
- * A checker that has never caught anything proves nothing. Each of these mistakes is caught by the rule it breaks, within so many seeds; the
- * protocol without the mistake passes the same seeds.
+ * Tests that the Raft checker detects bugs. Each mutant must violate its invariant within a given number of seeds, and
+ * the unmodified code must pass the same seeds.
  */
 @Tag("slow")
 class MutantsTest {

@@ -23,12 +23,15 @@ import wavetank.sim.check.FaultSchedule.Kind;
 import wavetank.sim.check.FaultSchedule.Step;
 
 /**
- * Groups of 3, 5 and 7 under whatever may happen, at least five virtual minutes each: kill, restart, pause, cut, partition, delay, loss,
- * changes of the peer set, proposals, hand-over, snapshots. The textbook keeps every rule, whatever a minority's disks lose. nats-server
- * 2.14.5 keeps every rule while disks keep what they have and the peer set stays. What versions break otherwise is counted by rule.
+ * Property tests that run groups of 3, 5 and 7 members through at least five virtual minutes of random steps: kills,
+ * restarts, pauses, partitions, delays, message loss, membership changes, proposals, leadership transfers and
+ * snapshots.
+ *
+ * <p>The {@code textbook} profile must satisfy every invariant even if a minority loses data. nats-server 2.14.5 must
+ * do so without data loss or membership changes. Other violations are counted by invariant.
  */
 class RandomSchedulesTest {
-    /** The rules that a changing peer set may break (MR), with what follows from them. */
+    /** The invariants that membership changes may violate, directly or indirectly. */
     private static final Set<Invariant> VIOLATED_BY_MEMBERSHIP_CHANGES = EnumSet.of(
             Invariant.S1,
             Invariant.S2,
@@ -99,7 +102,10 @@ class RandomSchedulesTest {
         Statistics.coverage(coverage -> coverage.check("none").percentage(percent -> percent < 95));
     }
 
-    /** The leader is paused while an answer is under way; the follower stands for later terms, then loses the entry. */
+    /**
+     * The leader is paused while a response is in flight. The follower campaigns in later terms and then loses the
+     * entry.
+     */
     @Example
     void acknowledgmentCountsEvenIfEntryIsLostInLaterTerm() {
         List<Step> steps = List.of(
@@ -113,7 +119,7 @@ class RandomSchedulesTest {
                 .isEmpty();
     }
 
-    /** An older heartbeat that came after an entry would cut it off again. */
+    /** An older heartbeat delivered after an entry would truncate that entry. */
     @Example
     void messagesReceivedDuringPauseAreNotDelayedByLaterLinkCut() {
         List<Step> steps = List.of(
@@ -129,7 +135,7 @@ class RandomSchedulesTest {
         assertThat(FaultScheduleRunner.run(schedule)).isEmpty();
     }
 
-    /** It was the only member once, and has stored, but not committed, that others came. */
+    /** The member was once the only one and has stored, but not committed, the addition of the others. */
     @Example
     void textbookMemberRemembersPeersAfterLosingItsLog() {
         List<Step> steps = List.of(

@@ -6,23 +6,26 @@ import java.util.List;
 import wavetank.core.raft.RaftProfile;
 import wavetank.sim.check.FaultSchedule.Kind;
 
-/** Schedules, one a seed, on the way to a violation of one rule. Public names, for it is called by name where the product has a mistake. */
+/**
+ * A search for a seed whose fault schedule violates a given invariant. It is public because it is invoked by reflection
+ * in the mutant's class loader.
+ */
 public final class SeedSearch {
     private SeedSearch() {}
 
-    /** How schedules are made for a rule: what tends to break it. */
+    /** The faults and network from which schedules are generated, chosen to provoke particular violations. */
     enum FaultMix {
-        /** Whatever may happen to processes and links. */
+        /** All process and link faults. */
         FAULTS(FaultSchedule.NetworkProfile.LAN, 60),
-        /** The same, and messages overtake each other. */
+        /** All process and link faults, with message reordering. */
         DISORDER(FaultSchedule.NetworkProfile.DATAGRAMS, 60),
-        /** Leaders write, are cut off, come back. */
+        /** Proposals on leaders that are partitioned or killed and then return. */
         LEADERS(FaultSchedule.NetworkProfile.SLOW, 60),
-        /** And the peer set changes. */
+        /** Process and link faults, with membership changes. */
         CHANGES(FaultSchedule.NetworkProfile.SLOW, 60),
-        /** Candidates meet over links that are slow at times, and voters are restarted. */
+        /** Competing candidates on intermittently slow links, with voter restarts. */
         VOTES(FaultSchedule.NetworkProfile.SLOW, 600),
-        /** Messages take long, and leaders die. */
+        /** High latencies and leader kills. */
         DISTANCE(FaultSchedule.NetworkProfile.UNEVEN, 60);
 
         private final FaultSchedule.NetworkProfile network;
@@ -56,7 +59,7 @@ public final class SeedSearch {
         }
     }
 
-    /** The first seed from 0 on and below {@code seeds} whose schedule breaks that rule; −1 if none does. */
+    /** Returns the first seed below {@code seeds} whose schedule violates the invariant, or −1 if there is none. */
     public static long firstSeed(String invariant, String faultMix, long seeds) {
         EnumSet<Invariant> checked = EnumSet.of(Invariant.valueOf(invariant));
         for (long seed = 0; seed < seeds; seed++) {
@@ -68,7 +71,7 @@ public final class SeedSearch {
         return -1;
     }
 
-    /** Where a node's own assertions notice the mistake first, the rule has not. */
+    /** Returns whether the checker reports a violation. A failed assertion in a node does not count as detection. */
     private static boolean violates(FaultSchedule schedule, EnumSet<Invariant> checked) {
         try {
             return !FaultScheduleRunner.run(schedule, checked).isEmpty();

@@ -18,7 +18,7 @@ import wavetank.sim.cluster.raft.SimGroup;
 import wavetank.sim.net.Impairment;
 import wavetank.sim.net.Latency;
 
-/** What was under way on a connection that has been closed is lost, and holds up nothing on the next one. */
+/** Tests that messages in flight on a closed connection are lost and do not delay the next connection. */
 final class ClosedConnectionTest {
     private static final String ORDERS = "{\"name\":\"ORDERS\",\"subjects\":[\"orders.>\"],\"num_replicas\":3,"
             + "\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}";

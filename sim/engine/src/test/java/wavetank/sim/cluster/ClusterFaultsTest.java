@@ -18,7 +18,7 @@ import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.cluster.host.ServerState;
 
-/** Each fault, step by step, on a stream ORDERS of three replicas in a cluster of five. */
+/** Tests each fault against the R3 stream ORDERS in a cluster of five servers. */
 final class ClusterFaultsTest {
     private static final String ORDERS = "{\"name\":\"ORDERS\",\"subjects\":[\"orders.>\"],\"num_replicas\":3,"
             + "\"retention\":\"limits\",\"storage\":\"file\",\"discard\":\"old\"}";
@@ -29,7 +29,7 @@ final class ClusterFaultsTest {
                     .mapToObj(i -> ClusterSpec.server("n" + i + "-c1", "C1"))
                     .toList()));
 
-    /** The answers to what was published, in order of their coming. */
+    /** Responses in arrival order. */
     private final List<String> responses = new ArrayList<>();
 
     private final ResponseListener listener = new ResponseListener() {
@@ -54,7 +54,7 @@ final class ClusterFaultsTest {
         responses.clear();
     }
 
-    // ---- what the tests say
+    // ---- helpers
 
     private void runFor(long micros) {
         cluster.loop().runUntil(cluster.now() + micros);
@@ -70,7 +70,7 @@ final class ClusterFaultsTest {
         return cluster.connect(server, "APP", "app");
     }
 
-    /** Publishes so many messages, all at once. */
+    /** Publishes {@code count} messages without waiting for acks. */
     private void publish(SimClient client, int count) {
         for (int i = 0; i < count; i++) {
             client.request("orders.new", Headers.NONE, Payload.of("message " + i), listener);
@@ -113,7 +113,6 @@ final class ClusterFaultsTest {
                 .orElseThrow();
     }
 
-    /** A server that holds nothing of ORDERS. */
     private SimServer serverWithoutReplica() {
         return cluster.servers().stream()
                 .filter(s -> !hasReplica(s))
@@ -132,7 +131,6 @@ final class ClusterFaultsTest {
         return insight(metaLeader()).considersOffline(server.index());
     }
 
-    /** A follower of ORDERS that does not lead the meta group. */
     private SimServer followerThatIsNotMetaLeader() {
         SimServer meta = metaLeader();
         return replicas().stream()
@@ -285,7 +283,7 @@ final class ClusterFaultsTest {
         assertThat(orders(isolated).store().messages()).isGreaterThan(0);
     }
 
-    // ---- coming back
+    // ---- restart
 
     private SimServer killFollowerBetweenPublishes(int before, int after) {
         SimServer victim = followerThatIsNotMetaLeader();

@@ -24,7 +24,10 @@ import wavetank.sim.cluster.raft.SimGroup;
 import wavetank.sim.net.Impairment;
 import wavetank.sim.net.Latency;
 
-/** Wherever messages have to wait, their link is still TCP. Faults begin and end in the very microseconds in which messages arrive. */
+/**
+ * Tests that a link keeps TCP ordering wherever its messages are held. Faults start and end in the same microseconds in
+ * which messages arrive.
+ */
 class LinkOrderTest {
     private static final long TICK = 10 * MILLISECOND;
     private static final int TOGGLES = 8;
@@ -54,7 +57,7 @@ class LinkOrderTest {
         new LinkFixture(delay).run(Collections.nCopies(TOGGLES, FaultKind.CUT), ticks);
     }
 
-    /** From the meta leader to another server: an entry and a letter each tick. */
+    /** The link from the meta leader to a follower, carrying one Raft entry and one non-Raft message per tick. */
     private static final class LinkFixture implements ClusterObserver {
         private final SimCluster cluster = new SimCluster(ClusterSpec.of(
                 1,

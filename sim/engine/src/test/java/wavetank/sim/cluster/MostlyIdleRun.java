@@ -20,11 +20,11 @@ import wavetank.core.raft.storage.WriteKind;
 import wavetank.sim.net.Latency;
 
 /**
- * Several groups that are left alone for long, and touched now and then: what one seed makes of them. Played in several ways, with heartbeats skipped
- * or each of them an event, one group after the other or all at once, it must come to the same.
+ * A seeded run of several groups with long idle periods and occasional random actions. Its observable results must be
+ * the same whether or not heartbeats are skipped.
  */
 final class MostlyIdleRun {
-    /** Timers and delays of the world; in {@link #TINY}, all is so fast that events meet in one µs all the time. */
+    /** Timers and latencies of a run. With {@link #TINY}, events frequently fall into the same µs. */
     enum Scale {
         NORMAL(Latency.lognormal(250, 1_000)),
         SLOW(Latency.uniform(100 * MILLISECOND, 450 * MILLISECOND)),
@@ -56,7 +56,7 @@ final class MostlyIdleRun {
     private static final int SERVERS = 6;
     private static final int ACTION_KINDS = 17;
 
-    /** Time between two heartbeats, µs. */
+    /** In µs. */
     private final long heartbeatInterval;
 
     private final Scale scale;
@@ -65,10 +65,10 @@ final class MostlyIdleRun {
     private final List<RaftSimulationGroup> groups = new ArrayList<>();
     private final List<int[]> cuts = new ArrayList<>();
 
-    /** What was done in each group, but for heartbeats and their answers. */
+    /** Events by group, excluding heartbeats and their responses. */
     private final SortedMap<String, List<String>> events = new TreeMap<>();
 
-    /** All that could be seen, each time somebody looked. */
+    /** The full observable state at each capture. */
     private final List<String> states = new ArrayList<>();
 
     private final boolean capturesEveryStep;
@@ -107,7 +107,7 @@ final class MostlyIdleRun {
         }
     }
 
-    /** Writes down what no heartbeat does. */
+    /** Records all events that heartbeats do not cause. */
     private final class EventRecorder implements ClusterObserver {
         @Override
         public boolean observesHeartbeats() {
@@ -144,7 +144,7 @@ final class MostlyIdleRun {
         }
     }
 
-    /** How it ends and went on; {@code steps}: how many things happen. */
+    /** Executes a run with {@code steps} rounds of random actions. */
     static MostlyIdleRun execute(Scale scale, long seed, int steps, boolean skipHeartbeats, boolean apart) {
         MostlyIdleRun run = new MostlyIdleRun(scale, seed, skipHeartbeats, apart);
         run.runFor(20 * run.heartbeatInterval);
@@ -166,7 +166,7 @@ final class MostlyIdleRun {
         return states;
     }
 
-    /** The nodes that run, awake. */
+    /** Unquiesces all groups and returns the running nodes. */
     List<RaftNode> nodes() {
         simulation.skipHeartbeats(false);
         List<RaftNode> nodes = new ArrayList<>();
@@ -177,7 +177,7 @@ final class MostlyIdleRun {
         return nodes;
     }
 
-    /** How many events were skipped. */
+    /** Returns the number of skipped events. */
     long skipped() {
         return skipped;
     }
@@ -186,9 +186,9 @@ final class MostlyIdleRun {
         return random.below(bound, RandomStream.NEMESIS, 7, drawCount++, 0);
     }
 
-    // ---- what happens
+    // ---- actions
 
-    /** All is well again, time passes, something happens. */
+    /** Optionally repairs all faults, then injects actions and lets time pass. */
     private void step() {
         if (draw(3) == 0) {
             repairAll();
@@ -198,7 +198,7 @@ final class MostlyIdleRun {
         runFor(1 + draw(new long[] {1, 3, 30, 400}[(int) draw(4)] * heartbeatInterval));
     }
 
-    /** Something happens between two stretches of time, or something, maybe more, as an event among the others. */
+    /** Performs an action between two runs of the loop, or schedules one or more actions as events. */
     private void injectActions() {
         if (draw(2) == 0) {
             randomAction().run();
@@ -254,7 +254,7 @@ final class MostlyIdleRun {
                 }
             }
             default -> {
-                // straight on
+                // No single-stepping.
             }
         }
         simulation.runUntil(until);
@@ -297,7 +297,7 @@ final class MostlyIdleRun {
         }
     }
 
-    /** Up to what makes the answer come after the next heartbeat, always or at times. */
+    /** Returns a latency that can make a response arrive after the next heartbeat, always or sometimes. */
     private Latency slowLatency(long number) {
         return number % 2 == 0
                 ? Latency.fixed(1 + number * heartbeatInterval / 1_200)
@@ -370,7 +370,7 @@ final class MostlyIdleRun {
         }
     }
 
-    // ---- what can be seen
+    // ---- observable state
 
     private void captureState() {
         StringBuilder text = new StringBuilder();

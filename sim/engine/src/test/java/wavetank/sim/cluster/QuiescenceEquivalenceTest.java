@@ -14,11 +14,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import wavetank.core.raft.RaftView;
 
-/** Whether heartbeats of groups at rest are skipped or played: nothing that anybody can see depends on it. */
+/** Tests that skipping the heartbeats of quiesced groups has no observable effect. */
 class QuiescenceEquivalenceTest {
     private static final int STEPS = 12;
 
-    /** Spare room, caches, what a past office leaves behind, and what has several forms: what it says is among the looks. */
+    /**
+     * Spare capacity, caches, state left from an earlier leadership, and fields with several equivalent encodings. The
+     * captured states cover their meaning.
+     */
     private static final String[] IGNORED_FIELDS = {
         ".*leaderState.(acks|proposals|peerState|spareCatchup|lastAppendAt|leaderSince|votes|emptyVotes)",
         ".*electionAt",
@@ -37,7 +40,7 @@ class QuiescenceEquivalenceTest {
         compare(scale, seed);
     }
 
-    /** So that a new field of a node, its log or its storage cannot be forgotten in {@code QuiescedNode}. */
+    /** Fails if a new field of a node, its log or its storage is missing from {@code QuiescedNode}. */
     @Property(tries = 40)
     void quiescencePreservesAllNodeFields(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
         MostlyIdleRun quiesced = MostlyIdleRun.execute(scale, seed, STEPS, true, false);
@@ -85,7 +88,7 @@ class QuiescenceEquivalenceTest {
         assertThat(eventsHandledDuring(simulation, HOUR)).isZero();
     }
 
-    /** Whatever a fault took away, nothing is thought to be under way for ever. */
+    /** No fault may leave a message counted as in flight forever. */
     @ParameterizedTest
     @EnumSource(TransientFault.class)
     void groupsQuiesceAgainAfterAnyFault(TransientFault fault) {
@@ -95,7 +98,7 @@ class QuiescenceEquivalenceTest {
         assertThat(eventsHandledDuring(simulation, HOUR)).isZero();
     }
 
-    /** Something that keeps messages somewhere, loses them, and is repaired. */
+    /** A fault that holds messages somewhere, loses them and is then repaired. */
     enum TransientFault {
         KILLED {
             @Override
@@ -138,7 +141,7 @@ class QuiescenceEquivalenceTest {
         abstract void injectAndRepair(RaftSimulation simulation);
     }
 
-    /** And long enough for the last wake-up of a follower that has been put off since. */
+    /** Returns a simulation whose groups are quiesced and whose stale follower timers have all fired. */
     private static RaftSimulation quiescedSimulation() {
         RaftSimulation simulation = new RaftSimulation(RaftSimulation.Spec.of(3, 5));
         simulation.addGroup(0b111);
@@ -149,7 +152,7 @@ class QuiescenceEquivalenceTest {
         return simulation;
     }
 
-    /** How many events were really handled. */
+    /** Runs the simulation and returns the number of events that were not skipped. */
     private static long eventsHandledDuring(RaftSimulation simulation, long micros) {
         long skipped = simulation.runtime().skippedEvents();
         long events = simulation.eventCount();
@@ -163,7 +166,7 @@ class QuiescenceEquivalenceTest {
         assertThat(skipped.states()).isEqualTo(reference.states());
         assertThat(skipped.events()).isEqualTo(reference.events());
         assertThat(reference.skipped()).isZero();
-        // In one schedule of ten thousand, no group comes to rest.
+        // In about one schedule in ten thousand, no group quiesces.
         Statistics.collect(skipped.skipped() > 0);
         Statistics.coverage(coverage -> coverage.check(true).percentage(percentage -> percentage > 95));
     }

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.raft.log.Operation;
 import wavetank.sim.net.Latency;
 
-/** Groups on the bare engine elect, replicate, survive faults, are repeatable, and allocate nothing while they do what they always do. */
+/**
+ * Tests that Raft groups elect leaders, replicate, survive faults, run deterministically and do not allocate in steady
+ * state.
+ */
 class RaftSimulationTest {
     private static final int ROUNDS = 20_000;
 
@@ -71,7 +74,10 @@ class RaftSimulationTest {
         assertThat(maxTermsToElectAfterRestart(Latency.uniform(20_000, 50_000))).isLessThan(5);
     }
 
-    /** Of seven members that all start again one has an entry more. How many terms it takes until one leads, in the longest of many runs. */
+    /**
+     * Restarts seven members, one of which has an extra entry. Returns the highest number of terms needed to elect a
+     * leader, over many seeds.
+     */
     private static long maxTermsToElectAfterRestart(Latency links) {
         long max = 0;
         for (int seed = 0; seed < 100; seed++) {
@@ -116,7 +122,7 @@ class RaftSimulationTest {
         assertThat(runWithRandomFaults(11)).isEqualTo(runWithRandomFaults(11)).isNotEqualTo(runWithRandomFaults(12));
     }
 
-    /** Kills, restarts, cuts and proposals without plan; what it comes to. */
+    /** Runs random kills, restarts, cuts and proposals, and returns a summary of the result. */
     private static String runWithRandomFaults(long seed) {
         RaftSimulation simulation =
                 new RaftSimulation(RaftSimulation.Spec.of(seed, 7).withSnapshotEvery(20));
@@ -160,12 +166,12 @@ class RaftSimulationTest {
                 }
             }
             default -> {
-                // a quiet moment
+                // No fault in this round.
             }
         }
     }
 
-    // ---- allocation: a snapshot in 8,192 entries is all there may be
+    // ---- allocation: only the snapshot every 8,192 entries may allocate
 
     private static double allocatedBytesPerRound(Runnable round) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

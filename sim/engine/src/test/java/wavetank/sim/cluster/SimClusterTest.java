@@ -11,7 +11,7 @@ import wavetank.core.api.common.Payload;
 import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
 
-/** The simulated cluster does what an operator sees of a real one. */
+/** Smoke test of the JetStream API on a simulated cluster. */
 class SimClusterTest {
     private static SimCluster five(long seed) {
         List<ClusterSpec.Server> servers = new ArrayList<>();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.kernel.Event;
 import wavetank.core.kernel.Micros;
 
-/** The queue keeps the order (time, made, group, scheduling), whatever is scheduled when. */
+/** Tests that the queue orders events by time, scheduling time, group and insertion order. */
 class EventQueueTest {
     private static final class NumberedEvent extends Event {
         final int number;
@@ -39,9 +39,10 @@ class EventQueueTest {
     }
 
     /**
-     * Schedules something in {@code delay} (≥ 0), or takes what happens within −{@code delay} − 1.
+     * Schedules an event after {@code delay} if that is not negative; otherwise polls up to −{@code delay} − 1 µs
+     * ahead.
      *
-     * @param age how long ago it would have been scheduled
+     * @param age how far the event's scheduling time is backdated
      */
     private record QueueOperation(long delay, int age, int group) {
         boolean isSchedule() {
@@ -53,7 +54,7 @@ class EventQueueTest {
         }
     }
 
-    /** A queue that is right by construction. */
+    /** Reference implementation. */
     private static final class Model {
         private final PriorityQueue<NumberedEvent> heap =
                 new PriorityQueue<>(Comparator.<NumberedEvent>comparingLong(e -> e.time)
@@ -92,7 +93,10 @@ class EventQueueTest {
         assertThat(drain(queue)).isEqualTo(drain(model));
     }
 
-    /** For many rounds, which end as time, serial numbers or seats run out, or as an event is out of rank; ties are frequent. */
+    /**
+     * Covers many windows and every way that one ends: time, serial numbers or slots run out, or an event is out of
+     * rank. Ties are frequent.
+     */
     @Property(tries = 300)
     void keepsOrderOfFewPendingEventsOverLongRun(
             @ForAll long seed,
@@ -118,7 +122,10 @@ class EventQueueTest {
         }
     }
 
-    /** Thousands of answers to what was asked at one moment, say: of all groups, in turns; and whoever is answered schedules more for the same moment. */
+    /**
+     * Many events of interleaved groups are due at the same time, and each schedules another for that time or the next
+     * µs.
+     */
     @Property(tries = 200)
     void keepsOrderOfBursts(
             @ForAll @LongRange(max = 5_000) long moment,
@@ -160,7 +167,7 @@ class EventQueueTest {
         return all;
     }
 
-    /** Delays of every size, so that all levels come into play, and many that are equal. */
+    /** Generates delays of every magnitude, to reach all wheel levels, and many ties. */
     @Provide
     Arbitrary<List<QueueOperation>> operations() {
         Arbitrary<Long> ties = Arbitraries.of(

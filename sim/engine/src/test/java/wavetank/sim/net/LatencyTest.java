@@ -9,12 +9,12 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
-/** A table of quantiles is the distribution that its name promises. */
+/** Tests that each quantile table matches its distribution. */
 class LatencyTest {
     private static final int SIZE = 4_096;
     private static final int SHIFT = 52;
 
-    /** The delay at that part of the table, from 0 to 1. */
+    /** Returns the delay at this quantile, from 0 to 1. */
     private static long at(Latency latency, double probability) {
         return latency.sample((long) (probability * SIZE) << SHIFT);
     }
@@ -27,7 +27,7 @@ class LatencyTest {
         return sum / SIZE;
     }
 
-    /** Over the whole table, so that a single other value shows. */
+    /** Hashes the whole table, so that any changed value is detected. */
     private static long fingerprint(Latency latency) {
         long hash = 0;
         for (long i = 0; i < SIZE; i++) {
@@ -103,7 +103,10 @@ class LatencyTest {
         assertThat(latency.sample(-1)).isEqualTo(latency.max());
     }
 
-    /** Tables enter into every run: if one changes, all recorded runs do. The numbers come from one machine and hold on all. */
+    /**
+     * Every run depends on these tables, so changing one changes all recorded runs. The values must hold on every
+     * platform.
+     */
     @Test
     void tablesAreTheSameOnEveryMachine() {
         assertThat(fingerprint(Latency.lognormal(250, 1_000))).isEqualTo(2548970319363374268L);

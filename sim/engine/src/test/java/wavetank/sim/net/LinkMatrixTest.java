@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Links of a cluster that grows: a link's number enters into all draws of its delays. */
+/** Tests that link numbers, which seed the latency draws, are stable when the cluster grows. */
 final class LinkMatrixTest {
     @Test
     void linksKeepTheirNumbersWhenAServerJoins() {

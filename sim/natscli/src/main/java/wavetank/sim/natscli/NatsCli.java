@@ -16,11 +16,11 @@ import wavetank.sim.natscli.client.CommandIo;
 import wavetank.sim.natscli.format.CliStyle;
 
 /**
- * The {@code nats} tool: runs one command line. Commands, flags, flows and requests are those of natscli v0.4.0; the
- * environment's style decides whose texts are printed.
+ * Entry point of the simulated {@code nats} CLI. Commands, flags, control flow and requests follow natscli v0.4.0; the
+ * environment's {@link CliStyle} selects which version's output is printed.
  */
 public final class NatsCli {
-    /** What {@code --version} prints. */
+    /** The output of {@code --version}. */
     public static final String VERSION = "v0.4.0";
 
     private static final int OK = 0;
@@ -36,10 +36,10 @@ public final class NatsCli {
     }
 
     /**
-     * Runs a command.
+     * Runs one command.
      *
-     * @param args what is typed after {@code nats}
-     * @return the exit status: 0, or 1 for any error
+     * @param args the arguments after {@code nats}
+     * @return the exit status: 0 on success and 1 on error; {@code server check} follows the Nagios convention
      */
     public static int run(List<String> args, CommandIo io, CliEnvironment environment) {
         return new NatsCli(io, environment).run(args);
@@ -80,7 +80,9 @@ public final class NatsCli {
         }
     }
 
-    /** Before any command runs; the first line is about the context that is not selected either. */
+    /**
+     * Reports an unknown {@code --context}. Like the real CLI, first prints a notice about the empty selected context.
+     */
     private int reportUnknownContext() {
         if (environment.style() == CliStyle.MODERN) {
             io.out().accept("The selected context \"\" was not found, unselecting it\n\n");
@@ -88,13 +90,15 @@ public final class NatsCli {
         return reportError("context not found", false);
     }
 
-    /** natscli 0.0.22 shows help on stderr. */
+    /** Prints a help page. natscli 0.0.22 prints it to stderr. */
     private void showHelp(ParseResult.Help<CliAction> help) {
         String page = VersionedHelp.pageFor(help, environment.style());
         (environment.style() == CliStyle.CLASSIC ? io.err() : io.out()).accept(page);
     }
 
-    /** What may follow these words of a command line: commands below them, else {@code fallback}. */
+    /**
+     * Returns the completion candidates after the given words: the subcommands, or {@code fallback} if there are none.
+     */
     public static SortedSet<String> completions(List<String> precedingWords, SortedSet<String> fallback) {
         CliCommand<CliAction> command = NatsCommandTree.root();
         for (String word : precedingWords) {
@@ -118,7 +122,11 @@ public final class NatsCli {
         return ERROR;
     }
 
-    /** @param addHint not a stop on the spot: natscli 0.0.22 adds a hint to such errors */
+    /**
+     * Prints an error and returns the exit status.
+     *
+     * @param addHint whether the error is not fatal, in which case natscli 0.0.22 appends a help hint
+     */
     private int reportError(String text, boolean addHint) {
         String hint = addHint && isFirstGeneration() ? ", try --help" : "";
         io.err().accept("nats: error: " + text + hint + "\n");
@@ -129,7 +137,7 @@ public final class NatsCli {
         return environment.style() == CliStyle.CLASSIC || environment.style() == CliStyle.DOCS;
     }
 
-    /** fisk {@code guessWidth}: {@code COLUMNS}, else the terminal's width, else 80. */
+    /** Returns {@code $COLUMNS}, else the terminal width, else 80 (fisk {@code guessWidth}). */
     private int helpWidth() {
         try {
             return (int) GoStrconv.atoi(environment.getenv("COLUMNS"));

@@ -18,7 +18,7 @@ import wavetank.sim.natscli.pubsub.SubscribeAction;
 import wavetank.sim.natscli.server.ServerCommands;
 import wavetank.sim.natscli.stream.StreamCommands;
 
-/** The whole tool as data: natscli v0.4.0. */
+/** The command tree of natscli v0.4.0. */
 final class NatsCommandTree {
     private NatsCommandTree() {}
 
@@ -91,7 +91,7 @@ final class NatsCommandTree {
             CliFlag.bool("trace", "Trace API interactions"),
             CliFlag.bool("no-context", "Disable the selected context"));
 
-    /** The program: what every command knows, and all commands in the order of help. */
+    /** Builds the root command with the global flags and all subcommands, in help order. */
     static CliCommand<CliAction> root() {
         return CliCommand.<CliAction>named("nats", HELP)
                 .flags(

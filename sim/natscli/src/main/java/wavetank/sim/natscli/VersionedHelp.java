@@ -11,7 +11,7 @@ import wavetank.sim.natscli.client.CliAction;
 import wavetank.sim.natscli.common.UnsimulatedCommands;
 import wavetank.sim.natscli.format.CliStyle;
 
-/** Help in the words of each generation: the modern page, and what is known of older ones. */
+/** Selector of the help page for each CLI style. */
 final class VersionedHelp {
     private static final List<String> REQUEST_JETSTREAM = List.of("server", "request", "jetstream");
 
@@ -21,8 +21,8 @@ final class VersionedHelp {
     private VersionedHelp() {}
 
     /**
-     * The older generations' page where it is known (of {@code server request jetstream}), else the modern one. That of a command which is not
-     * played is the real tool's, too, and says so at its end.
+     * Returns the page of an older CLI version if it is bundled (only for {@code server request jetstream}), otherwise
+     * the v0.4.0 page.
      */
     static String pageFor(ParseResult.Help<CliAction> help, CliStyle style) {
         if (style != CliStyle.MODERN && help.path().equals(REQUEST_JETSTREAM)) {
@@ -38,7 +38,10 @@ final class VersionedHelp {
         return help.page();
     }
 
-    /** The documentation's page shows natscli 0.0.24 to 0.0.28; like that of 0.0.22, on a wide terminal. */
+    /**
+     * Returns the resource suffix of a style. The NATS documentation shows the page of natscli 0.0.24 to 0.0.28, which,
+     * like that of 0.0.22, was printed on a wide terminal.
+     */
     private static String version(CliStyle style) {
         return switch (style) {
             case DOCS -> "docs";

@@ -1,19 +1,11 @@
 /**
- * The {@code nats} tool: a command line goes in, requests go out by subject, answers come back as bytes, the text of the real tool comes
- * out. It talks to a cluster only through {@link wavetank.sim.natscli.client.CliConnection}, so it cannot tell a simulated one from a
- * captured or a real one; it must not know any type of the simulator.
+ * A reimplementation of the {@code nats} CLI that sends the same requests and prints the same output as the real one.
+ * It reaches a cluster only through {@link wavetank.sim.natscli.client.CliConnection}, so it works equally against a simulated
+ * cluster and a captured exchange, and it does not depend on the simulation engine.
  *
- * <p>{@link wavetank.sim.natscli.NatsCli} runs one command. Around it stand {@link wavetank.sim.natscli.client.CommandIo} (where text goes, who answers
- * questions: {@link wavetank.sim.natscli.prompt.Prompter}) and {@link wavetank.sim.natscli.client.CliEnvironment} (style, zone, variables, who
- * connects). {@code NatsCommandTree} is the whole tool as data, read by {@link wavetank.sim.nats.cli}. A command is an {@code CliAction} on a
- * {@code CliSession}; {@code JsmClient} and {@code SystemClient} make its requests, {@code AssetSelector} finds the stream or consumer it
- * means, {@code KvBucket} and {@code ObjectBucket} are streams as key-value buckets and object stores, {@code LeaderBalancer} spreads leaders,
- * {@code CommandException} is its end by an error, {@code wavetank.sim.report} renders what it learned.
- *
- * <p>At a terminal {@code TerminalPrompter} asks, painted by a {@link wavetank.sim.natscli.prompt.PromptTheme}.
- *
- * <p>Flows, flags and requests are those of natscli v0.4.0 in every style; styles differ in texts, questions and a few
- * refusals.
+ * <p>{@link wavetank.sim.natscli.NatsCli} runs one command, given a {@link wavetank.sim.natscli.client.CommandIo} and a
+ * {@link wavetank.sim.natscli.client.CliEnvironment}. Control flow, flags and requests follow natscli v0.4.0 in every style;
+ * styles differ in output, prompts and a few validation errors.
  */
 @NullMarked
 package wavetank.sim.natscli;

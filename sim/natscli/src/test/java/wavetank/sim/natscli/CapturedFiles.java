@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import wavetank.sim.natscli.client.CliFileSystem;
 
-/** The files beside which the tool was captured: one of two lines, and the backups that it made; whatever else was written. */
+/** The file system that the captured commands saw: a two-line text file and the backups that the real CLI wrote. */
 final class CapturedFiles implements CliFileSystem {
     private static final CliFileSystem LOCAL = CliFileSystem.local();
     private static final String DATA_DIRECTORY = "/data/";
@@ -65,7 +65,7 @@ final class CapturedFiles implements CliFileSystem {
                 : LOCAL.readBytes(fixturePath(path));
     }
 
-    /** What the real tool wrote must be written here, too. */
+    /** Asserts that the bytes equal the file that the real CLI wrote, if it was captured. */
     @Override
     public void writeBytes(String path, byte[] bytes) throws IOException {
         assert absolutePath(path).startsWith(DATA_DIRECTORY) : path;

@@ -33,16 +33,15 @@ import wavetank.sim.natscli.stream.StreamListReport;
 import wavetank.sim.natscli.stream.StreamReport;
 
 /**
- * What the real tools printed, byte for byte, from what the real servers had answered them. Nothing is masked. What depends on more
- * than the answers:
- *
- * <ul>
- *   <li>natscli 0.0.23 does not know the names under which a 2.14 server tells a server's streams, consumers, messages and bytes in JSZ,
- *       and prints zeros; so these are set to zero before they are rendered: {@link #asReadBy0023}.
- *   <li>The old tools take some ages from their own clock, read after the last answer: {@link #CLIENT_DELAYS}.
- *   <li>How long the client of {@code server list} waited for an answer is told by its text only: {@link #serverList}.
- *   <li>Servers that lead equally many groups stand in a leader report in random order: {@link #RANDOM_ORDER}.
- *   <li>Of four captures from a terminal the recording lost an empty line at the end: {@link #TERMINAL_CAPTURES}.
+ * Renders captured server responses and compares the result byte for byte with the real CLI's output. Nothing is
+ * masked, but some output depends on more than the responses: <ul>
+ *   <li>natscli 0.0.23 does not know the JSZ field names that a 2.14 server uses for its stream, consumer, message
+ *       and byte counts, and prints zeros. See {@link #asReadBy0023}.
+ *   <li>The older versions compute some ages from the client's clock after the last response. See
+ *       {@link #CLIENT_DELAYS}.
+ *   <li>The round-trip times of {@code server list} are recorded only in its output. See {@link #serverList}.
+ *   <li>A leader report lists servers with equal counts in random order. See {@link #RANDOM_ORDER}.
+ *   <li>Four terminal captures lost their trailing blank line. See {@link #TERMINAL_CAPTURES}.
  * </ul>
  */
 final class CapturedReportsTest {
@@ -50,8 +49,8 @@ final class CapturedReportsTest {
     private static final int SYNTHETIC_CAPTURES = 80;
 
     /**
-     * How much later than the answering server the client read its clock, tried one after the other; one delay must do for all ages of
-     * a text. Tools wait 4 or 5 seconds where they do not know how many answers to expect.
+     * Candidate delays between the server's timestamp and the client's clock reading. One delay must explain all ages
+     * in an output. The CLI waits 4 or 5 seconds if it does not know how many responses to expect.
      */
     private static final List<Duration> CLIENT_DELAYS = IntStream.of(0, 3_900, 4_900)
             .flatMap(start -> IntStream.range(start, start + 300))
@@ -92,7 +91,9 @@ final class CapturedReportsTest {
         }
     }
 
-    /** Made-up answers show what no captured server had: sources, pauses, domains, colours, ties, formats. */
+    /**
+     * Synthetic responses cover what the captured servers did not: sources, pauses, domains, colors, ties and formats.
+     */
     @ParameterizedTest(name = "{0}")
     @MethodSource("syntheticCaptures")
     void matchesCapturedOutputForSyntheticResponses(ReportCapture capture) {
@@ -103,7 +104,7 @@ final class CapturedReportsTest {
         return ReportCapture.synthetic();
     }
 
-    /** The delay that explains the ages; none where no delay does or no age depends on it. */
+    /** Returns the delay that reproduces the captured ages; zero if none does or none is needed. */
     private static Duration clientDelay(ReportCapture capture) {
         if (usesClientClockForAges(capture)) {
             for (Duration delay : CLIENT_DELAYS) {
@@ -146,7 +147,7 @@ final class CapturedReportsTest {
         return StreamInfoReport.render(lastStreamInfo(capture), stateOnly, capture.context());
     }
 
-    /** The last that was asked for. */
+    /** Returns the last stream information in the capture. */
     private static StreamInfo lastStreamInfo(ReportCapture capture) {
         List<ApiResponse.Stream> responses = capture.responses(ApiResponse.Stream.class);
         return responses.get(responses.size() - 1).info();
@@ -207,7 +208,10 @@ final class CapturedReportsTest {
         return ConsumerInfoReport.render(info, capture.hasFlag("--state"), capture.context());
     }
 
-    /** natscli 0.0.23 asks for each consumer once more after it has the list. */
+    /**
+     * Returns the consumer list. natscli 0.0.23 requests each consumer again after listing, so those responses take
+     * precedence.
+     */
     private static ApiResponse.ConsumerList consumers(ReportCapture capture) {
         List<ApiResponse.ConsumerList> lists = capture.responses(ApiResponse.ConsumerList.class);
         if (lists.isEmpty()) {
@@ -274,7 +278,9 @@ final class CapturedReportsTest {
         };
     }
 
-    /** The waiting time of each answer is taken from the text, to the digits shown there; equal ones grow in order of arrival. */
+    /**
+     * Renders the server list with round-trip times parsed from the captured output. Ties are broken in arrival order.
+     */
     private static String serverList(ReportCapture capture, Duration clientDelay) {
         List<PingReply> replies = new ArrayList<>();
         for (ApiResponse.Statsz response : capture.responses(ApiResponse.Statsz.class)) {

@@ -15,11 +15,11 @@ import tools.jackson.databind.json.JsonMapper;
 import wavetank.sim.natscli.format.CliStyle;
 
 /**
- * One command that a real tool ran: how it was called, what it exchanged with the servers, what it printed.
+ * A recording of one real CLI command: its invocation, its exchanges with the servers and its output.
  *
- * @param columns width of its terminal; 0: none
- * @param keys what was typed at its questions, {@code ^C} for an interrupt; null when it had no terminal
- * @param input its stdin, where it had no terminal
+ * @param columns terminal width; 0 if it had no terminal
+ * @param keys input typed at each prompt, {@code ^C} for an interrupt; null if it had no terminal
+ * @param input stdin, if it had no terminal
  */
 public record CommandCapture(
         String name,
@@ -60,12 +60,12 @@ public record CommandCapture(
                 Arrays.asList(fields).subList(FIXED_FIELDS, fields.length));
     }
 
-    /** What it printed, stdout and stderr mixed. */
+    /** Returns the interleaved stdout and stderr. */
     public String output() {
         return readResource(path(".txt"));
     }
 
-    /** Requests in order; empty when it did not get as far as sending one. */
+    /** Returns the requests and their responses in order; empty if the command sent none. */
     List<JsonNode> exchanges() {
         List<JsonNode> exchanges = new ArrayList<>();
         if (CommandCapture.class.getResource(path(".json")) != null) {
@@ -78,7 +78,7 @@ public record CommandCapture(
         return exchanges;
     }
 
-    /** When the tool was started; some captures do not tell it, and do not depend on it. */
+    /** Returns the start time of the command, or a fixed default for captures that do not depend on it. */
     public Instant startTime() {
         if (CommandCapture.class.getResource(path(".json")) != null) {
             for (JsonNode exchange : JSON.readTree(readResource(path(".json")))) {
@@ -91,7 +91,7 @@ public record CommandCapture(
         return Instant.parse("2026-11-23T06:48:00Z");
     }
 
-    /** Messages that answered no request by their subject: what a pull brought. */
+    /** Returns the messages that were not matched to a request, such as pulled messages. */
     List<JsonNode> unsolicited() {
         List<JsonNode> messages = new ArrayList<>();
         if (CommandCapture.class.getResource(path(".json")) != null) {

@@ -17,7 +17,7 @@ import wavetank.sim.natscli.server.JetStreamReport;
 import wavetank.sim.natscli.stream.StreamInfoReport;
 import wavetank.sim.natscli.stream.StreamReport;
 
-/** Style {@code docs} prints what the documentation's page on administration prints. */
+/** Compares the {@code docs} style with the samples on the administration page of the NATS documentation. */
 final class DocumentationSamplesTest {
     private static final ReportContext DOCS = ReportContext.of(CliStyle.DOCS).withZone(ZoneId.of("+01:00"));
     private static final Duration FIFTY_MILLIS = Duration.ofMillis(50);
@@ -80,7 +80,7 @@ final class DocumentationSamplesTest {
                 .satisfies(text -> assertContainsLinesOf(text, "docs/stream-info.txt"));
     }
 
-    /** Dots in a sample stand for any lines. */
+    /** Asserts that the text contains the sample's lines in order. An ellipsis in the sample matches any lines. */
     private static void assertContainsLinesOf(String text, String sample) {
         int offset = 0;
         for (String line : ReportResources.read(sample).lines().toList()) {

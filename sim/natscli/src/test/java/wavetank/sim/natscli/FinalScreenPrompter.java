@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import wavetank.sim.natscli.prompt.Prompter;
 
-/** Somebody at a terminal, of whom only the keys are known; prints what a captured final screen shows of each question. */
+/** Prompter that takes captured keys and prints each prompt as it appears on a captured final screen. */
 final class FinalScreenPrompter implements Prompter {
     private static final String INTERRUPT = "^C";
 

@@ -16,7 +16,7 @@ import wavetank.sim.natscli.client.CommandIo;
 import wavetank.sim.natscli.client.Dialer;
 import wavetank.sim.natscli.format.CliStyle;
 
-/** Help pages of natscli v0.4.0, byte for byte, and the older page that the documentation shows. */
+/** Compares the help pages byte for byte with natscli v0.4.0, and with the older page in the NATS documentation. */
 class HelpPagesTest {
     private static final int UNSIMULATED_COMMANDS = 33;
 
@@ -165,7 +165,7 @@ class HelpPagesTest {
                 .hasSize(UNSIMULATED_COMMANDS);
     }
 
-    /** Only a word that is too long by itself goes further, as in the real tool. */
+    /** Returns whether a line fits. As in the real CLI, a single long word may overflow. */
     private static boolean fits(String line) {
         return line.length() <= 80 || !line.strip().contains(" ");
     }
@@ -181,7 +181,7 @@ class HelpPagesTest {
         }
     }
 
-    /** Seen with the real tool. */
+    /** Observed with the real CLI. */
     @Test
     void helpCommandWithHelpFlagPrintsTheFullPage() {
         assertThat(runCli(List.of("help", "--help"), CliStyle.MODERN))
@@ -213,7 +213,7 @@ class HelpPagesTest {
         return out.toString();
     }
 
-    /** One help text gives the present time as an example. */
+    /** Masks timestamps, because the real CLI uses the current time as an example. */
     private static String maskTimestamps(String page) {
         return page.replaceAll("\\d{4}-\\d\\d-\\d\\d\\s+\\d\\d:\\d\\d:\\d\\d", "<today>");
     }

@@ -3,11 +3,11 @@ package wavetank.sim.natscli;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Captures that the replica does not reproduce, each with its reason. */
+/** The captures that the simulated CLI is known not to reproduce. */
 final class KnownCaptureDifferences {
     private KnownCaptureDifferences() {}
 
-    /** Reasons by the captures' names. */
+    /** Returns the reason for each difference, by capture name. */
     static Map<String, String> reasonsByCapture() {
         Map<String, String> reasons = new TreeMap<>();
         for (String line :

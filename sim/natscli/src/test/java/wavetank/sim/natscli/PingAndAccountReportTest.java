@@ -20,7 +20,9 @@ import wavetank.sim.natscli.format.ReportFixtures;
 import wavetank.sim.natscli.server.PingReply;
 import wavetank.sim.natscli.server.ServerPingReport;
 
-/** Texts whose input is more than the answers: waiting times, the connection itself. Expected texts are the real tool's. */
+/**
+ * Tests the reports that also depend on round-trip times or connection details. The expected output is the real CLI's.
+ */
 final class PingAndAccountReportTest {
     private static final ReportContext MODERN = ReportContext.of(CliStyle.MODERN);
 

@@ -15,16 +15,16 @@ import wavetank.sim.natscli.client.CommandIo;
 import wavetank.sim.natscli.prompt.Prompter;
 
 /**
- * A captured session of the real tool at a terminal.
+ * A captured terminal session of the real CLI.
  *
- * @param screens at which somebody was asked, and the last one
- * @param keys that were sent at each screen but the last
+ * @param screens the screen at each prompt, then the final screen
+ * @param keys the keys sent at each screen except the last
  */
 public record PromptCapture(CommandCapture capture, List<String> screens, List<String> keys) {
     private static final Pattern BLOCK =
             Pattern.compile("(?m)^===== (?:screen before answer \\d+; keys sent: '(.*)'|final screen)\n");
 
-    /** A key that was sent when nobody asked any more: the terminal itself showed it, as an empty line. */
+    /** Matches a screen at which a key was sent after the last prompt. The terminal echoed it as a blank line. */
     private static final Pattern AFTER_LAST_PROMPT = Pattern.compile("HH:MM:SS Requesting leader step down of .*\\z");
 
     private static final Pattern ECHO = Pattern.compile("(?<=HH:MM:SS Requesting leader step down of .{1,99}\n)\n");
@@ -59,12 +59,12 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
         return "/natscli/oracle/" + capture.name() + suffix;
     }
 
-    /** All that the real tool wrote, escape sequences included. */
+    /** Returns the real CLI's raw output, including escape sequences. */
     String rawOutput() {
         return CommandCapture.readResource(resource(capture, ".tty.raw"));
     }
 
-    /** The same command with the same answers of the servers; whoever sits behind {@code prompter} has the keys. */
+    /** Runs the captured command against the captured responses, with input from the prompter. */
     void replay(Prompter prompter, Consumer<String> output) {
         ReplayConnection connection = new ReplayConnection(capture, false, Map.of());
         NatsCli.run(
@@ -73,7 +73,7 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
                 CliEnvironment.of(capture.style(), ZoneOffset.UTC, new TreeMap<>(), target -> connection));
     }
 
-    /** A screen without what differs from run to run. */
+    /** Masks the parts of a screen that differ between runs. */
     public static String mask(String screen) {
         String text = screen.replaceAll("(?m)^\\d\\d:\\d\\d:\\d\\d ", "HH:MM:SS ")
                 .replaceAll("(?m)^nats-(classic|ascii): error", "nats: error")
@@ -83,12 +83,12 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
         return ECHO.matcher(text).replaceFirst("");
     }
 
-    /** Whether nobody asked any more when the keys of this screen were sent. */
+    /** Returns whether the keys for this screen were sent after the last prompt. */
     static boolean isAfterLastPrompt(String screen) {
         return AFTER_LAST_PROMPT.matcher(mask(screen)).find();
     }
 
-    /** Where the requests are known to be others, the last screen shows another answer. */
+    /** Joins and masks screens for comparison. Drops the final screen of a capture with known differences. */
     String normalize(List<String> actual) {
         boolean includeLast = !KnownCaptureDifferences.reasonsByCapture().containsKey(capture.name());
         return actual.subList(0, actual.size() - (includeLast ? 0 : 1)).stream()

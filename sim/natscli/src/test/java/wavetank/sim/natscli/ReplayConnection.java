@@ -28,8 +28,8 @@ import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.wire.HeaderBlock;
 
 /**
- * A connection whose other end is a capture: it gives the captured answers and notes where the tool asks something else than the
- * real one did. Time is the capture's: a request moves the clock to when the real one was sent.
+ * A connection that returns captured responses and records every request that differs from the capture. Each request
+ * advances the clock to the time of the captured one.
  */
 final class ReplayConnection implements CliConnection {
     private record Listener(String subject, Consumer<Message> listener) {}
@@ -39,7 +39,7 @@ final class ReplayConnection implements CliConnection {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String NO_RESPONDERS = "NATS/1.0 503";
 
-    /** Member that holds what is no text. */
+    /** JSON field that holds a binary payload. */
     private static final String BINARY_FIELD = "_base64";
 
     private final Deque<JsonNode> exchanges;
@@ -56,8 +56,11 @@ final class ReplayConnection implements CliConnection {
     private Instant now;
 
     /**
-     * @param strict whether subjects, order and bodies must be the captured ones; else only the subject decides
-     * @param rtts µs until a server answers, by its name
+     * Creates a connection.
+     *
+     * @param strict whether subjects, order and bodies must match the capture; otherwise requests are matched by
+     *     subject only
+     * @param rtts response time (µs) by server name
      */
     ReplayConnection(CommandCapture capture, boolean strict, Map<String, Long> rtts) {
         this.exchanges = new ArrayDeque<>(capture.exchanges());
@@ -69,7 +72,7 @@ final class ReplayConnection implements CliConnection {
         this.now = start;
     }
 
-    /** What was asked otherwise than captured, and what was not asked at all. */
+    /** Returns the requests that differed from the capture, and the captured ones that were never sent. */
     List<String> deviations() {
         if (!strict) {
             return List.of();
@@ -79,7 +82,10 @@ final class ReplayConnection implements CliConnection {
         return all;
     }
 
-    /** What the real tool asks the server about its user, the replica knows from the greeting; client and round trip are told by the text only. */
+    /**
+     * Builds the handshake details from the captured user info request, which the simulated CLI does not send. The
+     * client ID comes from the captured output.
+     */
     @Override
     public ConnectionInfo info() {
         JsonNode user = takeExchangeFor("$SYS.REQ.USER.INFO");
@@ -106,7 +112,9 @@ final class ReplayConnection implements CliConnection {
         return millis.isPresent() ? millis.getAsLong() * 1_000 : 184;
     }
 
-    /** What the captured text tells; where it has no such number, nobody compares one with it. */
+    /**
+     * Extracts a number from the captured output; empty if the output has none, in which case its value is irrelevant.
+     */
     private OptionalLong findInOutput(String regex) {
         Matcher found = Pattern.compile(regex).matcher(capturedOutput);
         return found.find() ? OptionalLong.of(Long.parseLong(found.group(1).replace(",", ""))) : OptionalLong.empty();
@@ -140,7 +148,7 @@ final class ReplayConnection implements CliConnection {
         }
         List<Message> replies = new ArrayList<>();
         if (subject.contains(".CONSUMER.MSG.NEXT.")) {
-            // Each came to two subscriptions of the client.
+            // The capture holds each message twice, because it matched two subscriptions of the client.
             Map<String, Message> pulled = new LinkedHashMap<>();
             messages.forEach(message -> pulled.putIfAbsent(toMessage(message).reply(), toMessage(message)));
             replies.addAll(pulled.values());
@@ -161,7 +169,7 @@ final class ReplayConnection implements CliConnection {
         if (reply.startsWith("_INBOX.") && exchange != null) {
             inbox = reply;
             if (subject.contains(".DIRECT.GET.")) {
-                // Each came to two subscriptions of the client.
+                // The capture holds each message twice, because it matched two subscriptions of the client.
                 JsonNode last = null;
                 for (JsonNode response : exchange.path("responses")) {
                     if (!response.equals(last)) {
@@ -188,13 +196,13 @@ final class ReplayConnection implements CliConnection {
         return () -> listeners.remove(entry);
     }
 
-    /** All that came while the real tool listened. */
+    /** Delivers all messages that the real CLI received while it was subscribed. */
     @Override
     public void runUntilInterrupted(Runnable onDisconnect, Runnable onReconnect) {
         await(() -> false, Duration.ofDays(1).toSeconds() * 1_000_000);
     }
 
-    /** Until nothing more was captured. */
+    /** Delivers captured messages until the condition holds, the timeout expires or none are left. */
     @Override
     public void await(BooleanSupplier done, long micros) {
         Instant end = now.plus(Duration.ofNanos(micros * 1_000));
@@ -214,7 +222,10 @@ final class ReplayConnection implements CliConnection {
         }
     }
 
-    /** What a consumer delivers has the subject that it was stored under, wherever it is sent. */
+    /**
+     * Delivers a message. Consumer deliveries carry their stored subject, so they go to the only listener even if the
+     * subject does not match.
+     */
     private void deliver(String subject, Message message) {
         List<Listener> matching = listeners.stream()
                 .filter(entry -> Subjects.matches(entry.subject(), subject))
@@ -270,7 +281,7 @@ final class ReplayConnection implements CliConnection {
 
     private @Nullable JsonNode nextExchange(String subject, Payload body) {
         if (subject.contains(".CONSUMER.DELETE.") && exchanges.isEmpty()) {
-            // The real tool had left before it said so.
+            // The real CLI exited before it sent this request.
             return null;
         }
         JsonNode exchange = strict ? exchanges.poll() : takeExchangeFor(subject);
@@ -309,7 +320,10 @@ final class ReplayConnection implements CliConnection {
         }
     }
 
-    /** Ids and the time from which a schedule counts are others each time; which API a request needs, the replica does not say. */
+    /**
+     * Compares headers, masking batch IDs and schedule times. Ignores the required API level, which the simulated CLI
+     * does not send.
+     */
     private void compareHeaders(@Nullable JsonNode exchange, Headers headers) {
         String captured = exchange == null ? "" : exchange.path("headers").asString("");
         if (strict && !captured.isEmpty()) {
@@ -332,7 +346,7 @@ final class ReplayConnection implements CliConnection {
                 .replaceAll("(Nats-Schedule: )\\d{4}-[^,]*", "$1<time>");
     }
 
-    /** The name of a consumer that the tool makes for itself has the time in it; a pause ends and a consumer starts so much from now. */
+    /** Masks values that differ between runs: generated names and IDs, inboxes, and times relative to now. */
     private static String maskGeneratedValues(String text) {
         return text.replaceAll("stream_pager_\\d+", "stream_pager")
                 .replaceAll("\\b\\w{22}_1\\b", "<ordered>")
@@ -366,12 +380,12 @@ final class ReplayConnection implements CliConnection {
         return new Message(headers, Payload.of(text), "", "", after);
     }
 
-    /** The end of a pull, which reaches the tool just after its own time is over. */
+    /** Returns whether a response is a pull expiry, which reaches the CLI just after its own timeout. */
     private static boolean isExpired(JsonNode response) {
         return response.path("_headers").asString("").startsWith("NATS/1.0 408");
     }
 
-    /** Where to acknowledge it tells only the acknowledgment that was sent. */
+    /** Converts a pulled message. Its ack subject is recorded only in the acknowledgment that follows it. */
     private Message toPulledMessage(JsonNode message) {
         JsonNode ackExchange = exchanges.peek();
         String reply = ackExchange == null ? "" : ackExchange.path("subject").asString();

@@ -17,20 +17,20 @@ import wavetank.sim.natscli.format.ReportResources;
 import wavetank.sim.natscli.format.TableFormat;
 
 /**
- * One command of a real tool: how it was called, what it got over the wire and what it printed.
+ * A recording of one real CLI command for the renderer tests: its invocation, the responses and its output.
  *
- * @param name place of its files in the resources, without their endings
+ * @param name resource path of its files, without the extension
  */
 record ReportCapture(String name, ReportContext context, List<String> arguments) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Map<String, List<ApiResponse>> RESPONSES = new ConcurrentHashMap<>();
 
-    /** Captures of real tools and real servers. */
+    /** Returns the captures of the real CLI against real servers. */
     static List<ReportCapture> all() {
         return read("captures.tsv", "/oracle/");
     }
 
-    /** What natscli v0.4.0 made of made-up answers. */
+    /** Returns the captures of natscli v0.4.0 against synthetic responses. */
     static List<ReportCapture> synthetic() {
         return read("observed.tsv", "observed/");
     }
@@ -49,7 +49,7 @@ record ReportCapture(String name, ReportContext context, List<String> arguments)
         return captures;
     }
 
-    /** From style and columns, and where there are more fields, colour scheme and format. */
+    /** Builds the context from the style and width fields, and the optional color scheme and format fields. */
     private static ReportContext context(List<String> fields) {
         ReportContext context = ReportContext.of(CliStyle.forName(fields.get(1)).orElseThrow());
         int columns = Integer.parseInt(fields.get(2));
@@ -68,7 +68,7 @@ record ReportCapture(String name, ReportContext context, List<String> arguments)
         return context.style();
     }
 
-    /** What was printed, without the questions of a prompt. */
+    /** Returns the output, without a leading prompt line. */
     String output() {
         String text = ReportResources.read(name + ".txt");
         return text.startsWith("? ") ? text.substring(text.indexOf('\n') + 1) : text;
@@ -82,13 +82,13 @@ record ReportCapture(String name, ReportContext context, List<String> arguments)
         return arguments.contains(flag);
     }
 
-    /** The value after a flag, or empty. */
+    /** Returns the value that follows a flag, or an empty string. */
     String flagValue(String flag) {
         int index = arguments.indexOf(flag);
         return index < 0 ? "" : arguments.get(index + 1);
     }
 
-    /** Answers of that kind, in order of arrival. */
+    /** Returns the responses of a type, in arrival order. */
     <T extends ApiResponse> List<T> responses(Class<T> type) {
         return RESPONSES.computeIfAbsent(name, file -> decodeResponses()).stream()
                 .filter(type::isInstance)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a terminal shows after some output: as many rows as needed, wide enough for every line, colours left out. */
+/** A minimal terminal emulator with unlimited width and height that ignores colors. */
 public final class ScreenEmulator {
     private static final Pattern SEQUENCE = Pattern.compile("\u001b(?:\\[\\??([0-9;]*)([A-Za-z])|([78]))");
 
@@ -17,7 +17,7 @@ public final class ScreenEmulator {
     private int savedRow;
     private int savedColumn;
 
-    /** The rows, without blanks at their ends and without empty ones at the end. */
+    /** Returns the screen after the given output, without trailing spaces or trailing blank rows. */
     public static String render(String output) {
         ScreenEmulator screen = new ScreenEmulator();
         screen.feed(output);
@@ -56,7 +56,7 @@ public final class ScreenEmulator {
         }
     }
 
-    /** The row of the cursor, at least so long. */
+    /** Returns the cursor's row, padded to at least the given length. */
     private StringBuilder line(int length) {
         while (rows.size() <= row) {
             rows.add(new StringBuilder());
@@ -82,7 +82,7 @@ public final class ScreenEmulator {
             case "D" -> column = Math.max(0, column - Math.max(1, n));
             case "G" -> column = Math.max(0, n - 1);
             case "K" -> line(0).setLength(n == 2 ? 0 : Math.min(column, line(0).length()));
-            case "f" -> {} // to the far corner, to learn the size; taken back at once
+            case "f" -> {} // survey moves the cursor to the far corner to measure the screen, then restores it
             case "h", "l", "m", "n" -> {}
             default ->
                 throw new AssertionError("unknown sequence " + sequence.group().substring(1));

@@ -20,7 +20,7 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.prompt.Prompter;
 import wavetank.sim.natscli.prompt.ScriptedPrompter;
 
-/** What no single capture shows: the same answers in other styles, with other flags, asked by a script. */
+/** Runs commands against captured responses with styles, flags and scripted answers that no capture covers. */
 class StylesAndErrorsTest {
     private final StringBuilder out = new StringBuilder();
     private CliStyle style = CliStyle.MODERN;
@@ -31,7 +31,7 @@ class StylesAndErrorsTest {
     private Duration elapsed = Duration.ZERO;
     private final List<Dialer.Target> dialed = new ArrayList<>();
 
-    /** Runs a command against the answers of a capture; gives the exit status. */
+    /** Runs a command against the responses of a capture and returns the exit status. */
     private int run(String capture, String... args) {
         CommandCapture captured = CommandCapture.all().stream()
                 .filter(c -> c.name().equals(capture))

@@ -15,12 +15,12 @@ import wavetank.core.kernel.WallClock;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.json.BackupJson;
 
-/** Reads what nats-server takes for a backup, and says what it says of other things. */
+/** Reader for backup archives. It accepts what nats-server accepts and reports the same errors. */
 final class ArchiveReader implements BackupFormat.Reader {
     private static final String NO_FILE = ": no such file or directory";
     private static final String INVALID_TAR = "archive/tar: invalid tar header";
 
-    /** Of a consumer that has been given nothing yet. */
+    /** The state of a consumer that has not delivered any message. */
     private static final ConsumerSnapshot INITIAL_CONSUMER_STATE =
             new ConsumerSnapshot(0, 0, 0, 0, Collections.emptySortedMap(), Collections.emptySortedMap());
 
@@ -90,7 +90,7 @@ final class ArchiveReader implements BackupFormat.Reader {
         return new MessageBlockCodec(stream, clock).read(blocks, isIndexCurrent ? index : null);
     }
 
-    /** What lies between the two ends of a path; empty if it has others. */
+    /** Returns the part of a path between a prefix and a suffix, or an empty string if either does not match. */
     private static String between(String path, String prefix, String suffix) {
         boolean matches =
                 path.startsWith(prefix) && path.endsWith(suffix) && path.length() >= prefix.length() + suffix.length();

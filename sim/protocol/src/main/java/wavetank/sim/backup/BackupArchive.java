@@ -16,7 +16,9 @@ import wavetank.core.kernel.WallClock;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.sim.json.BackupJson;
 
-/** The format of nats-server 2.14 (NATS {@code fileStore.streamSnapshot}, {@code Account.RestoreStream}). */
+/**
+ * The stream backup format of nats-server 2.14 (NATS {@code fileStore.streamSnapshot}, {@code Account.RestoreStream}).
+ */
 public final class BackupArchive implements BackupFormat {
     @Override
     public Iterator<byte[]> write(StreamBackup backup, WallClock clock, long now) {
@@ -30,7 +32,7 @@ public final class BackupArchive implements BackupFormat {
         return new ArchiveReader(clock);
     }
 
-    /** Bytes in an archive before they were compressed, as far as it can be read. */
+    /** Returns the uncompressed size in bytes of the readable part of an archive. */
     public static long uncompressedSize(byte[] archive) {
         S2Reader reader = new S2Reader();
         reader.feed(archive);

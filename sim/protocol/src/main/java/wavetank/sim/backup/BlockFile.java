@@ -12,17 +12,19 @@ import wavetank.core.api.common.Payload;
 import wavetank.sim.wire.HeaderBlock;
 
 /**
- * A file with messages, {@code msgs/N.blk} (NATS {@code writeMsgRecord}). Each record has its length (4 bytes, the highest bit: whether there are headers), sequence (8; the two highest
- * bits: see {@link Kind}), time (8, ns since 1970), length of the subject (2), subject, length of the headers (4, if there are any), headers, body and checksum (8). All
- * numbers begin with the lowest byte.
+ * Codec for a message block, {@code msgs/N.blk} (NATS {@code writeMsgRecord}).
+ *
+ * <p>A record consists of its length (4 bytes; the top bit flags headers), sequence (8; the top two bits encode the
+ * {@link Kind}), timestamp (8; Unix ns), subject length (2), subject, header length (4; only with headers), headers,
+ * body and checksum (8). All numbers are little-endian.
  */
 final class BlockFile {
-    /** What a record stands for. */
+    /** The type of a record. */
     enum Kind {
         MESSAGE(0),
-        /** The message was deleted and overwritten, or there was never any. */
+        /** A message that was deleted and overwritten, or a placeholder for a skipped sequence. */
         ERASED(1L << 63),
-        /** The message of that sequence, which stands somewhere before, is deleted. */
+        /** A marker that deletes the earlier record with the same sequence. */
         TOMBSTONE(1L << 62);
 
         private final long bit;
@@ -49,14 +51,14 @@ final class BlockFile {
     private static final int HEADERS_LENGTH = 4;
     private static final int WITH_HEADERS = 1 << 31;
 
-    /** Of the first bytes, those of sequence and time are part of the checksum. */
+    /** The range of header bytes that the checksum covers: sequence and timestamp. */
     private static final int CHECKED_FROM = 4;
 
     private static final int CHECKED_TO = 20;
 
     private final HighwayHash hash;
 
-    /** File number {@code index} of a stream of that name. */
+    /** Creates a codec for block number {@code index} of the named stream. Both are part of the checksum key. */
     BlockFile(String stream, int index) {
         this.hash = new HighwayHash(stream + "-" + index);
     }
@@ -91,7 +93,7 @@ final class BlockFile {
         file.writeBytes(record.array());
     }
 
-    /** The records of a file up to the first that is damaged: a server loses what follows. */
+    /** Returns the records before the first corrupt one. A real server also loses the rest of the block. */
     List<Entry> read(byte[] file) {
         List<Entry> entries = new ArrayList<>();
         ByteBuffer in = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);

@@ -10,11 +10,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a store knows of its files of messages, {@code msgs/index.db} (NATS {@code writeFullState}). Only there does it say which messages have gone because of limits: they are still in
- * their files.
+ * The index of a file store's message blocks, {@code msgs/index.db} (NATS {@code writeFullState}). Messages removed by
+ * limits remain in their blocks; only the index records their removal.
  */
 record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> blocks, int lastFile, long lastChecksum) {
-    /** Which sequences of a file there still are: from the first to the last, without those that are deleted, counted from {@code base}. */
+    /**
+     * The live sequences of a block: first to last inclusive, minus {@code deleted}, whose bit 0 is sequence
+     * {@code base}.
+     */
     record Block(long firstSeq, long lastSeq, long base, BitSet deleted) {
         boolean contains(long seq) {
             boolean isDeleted = seq >= base && seq - base < deleted.length() && deleted.get((int) (seq - base));
@@ -27,7 +30,10 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
     private static final int SCHEDULE_VERSION = 3;
     private static final int LAST_FILE_VERSION = 4;
 
-    /** Whether nothing has been written to the files since: then they say more than the index. */
+    /**
+     * Returns whether the blocks are unchanged since the index was written. Otherwise the index is stale and must be
+     * ignored.
+     */
     boolean matches(SortedMap<Integer, byte[]> files) {
         byte[] last = files.get(lastFile);
         return files.keySet().equals(blocks.keySet())
@@ -37,7 +43,7 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
                                 == lastChecksum);
     }
 
-    /** The index of a stream of that name, or null if it cannot be read. */
+    /** Parses the index of the named stream, or returns null if it is corrupt or has an unknown version. */
     static @Nullable BlockIndex read(String stream, byte[] file) {
         int end = file.length - HighwayHash.BYTES;
         if (end < 2 || file[0] != MAGIC || file[1] < 1 || file[1] > LAST_FILE_VERSION) {
@@ -75,9 +81,9 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
             for (long remaining = readUvarint(); remaining > 0; remaining--) {
                 in.get(new byte[(int) Math.min(readUvarint(), in.remaining())]);
                 long messages = readUvarint();
-                readUvarint(); // first file with any
+                readUvarint(); // first block with this subject
                 if (messages > 1 || version >= LAST_FILE_VERSION) {
-                    readUvarint(); // last one
+                    readUvarint(); // last block with this subject
                 }
             }
         }
@@ -87,23 +93,23 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
             long firstSeq = readUvarint();
             readVarint(); // time of the first message
             long lastSeq = readUvarint();
-            readVarint(); // time of the last one
+            readVarint(); // time of the last message
             boolean hasDeleted = readUvarint() > 0;
             for (int sinceVersion : new int[] {TTL_VERSION, SCHEDULE_VERSION}) {
                 if (version >= sinceVersion) {
-                    readUvarint(); // messages that go, or come, at a time of their own
+                    readUvarint(); // number of messages with a TTL or a schedule
                 }
             }
             return new Block(firstSeq, lastSeq, firstSeq, hasDeleted ? readDeleted(firstSeq) : new BitSet());
         }
 
-        /** A tree of bit sets (NATS {@code avl.SequenceSet}), the nodes in any order. */
+        /** Reads an AVL tree of bit sets, with nodes in any order (NATS {@code avl.SequenceSet}). */
         private BitSet readDeleted(long base) {
             BitSet deleted = new BitSet();
             in.get(); // magic
             int words = in.get() == 1 ? 64 : 32;
             int nodes = in.getInt();
-            in.getInt(); // sequences in it
+            in.getInt(); // number of sequences
             for (int node = 0; node < nodes; node++) {
                 long from = in.getLong() - base;
                 for (int word = 0; word < words; word++) {
@@ -123,7 +129,7 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
             }
         }
 
-        /** Seven bits a byte, the lowest first. */
+        /** Reads an unsigned varint. */
         private long readUvarint() {
             long value = 0;
             for (int shift = 0; shift < Long.SIZE; shift += 7) {
@@ -136,7 +142,7 @@ record BlockIndex(long lastSeq, long lastTimeNanos, SortedMap<Integer, Block> bl
             throw new BufferUnderflowException();
         }
 
-        /** The sign is the lowest bit. */
+        /** Reads a zigzag-encoded varint. */
         private long readVarint() {
             long value = readUvarint();
             return value >>> 1 ^ -(value & 1);

@@ -8,8 +8,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * HighwayHash with 64 bits ("Fast strong hash functions: SipHash/HighwayHash", Alakuijala, Cox, Wassenberg, 2016). The key is what SHA-256 makes of a name, as in all files of
- * nats-server.
+ * 64-bit HighwayHash ("Fast strong hash functions: SipHash/HighwayHash", Alakuijala, Cox, Wassenberg, 2016). As in all
+ * nats-server files, the key is the SHA-256 of a name.
  */
 final class HighwayHash {
     static final int BYTES = 8;
@@ -27,7 +27,10 @@ final class HighwayHash {
         0x3bd39e10cb0ef593L, 0xc0acf169b5f18a8cL, 0xbe5466cf34e90c6cL, 0x452821e638d01377L
     };
 
-    /** Which bytes of a pair of lanes get into the first of another pair, the lowest first: 0 to 7 are of the first, 8 to 15 of the second. */
+    /**
+     * The zipper merge permutation, least significant byte first. Indexes 0 to 7 select from the even lane, 8 to 15
+     * from the odd lane.
+     */
     private static final int[] EVEN_LANE_BYTES = {3, 12, 2, 5, 14, 1, 15, 0};
 
     private static final int[] ODD_LANE_BYTES = {11, 4, 10, 13, 9, 6, 8, 7};
@@ -54,7 +57,7 @@ final class HighwayHash {
         return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** The checksum of these parts, one after the other, as it stands in files: 8 bytes. */
+    /** Returns the 8-byte little-endian checksum of the concatenated parts. */
     byte[] checksum(byte[]... parts) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (byte[] part : parts) {
@@ -102,7 +105,7 @@ final class HighwayHash {
         zipperMerge(v0, v1);
     }
 
-    /** Adds to each pair of lanes the other's bytes, mixed so that the best ones get where the next multiplication begins. */
+    /** Adds a byte permutation of each lane pair in {@code from} to the same pair in {@code to}. */
     private static void zipperMerge(long[] from, long[] to) {
         for (int i = 0; i < LANES; i += 2) {
             long even = from[i];
@@ -121,7 +124,7 @@ final class HighwayHash {
         return lane;
     }
 
-    /** The last bytes, fewer than a packet, fill one in a way that says how many they are. */
+    /** Hashes the final partial packet, mixing its length into the state. */
     private void updateRemainder(byte[] data, int from) {
         int size = data.length - from;
         for (int i = 0; i < LANES; i++) {

@@ -12,12 +12,15 @@ import wavetank.core.kernel.WallClock;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
-/** Puts messages into files as a store has them, and finds them there again (NATS {@code recoverMsgs}, {@code recoverFullState}). */
+/**
+ * Converts between a stream's messages and the message blocks of a file store (NATS {@code recoverMsgs},
+ * {@code recoverFullState}).
+ */
 final class MessageBlockCodec {
-    /** What there is in the files of a stream. */
+    /** The stream contents recovered from its blocks. */
     record Recovered(long lastSeq, long lastTimeNanos, List<StoredMessage> messages) {}
 
-    /** Bytes of a file, about. */
+    /** Approximate size of a block in bytes. */
     private static final int FILE_SIZE = 4 << 20;
 
     private static final long SECOND_NANOS = 1_000_000_000L;
@@ -32,7 +35,7 @@ final class MessageBlockCodec {
 
     // ---- writing
 
-    /** The messages of each file. */
+    /** Partitions messages into blocks. */
     static List<List<StoredMessage>> splitIntoFiles(List<StoredMessage> messages) {
         List<List<StoredMessage>> files = new ArrayList<>();
         int from = 0;
@@ -49,7 +52,11 @@ final class MessageBlockCodec {
         return files;
     }
 
-    /** File number {@code index}. {@code lastSeq}: where the stream ends that the file is the last of, else 0. */
+    /**
+     * Encodes block number {@code index}.
+     *
+     * @param lastSeq the stream's last sequence if this is its last block, otherwise 0
+     */
     byte[] writeFile(int index, List<StoredMessage> messages, long lastSeq, long lastTimeMicros) {
         List<BlockFile.Entry> entries = new ArrayList<>();
         messages.forEach(message -> entries.add(toEntry(message)));
@@ -80,7 +87,11 @@ final class MessageBlockCodec {
 
     // ---- reading
 
-    /** {@code index}: what the store knows of the files, or null. */
+    /**
+     * Recovers the live messages from blocks keyed by number.
+     *
+     * @param index the store's index, or null if it is missing or stale
+     */
     Recovered read(SortedMap<Integer, byte[]> files, @Nullable BlockIndex index) {
         NavigableMap<Long, StoredMessage> messages = new TreeMap<>();
         List<Long> deleted = new ArrayList<>();
@@ -112,7 +123,7 @@ final class MessageBlockCodec {
                 entry.seq(), entry.subject(), entry.headers(), entry.body(), toVirtualMicros(entry.timeNanos()));
     }
 
-    /** When that was, µs since the epoch of the run. */
+    /** Converts Unix ns to virtual µs. */
     long toVirtualMicros(long nanos) {
         Instant time = Instant.EPOCH.plusNanos(nanos).truncatedTo(ChronoUnit.MICROS);
         return nanos == 0 ? StreamStore.NO_TIME : clock.micros(time);

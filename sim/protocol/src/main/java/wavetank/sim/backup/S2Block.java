@@ -4,21 +4,22 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A compressed block of S2: its length, then literal bytes and copies of what came before. It is Snappy's format (<a
- * href="https://github.com/google/snappy/blob/main/format_description.txt">description</a>), in which a copy from distance 0 means the distance of the last one, and may be longer.
+ * Decoder for a compressed S2 block: the decoded length, followed by literals and back-references. S2 extends the <a
+ * href="https://github.com/google/snappy/blob/main/format_description.txt">Snappy format</a>: a copy with offset 0
+ * repeats the previous offset and may be longer.
  */
 final class S2Block {
     static final int MAX_SIZE = 4 << 20;
 
     private static final int MIN_COPY = 4;
 
-    /** From this on, lengths of literals are in 1 to 4 bytes of their own. */
+    /** The first literal length code that is followed by 1 to 4 length bytes. */
     private static final int LONG_LITERAL = 60;
 
-    /** From this on, lengths of repeated copies are in 1 to 3 bytes of their own. */
+    /** The first repeat length code that is followed by 1 to 3 length bytes. */
     private static final int LONG_REPEAT = 5;
 
-    /** What is added to a length in 1, 2 or 3 bytes. */
+    /** The bias of a repeat length stored in 1, 2 or 3 bytes. */
     private static final int[] REPEAT_BASE = {MIN_COPY, 1 << 8, 1 << 16};
 
     private final byte[] in;
@@ -31,13 +32,13 @@ final class S2Block {
         this.in = in;
     }
 
-    /** What the block holds; null: it is damaged. */
+    /** Returns the decoded bytes, or null if the block is corrupt. */
     static byte @Nullable [] decode(byte[] block) {
         S2Block decoder = new S2Block(block);
         try {
             return decoder.decode() ? decoder.out : null;
         } catch (IndexOutOfBoundsException e) {
-            return null; // it ends within a tag
+            return null; // truncated inside a tag
         }
     }
 
@@ -57,7 +58,7 @@ final class S2Block {
         return filled == size;
     }
 
-    /** Seven bits a byte, the lowest first. */
+    /** Reads the varint length, or returns −1 if it is too long. */
     private int readDecodedSize() {
         int size = 0;
         for (int shift = 0; shift < Integer.SIZE; shift += 7) {
@@ -111,7 +112,7 @@ final class S2Block {
         return code < LONG_REPEAT ? code : readLittleEndian(code - LONG_REPEAT + 1) + REPEAT_BASE[code - LONG_REPEAT];
     }
 
-    /** What is copied may reach into what it becomes. */
+    /** Copies byte by byte, because source and destination may overlap. */
     private void copyFrom(int from, int length) {
         if (distance == 1) {
             Arrays.fill(out, filled, filled + length, out[from]);

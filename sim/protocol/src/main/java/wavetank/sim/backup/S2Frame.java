@@ -3,8 +3,9 @@ package wavetank.sim.backup;
 import java.util.zip.CRC32C;
 
 /**
- * What S2 streams are made of (<a href="https://github.com/google/snappy/blob/main/framing_format.txt">Snappy's framing format</a>): a byte that says what follows, its length in three
- * bytes, then that. Data begin with a checksum.
+ * Constants of the S2 stream format, which uses <a
+ * href="https://github.com/google/snappy/blob/main/framing_format.txt">Snappy framing</a>: a type byte, a three-byte
+ * length, then the body. Data frames start with a checksum.
  */
 final class S2Frame {
     static final int HEADER_SIZE = 4;
@@ -13,12 +14,12 @@ final class S2Frame {
     static final int COMPRESSED = 0x00;
     static final int UNCOMPRESSED = 0x01;
 
-    /** Frames up to here must be understood, those above may be left out. */
+    /** A reader must reject unknown frame types up to this value and may skip higher ones. */
     static final int MAX_UNSKIPPABLE = 0x7f;
 
     static final int STREAM_IDENTIFIER = 0xff;
 
-    /** What a {@link #STREAM_IDENTIFIER} frame says: S2, or Snappy. */
+    /** The body of a {@link #STREAM_IDENTIFIER} frame in an S2 stream. */
     static final String S2 = "S2sTwO";
 
     static final String SNAPPY = "sNaPpY";

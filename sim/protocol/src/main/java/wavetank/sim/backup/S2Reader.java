@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an S2 stream that comes in pieces. What it says of damage is what nats-server says. */
+/** Incremental reader for an S2 or framed Snappy stream. Its error messages match those of nats-server. */
 final class S2Reader {
     static final String CORRUPT = "s2: corrupt input";
     private static final String WRONG_CHECKSUM = CORRUPT + ", crc mismatch";
@@ -24,7 +24,10 @@ final class S2Reader {
     private boolean sawIdentifier;
     private String error = "";
 
-    /** Takes the next bytes; returns why some of them were not looked at any more, or empty. An error in the last of them is told by {@link #finish}. */
+    /**
+     * Consumes the next chunk. Returns the error that left some input unread, or an empty string. An error in the very
+     * last bytes of the chunk is reported by the next call or by {@link #finish}.
+     */
     String feed(byte[] bytes) {
         if (!error.isEmpty()) {
             return error;
@@ -51,7 +54,7 @@ final class S2Reader {
         return in.hasRemaining() ? error : "";
     }
 
-    /** What is wrong with a frame before it is read. */
+    /** Returns the error that a frame header causes, or an empty string. */
     private String validateHeader(int kind, int length) {
         if (!sawIdentifier && kind != S2Frame.STREAM_IDENTIFIER) {
             return CORRUPT;
@@ -88,17 +91,17 @@ final class S2Reader {
         return "";
     }
 
-    /** That was all; returns what is wrong with it, or empty. */
+    /** Signals the end of input. Returns the stream's error, or an empty string. */
     String finish() {
         return error.isEmpty() && pending.length > 0 ? CORRUPT : error;
     }
 
-    /** Bytes that have been read, before they were compressed. */
+    /** Returns the number of bytes decoded so far. */
     long size() {
         return blocks.stream().mapToLong(block -> block.length).sum();
     }
 
-    /** All that has been read. */
+    /** Returns the bytes decoded so far. */
     InputStream content() {
         List<InputStream> parts = new ArrayList<>();
         blocks.forEach(block -> parts.add(new ByteArrayInputStream(block)));

@@ -8,17 +8,17 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Writes S2 streams: fast and simple rather than as short as can be. */
+/** Writer for S2 streams that favors speed and simplicity over compression ratio. */
 final class S2Writer {
-    /** Bytes of a block before it is compressed, as nats-server has it. */
+    /** Uncompressed block size in bytes, as in nats-server. */
     private static final int BLOCK = 1 << 20;
 
     private static final int MIN_MATCH = 4;
 
-    /** A copy with a distance of its own is no longer. */
+    /** Maximum length of a copy with an explicit offset. */
     private static final int MAX_COPY = 64;
 
-    /** Lengths of repeated copies, less {@link #MIN_MATCH}, from which on they need 1, 2 or 3 bytes of their own. */
+    /** Repeat lengths (minus {@link #MIN_MATCH}) above which 1, 2 or 3 length bytes are needed. */
     private static final int[] REPEAT_FROM = {4, 1 << 8, 1 << 16};
 
     private static final int HASH_BITS = 14;
@@ -31,18 +31,18 @@ final class S2Writer {
         this.data = data;
     }
 
-    /** The frames that hold these bytes. */
+    /** Returns the frames that encode these bytes. */
     static Stream<byte[]> frames(byte[] bytes) {
         return IntStream.iterate(0, from -> from < bytes.length, from -> from + BLOCK)
                 .mapToObj(from -> frame(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + BLOCK))));
     }
 
-    /** What a stream begins with. */
+    /** Returns the stream identifier frame. */
     static byte[] begin() {
         return frame(S2Frame.STREAM_IDENTIFIER, S2Frame.S2.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** A frame with at most {@link #BLOCK} bytes, as they are if compression does not make them shorter. */
+    /** Encodes at most {@link #BLOCK} bytes as one frame, uncompressed if compression does not help. */
     private static byte[] frame(byte[] block) {
         byte[] shorter = compressed(block);
         boolean helps = shorter.length < block.length;
@@ -75,7 +75,7 @@ final class S2Writer {
         out.write(rest);
     }
 
-    /** Wherever four bytes have been seen before, copies from there as much as is equal. */
+    /** Replaces each repeated four-byte sequence by the longest match at its previous position. */
     private void compress() {
         int[] seen = new int[1 << HASH_BITS];
         Arrays.fill(seen, -1);
@@ -134,7 +134,7 @@ final class S2Writer {
         }
     }
 
-    /** The last distance again; {@code code}: the length less {@link #MIN_MATCH}. */
+    /** Writes a copy that reuses the previous offset. {@code code} is the length minus {@link #MIN_MATCH}. */
     private void repeat(int code) {
         int bytes = 0;
         while (bytes < REPEAT_FROM.length && code > REPEAT_FROM[bytes]) {

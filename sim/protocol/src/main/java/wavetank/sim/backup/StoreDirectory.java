@@ -12,7 +12,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** The files of a stream's store directory as a tar archive has them. */
+/** The layout of a stream's store directory, and its tar encoding. */
 final class StoreDirectory {
     static final String META = "meta.inf";
     static final String SUM = "meta.sum";
@@ -27,7 +27,7 @@ final class StoreDirectory {
 
     private StoreDirectory() {}
 
-    /** One file as part of an archive. */
+    /** Returns the tar entry for one file. */
     static byte[] tarEntry(String name, byte[] content, Instant modified) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = openTar(bytes)) {
@@ -40,13 +40,13 @@ final class StoreDirectory {
             tar.putArchiveEntry(entry);
             tar.write(content);
             tar.closeArchiveEntry();
-            return bytes.toByteArray(); // before the end, which only the last one has
+            return bytes.toByteArray(); // before close(), which would append the archive trailer
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** What stands behind the last part. */
+    /** Returns the trailer that follows the last tar entry. */
     static byte[] tarTrailer() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = openTar(bytes)) {
@@ -63,7 +63,7 @@ final class StoreDirectory {
         return tar;
     }
 
-    /** All files of an archive by name. */
+    /** Returns the files of a tar archive, keyed by path. */
     static SortedMap<String, byte[]> read(InputStream archive) throws IOException {
         SortedMap<String, byte[]> files = new TreeMap<>();
         try (TarArchiveInputStream tar = new TarArchiveInputStream(archive)) {

@@ -12,19 +12,21 @@ import wavetank.sim.gocompat.JsonObject.JsonNull;
 import wavetank.sim.gocompat.JsonObject.JsonNumber;
 
 /**
- * Reads a request's body as Go's {@code encoding/json} reads it into a struct: names match whatever their case, {@code null} means
- * zero, and mistakes come in Go's words. A value of the wrong kind does not end the reading; the first mistake is told.
+ * Decoder that mimics how Go's {@code encoding/json} unmarshals a request body into a struct.
+ *
+ * <p>Field names match case-insensitively, {@code null} means the zero value, and error messages are Go's. As in Go, a
+ * type mismatch does not stop decoding, and only the first error is reported.
  */
 public final class GoDecoder {
     /**
-     * What was read.
+     * The outcome of decoding.
      *
-     * @param value members under their proper names, those of the wrong kind and nulls left out
-     * @param error Go's text, null when all was well
+     * @param value the fields under their canonical names, without nulls and values of the wrong type
+     * @param error Go's error message, or null on success
      */
     public record Result(JsonObject value, @Nullable String error) {}
 
-    /** Ends the reading: a type that reads itself refused its value. */
+    /** Aborts decoding because a type with a custom {@code UnmarshalJSON} rejected its value. */
     private static final class UnmarshalerException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -43,7 +45,7 @@ public final class GoDecoder {
     }
 
     /**
-     * Strict: unknown members are mistakes. Several values one after the other are read into one (NATS
+     * Decodes a body and treats unknown fields as errors. Concatenated values are merged into one (NATS
      * {@code unmarshalRequest}).
      */
     public static Result decodeStrict(byte[] body, GoType.Struct type) {
@@ -66,7 +68,7 @@ public final class GoDecoder {
         return new Result(new JsonObject(fields), null);
     }
 
-    /** Lenient: unknown members are passed over; exactly one value is read (Go {@code json.Unmarshal}). */
+    /** Decodes exactly one value and ignores unknown fields (Go {@code json.Unmarshal}). */
     public static Result decodeLenient(byte[] body, GoType.Struct type) {
         GoScanner scanner = new GoScanner(body);
         if (!scanner.skipValue()) {
@@ -94,7 +96,7 @@ public final class GoDecoder {
         }
     }
 
-    /** The value as the type holds it; null when there is none to hold. */
+    /** Returns the value checked against its type, or null if it is JSON {@code null} or has the wrong type. */
     private @Nullable Object read(Object value, GoType type) {
         if (type instanceof GoType.Unmarshaler unmarshaler) {
             return readUnmarshaler(value, unmarshaler);
@@ -212,7 +214,7 @@ public final class GoDecoder {
         }
     }
 
-    /** Go {@code UnmarshalTypeError}: the struct that holds the field, then the whole path down to it. */
+    /** Formats a Go {@code UnmarshalTypeError}: the enclosing struct, then the full path to the field. */
     private String typeError(String kind, GoType type) {
         String target = path.isEmpty() ? "value" : "struct field " + structName + "." + String.join(".", path);
         return "json: cannot unmarshal " + kind + " into Go " + target + " of type " + type.goName();
@@ -231,7 +233,7 @@ public final class GoDecoder {
         return value instanceof List ? "array" : "object";
     }
 
-    /** A value's JSON text without blanks, for the errors that quote it. */
+    /** Returns the compact JSON of a value, for errors that quote it. */
     private static String toCompactJson(Object value) {
         if (value instanceof String text) {
             return '"' + text + '"';

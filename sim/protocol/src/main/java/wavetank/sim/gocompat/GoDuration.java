@@ -4,7 +4,10 @@ import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as texts: Go's own (see {@link wavetank.core.kernel.DurationStrings}) and the server's for ages ({@code 1d2h3m4s}). */
+/**
+ * Duration strings in Go's format (see {@link wavetank.core.kernel.DurationStrings}) and in the server's uptime format
+ * ({@code 1d2h3m4s}).
+ */
 public final class GoDuration {
     private static final long MICROSECOND = 1_000;
     private static final long MILLISECOND = 1_000_000;
@@ -17,7 +20,7 @@ public final class GoDuration {
 
     private GoDuration() {}
 
-    /** An age in whole seconds, years and days included (NATS {@code myUptime}). */
+    /** Formats an uptime, truncated to seconds, with years and days (NATS {@code myUptime}). */
     public static String formatUptime(long nanos) {
         long seconds = nanos / SECOND;
         StringBuilder text = new StringBuilder();
@@ -37,9 +40,9 @@ public final class GoDuration {
     }
 
     /**
-     * Nanoseconds of either form.
+     * Parses either format and returns nanoseconds.
      *
-     * @throws JsonException when the text is none of them
+     * @throws JsonException if the string is in neither format
      */
     public static long parse(String text) {
         Matcher matcher = PART.matcher(text);

@@ -20,8 +20,8 @@ import tools.jackson.core.util.JsonRecyclerPools;
 import wavetank.core.api.common.ApiTime;
 
 /**
- * Writes compact JSON the way Go's {@code encoding/json} does: no blanks, {@code < > &} escaped, members in the order of the
- * calls. A method that ends in {@code Unless…} leaves the member out (Go's {@code omitempty}).
+ * Streaming JSON writer whose output matches Go's {@code encoding/json}: no whitespace, {@code < > &} escaped, fields
+ * in call order. The {@code …Unless…} methods omit zero values (Go's {@code omitempty}).
  */
 public final class GoJsonWriter {
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -36,7 +36,7 @@ public final class GoJsonWriter {
         this.generator = generator;
     }
 
-    /** The bytes of one object whose members {@code body} writes. */
+    /** Returns the UTF-8 bytes of an object whose fields {@code body} writes. */
     public static byte[] object(Consumer<GoJsonWriter> body) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
         try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
@@ -45,7 +45,7 @@ public final class GoJsonWriter {
         return bytes.toByteArray();
     }
 
-    /** The bytes of a list of texts. */
+    /** Returns the UTF-8 bytes of an array of strings. */
     public static byte[] stringArray(List<String> values) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
         try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
@@ -86,12 +86,12 @@ public final class GoJsonWriter {
         }
     }
 
-    /** A 64-bit number without a sign: −1 becomes 18446744073709551615. */
+    /** Writes a uint64: −1 becomes 18446744073709551615. */
     public void unsigned(String name, long value) {
         generator.writeNumberProperty(name, new BigInteger(Long.toUnsignedString(value)));
     }
 
-    /** A number with a fraction, without one when there is none. */
+    /** Writes a float64, without a decimal point if the value is integral. */
     public void decimal(String name, double value) {
         BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         generator.writeName(name);
@@ -133,7 +133,7 @@ public final class GoJsonWriter {
         writeObject(body);
     }
 
-    /** An object whose members {@code writer} makes of {@code value}; nothing when that is null. */
+    /** Writes {@code value} as a nested object, or omits the field if it is null. */
     public <T> void objectUnlessNull(String name, @Nullable T value, FieldWriter<T> writer) {
         if (value != null) {
             object(name, out -> writer.write(out, value));
@@ -185,12 +185,12 @@ public final class GoJsonWriter {
         }
     }
 
-    /** Writes the members of one value into an object that is open. */
+    /** Writes the fields of a value into the current object. */
     public interface FieldWriter<T> {
         void write(GoJsonWriter out, T value);
     }
 
-    /** Go escapes what HTML and old JavaScript would trip over. */
+    /** Go's HTML-safe escaping: {@code < > &}, U+2028 and U+2029. */
     private static final class GoEscapes extends CharacterEscapes {
         private static final long serialVersionUID = 1L;
         private static final String ESCAPED = "<>&";
@@ -211,7 +211,7 @@ public final class GoJsonWriter {
             return new SerializedString(String.format(Locale.ROOT, "\\u%04x", c));
         }
 
-        /** Every generator asks for them, and only reads. */
+        /** Returns the shared table without copying it; generators only read it. */
         @Override
         public int[] getEscapeCodesForAscii() {
             return codes;

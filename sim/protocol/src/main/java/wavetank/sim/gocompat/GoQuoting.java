@@ -2,11 +2,11 @@ package wavetank.sim.gocompat;
 
 import java.util.Locale;
 
-/** Texts as Go's fmt and strconv print them. */
+/** String quoting as in Go's {@code fmt} and {@code strconv} packages. */
 public final class GoQuoting {
     private GoQuoting() {}
 
-    /** Go {@code %q}: in double quotes, control characters, quotes and backslashes escaped. */
+    /** Quotes a string like Go's {@code %q}, escaping control characters, double quotes and backslashes. */
     public static String quote(String text) {
         StringBuilder out = new StringBuilder(text.length() + 2).append('"');
         text.codePoints().forEach(c -> appendEscaped(out, c));

@@ -1,11 +1,11 @@
 package wavetank.sim.gocompat;
 
 /**
- * Finds where a JSON value ends, or what is wrong with it in the words of Go's scanner ({@code encoding/json}, {@code scanner}).
- * One scanner goes through a body that may hold several values one after the other.
+ * JSON syntax checker that finds the end of a value and reports errors with the messages of Go's {@code encoding/json}
+ * scanner. The input may hold several concatenated values.
  */
 public final class GoScanner {
-    /** Deeper nesting is refused; Go allows 10,000, the parser behind this one does not. */
+    /** Maximum nesting depth. Go allows 10,000, but the Jackson parser that runs after this scanner does not. */
     static final int MAX_DEPTH = 400;
 
     private final byte[] bytes;
@@ -16,17 +16,17 @@ public final class GoScanner {
         this.bytes = bytes;
     }
 
-    /** Bytes behind which the last value ended or the mistake lies. */
+    /** Returns the byte offset just past the last value, or just past the offending byte after an error. */
     public int offset() {
         return position;
     }
 
-    /** What is wrong at {@link #offset()}; empty when the body ended too early. */
+    /** Returns the error at {@link #offset()}, or an empty string if the input ended prematurely. */
     String error() {
         return error;
     }
 
-    /** Passes over blanks; true when nothing follows them. */
+    /** Skips whitespace and returns whether the input is exhausted. */
     public boolean atEnd() {
         while (position < bytes.length && isWhitespace(bytes[position])) {
             position++;
@@ -34,7 +34,7 @@ public final class GoScanner {
         return position == bytes.length;
     }
 
-    /** Passes over one value; false when it is malformed. */
+    /** Skips one value and returns false if it is malformed. */
     public boolean skipValue() {
         return scanValue(0);
     }
@@ -55,7 +55,7 @@ public final class GoScanner {
         return false;
     }
 
-    /** The next byte without taking it, 0 at the end: no byte that JSON allows outside of texts. */
+    /** Returns the next byte without consuming it, or 0 at the end. Valid JSON never contains a raw 0 byte. */
     private int peek() {
         return position < bytes.length ? bytes[position] : 0;
     }

@@ -4,9 +4,9 @@ import java.math.BigInteger;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Numbers read as Go's strconv reads them, with its complaints. */
+/** Integer parsing with the syntax and error messages of Go's {@code strconv} package. */
 public final class GoStrconv {
-    /** The complaint, for example {@code strconv.ParseInt: parsing "x": invalid syntax}. */
+    /** Thrown for an invalid number, with a message such as {@code strconv.ParseInt: parsing "x": invalid syntax}. */
     public static final class InvalidNumberException extends Exception {
         InvalidNumberException(String function, String text, String reason) {
             super("strconv." + function + ": parsing " + GoQuoting.quote(text) + ": " + reason);
@@ -20,7 +20,9 @@ public final class GoStrconv {
 
     private GoStrconv() {}
 
-    /** Go {@code ParseFloat}, cut to an integer: how the tool's {@code int} flags are read. */
+    /**
+     * Parses like Go's {@code ParseFloat} and truncates the result, as the {@code nats} CLI does for {@code int} flags.
+     */
     public static long parseIntViaFloat(String text) throws InvalidNumberException {
         if (!DECIMAL_FLOAT.matcher(text).matches()) {
             throw new InvalidNumberException("ParseFloat", text, "invalid syntax");
@@ -28,7 +30,7 @@ public final class GoStrconv {
         return (long) Double.parseDouble(text);
     }
 
-    /** What {@link #parseUint64} or else {@link #parseIntViaFloat} reads, for text that was checked before. */
+    /** Parses an already validated number as a 64-bit integer or, failing that, with {@link #parseIntViaFloat}. */
     public static long parseLenient(String text) throws InvalidNumberException {
         try {
             return text.startsWith("-") ? parseInt64(text) : parseUint64(text);
@@ -37,7 +39,7 @@ public final class GoStrconv {
         }
     }
 
-    /** Go {@code ParseInt} with base 0 and 64 bits. */
+    /** Parses like Go's {@code ParseInt} with base 0 and 64 bits. */
     public static long parseInt64(String text) throws InvalidNumberException {
         boolean negative = text.startsWith("-");
         BigInteger magnitude =
@@ -49,7 +51,7 @@ public final class GoStrconv {
         return value.longValue();
     }
 
-    /** Go {@code Atoi}. */
+    /** Parses like Go's {@code Atoi}. */
     public static long atoi(String text) throws InvalidNumberException {
         if (!text.matches("[+-]?\\d+")) {
             throw new InvalidNumberException("Atoi", text, "invalid syntax");
@@ -65,7 +67,10 @@ public final class GoStrconv {
         return parseUnsigned(text, UINT32_END);
     }
 
-    /** The value's 64 bits; read them with {@link Long#toUnsignedString(long)}. */
+    /**
+     * Parses like Go's {@code ParseUint} with base 0 and 64 bits. The result is unsigned; see
+     * {@link Long#toUnsignedString(long)}.
+     */
     public static long parseUint64(String text) throws InvalidNumberException {
         return parseUnsigned(text, UINT64_END);
     }

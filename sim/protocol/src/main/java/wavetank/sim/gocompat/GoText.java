@@ -3,13 +3,13 @@ package wavetank.sim.gocompat;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Texts as Go's {@code strconv.Quote} and {@code json.Indent} shape them. */
+/** String formatting that matches Go's {@code strconv.Quote} and {@code json.Indent}. */
 public final class GoText {
     private static final int INDENT_WIDTH = 2;
 
     private GoText() {}
 
-    /** The text in double quotes, with what cannot be printed escaped. */
+    /** Returns the string in double quotes, with non-printable characters escaped. */
     public static String quote(String text) {
         if (needsNoEscaping(text)) {
             return '"' + text + '"';
@@ -19,7 +19,7 @@ public final class GoText {
         return quoted.append('"').toString();
     }
 
-    /** Whether nothing in it is escaped, as in most texts. */
+    /** Fast path: most strings are printable ASCII. */
     private static boolean needsNoEscaping(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -30,7 +30,7 @@ public final class GoText {
         return true;
     }
 
-    /** One byte in single quotes, as Go's JSON scanner names it. */
+    /** Returns a byte in single quotes, as it appears in the errors of Go's JSON scanner. */
     static String quoteByte(int value) {
         if (value == '\'') {
             return "'\\''";
@@ -62,7 +62,7 @@ public final class GoText {
         return Character.toString(c);
     }
 
-    /** Compact JSON with blanks and line ends, two blanks a level, no line end at the end (Go {@code json.MarshalIndent}). */
+    /** Indents compact JSON by two spaces per level, without a trailing newline (Go {@code json.MarshalIndent}). */
     public static String indent(byte[] compact) {
         StringBuilder out = new StringBuilder(compact.length * 2);
         int depth = 0;

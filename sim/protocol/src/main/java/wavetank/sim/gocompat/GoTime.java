@@ -8,23 +8,29 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Times as Go writes them: RFC 3339, in UTC, with as many of nine digits as are needed (Go {@code RFC3339Nano}). */
+/**
+ * Parser for RFC 3339 timestamps with up to nine fractional digits (Go {@code RFC3339Nano}), with Go's error messages.
+ */
 public final class GoTime {
     private static final String ZONE = "Z07:00";
     private static final String LAYOUT = "2006-01-02T15:04:05" + ZONE;
 
-    /** The parts of {@link #LAYOUT} in order: two or four digits, or the sign itself. */
+    /** The elements of {@link #LAYOUT} in order: numeric fields, literal separators and the zone. */
     private static final List<String> LAYOUT_PARTS =
             List.of("2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05", ZONE);
 
-    /** A time up to its seconds, and where its fraction begins after the point. */
+    /** The shape of a timestamp up to the seconds; {@code 0} stands for any digit. */
     private static final String SECONDS_TEMPLATE = "0000-00-00T00:00:00";
 
     private static final int FRACTION_START = SECONDS_TEMPLATE.length() + 1;
 
     private GoTime() {}
 
-    /** Reads any RFC 3339 time; a {@link JsonException} says in Go's words why a text is none. */
+    /**
+     * Parses an RFC 3339 timestamp.
+     *
+     * @throws JsonException with Go's error message if the string is invalid
+     */
     public static Instant parse(String text) {
         Instant time = tryParse(text);
         if (time == null) {
@@ -33,7 +39,7 @@ public final class GoTime {
         return time;
     }
 
-    /** Null when the text is no time. */
+    /** Parses an RFC 3339 timestamp, or returns null if the string is invalid. */
     static @Nullable Instant tryParse(String text) {
         try {
             if (isUtc(text)) {
@@ -45,7 +51,10 @@ public final class GoTime {
         }
     }
 
-    /** Whether it has the shape of the times that servers write: whole answers are full of them. */
+    /**
+     * Returns whether the string has the UTC shape that servers write. Responses hold many of these, so they get a fast
+     * path.
+     */
     private static boolean isUtc(String text) {
         int end = text.length() - 1;
         if (end != SECONDS_TEMPLATE.length()
@@ -81,7 +90,10 @@ public final class GoTime {
         return Integer.parseInt(text, from, to, 10);
     }
 
-    /** What Go says of a text that is no time: which part does not fit, or is out of its range (Go {@code time.Parse}). */
+    /**
+     * Returns Go's error for an invalid timestamp: the element that does not match or is out of range (Go
+     * {@code time.Parse}).
+     */
     static String parseError(String text) {
         String start = "parsing time " + GoText.quote(text);
         String rest = text;
@@ -109,7 +121,7 @@ public final class GoTime {
                 && rest.substring(0, part.length()).chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    /** The unit of a part whose number is too large for it, or empty. */
+    /** Returns the name of the element if its value is out of range, or an empty string. */
     private static String outOfRangeUnit(String part, String rest) {
         return switch (part) {
             case "01" -> leadingTwoDigits(rest) < 1 || leadingTwoDigits(rest) > 12 ? "month" : "";
@@ -124,7 +136,7 @@ public final class GoTime {
         return Integer.parseInt(rest.substring(0, 2));
     }
 
-    /** How much of the text a part takes; a fraction belongs to the seconds. */
+    /** Returns the number of characters that an element consumes. The fraction counts as part of the seconds. */
     private static int width(String part, String rest) {
         if (part.equals(ZONE)) {
             return rest.startsWith("Z") ? 1 : "+00:00".length();

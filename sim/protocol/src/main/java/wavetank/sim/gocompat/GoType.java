@@ -10,11 +10,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What Go expects in one place of a body. {@link #goName()} is the name that its errors show. */
+/** The Go type that a JSON value is decoded into. {@link #goName()} is the type name shown in Go's errors. */
 public sealed interface GoType {
     String goName();
 
-    /** Text; {@code int} and so on would be {@link IntegerType}. */
+    /** Go's {@code string}. */
     record StringType() implements GoType {
         @Override
         public String goName() {
@@ -29,9 +29,11 @@ public sealed interface GoType {
         }
     }
 
-    /** A whole number within bounds, both included. */
+    /** An integer type with inclusive bounds. */
     record IntegerType(String goName, BigInteger min, BigInteger max) implements GoType {
-        /** Go takes digits with a sign only, no fraction and no exponent. */
+        /**
+         * Returns whether the literal is in range. Go accepts only digits and a sign, not a fraction or an exponent.
+         */
         boolean accepts(String literal) {
             for (int i = 0; i < literal.length(); i++) {
                 if (literal.charAt(i) != '-' && !Character.isDigit(literal.charAt(i))) {
@@ -43,7 +45,7 @@ public sealed interface GoType {
         }
     }
 
-    /** A list; {@code pointers} tells whether Go holds pointers in it. */
+    /** A slice. {@code pointers} is true if its elements are pointers in Go. */
     record SliceType(GoType element, boolean pointers) implements GoType {
         @Override
         public String goName() {
@@ -51,7 +53,7 @@ public sealed interface GoType {
         }
     }
 
-    /** Texts by name. */
+    /** Go's {@code map[string]string}. */
     record StringMapType() implements GoType {
         @Override
         public String goName() {
@@ -60,14 +62,17 @@ public sealed interface GoType {
     }
 
     /**
-     * A type that reads itself ({@code UnmarshalJSON}); its errors end the reading at once.
+     * A type with a custom {@code UnmarshalJSON}. Its errors abort decoding.
      *
-     * @param validator tells of a value's JSON text what is wrong with it, null when nothing is
+     * @param validator maps the JSON of a value to an error message, or to null if the value is valid
      */
     record Unmarshaler(String goName, boolean nullable, Function<String, @Nullable String> validator)
             implements GoType {}
 
-    /** A type that reads itself but takes only texts, and says of other values what Go says of a text's place. */
+    /**
+     * An enumeration whose {@code UnmarshalJSON} first decodes a string, so that other JSON types yield Go's usual type
+     * error.
+     */
     record StringEnum(Set<String> values, String unknownValueError) implements GoType {
         @Override
         public String goName() {
@@ -75,7 +80,7 @@ public sealed interface GoType {
         }
     }
 
-    /** An object with known members, by their names. */
+    /** A struct, with its fields keyed by JSON name. */
     record Struct(String name, Map<String, Field> fields) implements GoType {
         public static Struct of(String name, List<Field> fields) {
             Map<String, Field> byName = new HashMap<>();
@@ -88,7 +93,7 @@ public sealed interface GoType {
             return "server." + name;
         }
 
-        /** The field for a member's name: the same name, else the same but for case. */
+        /** Returns the field with that JSON name, preferring an exact match over a case-insensitive one, or null. */
         @Nullable
         Field field(String jsonName) {
             Field exact = fields.get(jsonName);
@@ -97,10 +102,10 @@ public sealed interface GoType {
     }
 
     /**
-     * A member of a {@link Struct}.
+     * A field of a {@link Struct}.
      *
-     * @param embedded name of the embedded struct that the member comes from, or empty
-     * @param name in JSON
+     * @param embedded name of the embedded struct that declares the field, or empty
+     * @param name the JSON name
      */
     record Field(String embedded, String name, GoType type) {}
 
@@ -121,12 +126,12 @@ public sealed interface GoType {
         return new IntegerType(goName, limit.negate(), limit.subtract(BigInteger.ONE));
     }
 
-    /** An enumeration of the server: {@code can not unmarshal "\"x\""}. */
+    /** Returns a server enumeration whose error for an unknown value is {@code can not unmarshal "\"x\""}. */
     static Unmarshaler enumType(String goName, String... values) {
         return enumType(goName, json -> "can not unmarshal " + GoText.quote(json), values);
     }
 
-    /** An enumeration of the server that takes its words in capitals too. */
+    /** Returns a server enumeration that matches its values case-insensitively. */
     static Unmarshaler caseInsensitiveEnumType(String goName, String... values) {
         Unmarshaler exact = enumType(goName, values);
         return new Unmarshaler(goName, false, json -> {
@@ -135,7 +140,7 @@ public sealed interface GoType {
         });
     }
 
-    /** An enumeration of the server with its own words for what it does not know. */
+    /** Returns a server enumeration with a custom error message for unknown values. */
     static Unmarshaler enumType(String goName, Function<String, String> unknownValueError, String... values) {
         Set<String> known = new TreeSet<>(List.of(values));
         return new Unmarshaler(goName, false, json -> known.contains(json) ? null : unknownValueError.apply(json));

@@ -2,7 +2,7 @@ package wavetank.sim.gocompat;
 
 import tools.jackson.core.JacksonException;
 
-/** Bytes that are not the JSON they should be; the message says what is wrong with them. */
+/** Thrown when input is not valid JSON or does not have the expected shape. */
 public final class JsonException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -10,7 +10,7 @@ public final class JsonException extends RuntimeException {
         super(message);
     }
 
-    /** What a parser says of the text, without what it adds for programmers. */
+    /** Returns Jackson's error message without its source location details. */
     public static String reason(JacksonException e) {
         return e.getOriginalMessage().replaceFirst(" \\(start marker at .*", "");
     }

@@ -20,21 +20,24 @@ import tools.jackson.core.util.JsonRecyclerPools;
 import wavetank.core.api.common.ApiTime;
 
 /**
- * A JSON object as it was read. Members that are missing, {@code null} or of another kind than asked for read as Go's zero
- * value, so an old or a foreign answer still gives a record.
+ * A parsed JSON object with Go's lenient access semantics. A field that is missing, {@code null} or of an unexpected
+ * type reads as Go's zero value, so responses from other server versions still map to records.
  *
- * <p>A member is a {@link String}, a {@link JsonNumber}, a {@link Boolean}, a {@link List}, a {@code JsonObject} or
- * {@link JsonNull}.
+ * <p>A field value is a {@link String}, a {@link JsonNumber}, a {@link Boolean}, a {@link List}, a {@code JsonObject}
+ * or {@link JsonNull}.
  */
 public final class JsonObject {
-    /** The one value of {@code null}. */
+    /** JSON {@code null}. */
     public enum JsonNull {
         NULL
     }
 
-    /** A number as it was written. */
+    /** A number, kept as its source literal. */
     public record JsonNumber(String literal) {
-        /** The whole number, a large unsigned one wrapped into the negative; parts of a whole are cut off. */
+        /**
+         * Returns the value as a long. A uint64 above {@link Long#MAX_VALUE} wraps to a negative value; a fraction is
+         * truncated.
+         */
         long toLong() {
             try {
                 return Long.parseLong(literal);
@@ -70,7 +73,11 @@ public final class JsonObject {
         this.fields = fields;
     }
 
-    /** Reads one object; of two members of one name the later wins. */
+    /**
+     * Parses one object. If a field occurs twice, the last value wins.
+     *
+     * @throws JsonException if the bytes are not exactly one JSON object
+     */
     public static JsonObject parse(byte[] bytes) {
         if (parseValue(bytes, 0, bytes.length) instanceof JsonObject object) {
             return object;
@@ -78,7 +85,7 @@ public final class JsonObject {
         throw new JsonException("not a JSON object");
     }
 
-    /** Reads one value of any kind. */
+    /** Parses exactly one JSON value from a byte range. */
     static Object parseValue(byte[] bytes, int from, int to) {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), bytes, from, to - from)) {
             parser.nextToken();
@@ -92,7 +99,11 @@ public final class JsonObject {
         }
     }
 
-    /** Reads values that stand one after the other, none of which may have two members of one name. Errors say where they are. */
+    /**
+     * Parses concatenated JSON values.
+     *
+     * @throws JsonException with line and column if the input is malformed or has a duplicate field
+     */
     public static List<Object> parseAll(byte[] bytes) {
         List<Object> values = new ArrayList<>();
         try (JsonParser parser = STRICT.createParser(ObjectReadContext.empty(), bytes)) {
@@ -143,7 +154,7 @@ public final class JsonObject {
         return elements;
     }
 
-    /** Members in the order in which they were written. */
+    /** Returns the fields in document order. */
     public Map<String, Object> fields() {
         return Collections.unmodifiableMap(fields);
     }
@@ -172,7 +183,7 @@ public final class JsonObject {
         return Boolean.TRUE.equals(fields.get(name));
     }
 
-    /** {@link ApiTime#ZERO} when missing. */
+    /** Returns a timestamp field, or {@link ApiTime#ZERO} if it is missing. */
     public Instant time(String name) {
         Instant time = timeOrNull(name);
         return time == null ? ApiTime.ZERO : time;
@@ -186,7 +197,7 @@ public final class JsonObject {
         return fields.get(name) instanceof JsonObject object ? object : null;
     }
 
-    /** An object without members when missing. */
+    /** Returns an object field, or an empty object if it is missing. */
     public JsonObject objectOrEmpty(String name) {
         JsonObject object = object(name);
         return object == null ? new JsonObject(Map.of()) : object;

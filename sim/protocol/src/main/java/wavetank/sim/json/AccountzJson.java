@@ -8,7 +8,7 @@ import wavetank.core.api.monitor.SubscriptionList;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** ACCOUNTZ, ACCSTATZ and SUBSZ (NATS {@code Accountz}, {@code AccountStatz}, {@code Subsz}). */
+/** JSON mapping of ACCOUNTZ, ACCSTATZ and SUBSZ (NATS {@code Accountz}, {@code AccountStatz}, {@code Subsz}). */
 final class AccountzJson {
     private AccountzJson() {}
 

@@ -12,13 +12,13 @@ import wavetank.core.api.common.PeerInfo;
 import wavetank.core.api.monitor.DataStats;
 import wavetank.sim.gocompat.GoJsonWriter;
 
-/** Writes what servers tell by themselves, as nats-server 2.14 does. */
+/** Serializer for advisories and system events, byte-compatible with nats-server 2.14. */
 public final class AdvisoryJson {
     private static final String SYSTEM_ACCOUNT = "$SYS";
 
     private AdvisoryJson() {}
 
-    /** The body of the message that carries it. */
+    /** Returns the message body of an advisory. */
     public static Payload write(Advisory.Event notice) {
         Advisory advisory = notice.advisory();
         if (advisory instanceof Advisory.ServerShutdown shutdown) {
@@ -187,7 +187,10 @@ public final class AdvisoryJson {
         out.stringUnlessEmpty("domain", domain);
     }
 
-    /** Of a call straight from the system account nothing is known of who made it: no {@code Nats-Request-Info} comes with it. */
+    /**
+     * Writes an API audit. A request from the system account carries no {@code Nats-Request-Info} header, so its client
+     * object is empty.
+     */
     private static void writeAudit(GoJsonWriter out, Advisory.ApiAudit audit) {
         ClientInfo client = audit.request().client();
         out.string("server", audit.server());
@@ -206,7 +209,7 @@ public final class AdvisoryJson {
         out.stringUnlessEmpty("domain", audit.domain());
     }
 
-    /** A client as other servers are told of it with its request. */
+    /** Writes the client as it appears in a request forwarded to other servers. */
     private static void writeRequester(GoJsonWriter out, ClientInfo client) {
         ClientSession session = client.session();
         if (session != null) {
@@ -219,7 +222,11 @@ public final class AdvisoryJson {
         }
     }
 
-    /** A client as its own server tells of it; {@code stop}: when it left. */
+    /**
+     * Writes the client as its own server reports it.
+     *
+     * @param stop time of the disconnect, or null in a connect event
+     */
     private static void writeClient(GoJsonWriter out, ClientInfo client, @Nullable Instant stop) {
         ClientSession session = client.session();
         if (session != null) {

@@ -7,12 +7,15 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** What servers keep of streams and consumers in their {@code meta.inf} (NATS {@code FileStreamInfo}, {@code FileConsumerInfo}). */
+/**
+ * JSON mapping of the {@code meta.inf} files of streams and consumers (NATS {@code FileStreamInfo},
+ * {@code FileConsumerInfo}).
+ */
 public final class BackupJson {
-    /** {@code created}: {@link ApiTime#ZERO} if the file does not say. */
+    /** Contents of a {@code meta.inf} file. {@code created} is {@link ApiTime#ZERO} if the file omits it. */
     public record StreamMeta(Instant created, StreamConfig config) {}
 
-    /** {@code created}: {@link ApiTime#ZERO} if the file does not say. */
+    /** Contents of a {@code meta.inf} file. {@code created} is {@link ApiTime#ZERO} if the file omits it. */
     public record ConsumerMeta(Instant created, String name, ConsumerConfig config) {}
 
     private static final String CREATED = "Created";
@@ -34,13 +37,21 @@ public final class BackupJson {
         });
     }
 
-    /** A {@link wavetank.sim.gocompat.JsonException} says what is wrong. */
+    /**
+     * Parses a {@code meta.inf} file.
+     *
+     * @throws wavetank.sim.gocompat.JsonException if the file is malformed
+     */
     public static StreamMeta readStreamMeta(byte[] file) {
         JsonObject in = JsonObject.parse(file);
         return new StreamMeta(in.time(CREATED), StreamJson.readConfig(in));
     }
 
-    /** A {@link wavetank.sim.gocompat.JsonException} says what is wrong. */
+    /**
+     * Parses a {@code meta.inf} file.
+     *
+     * @throws wavetank.sim.gocompat.JsonException if the file is malformed
+     */
     public static ConsumerMeta readConsumerMeta(byte[] file) {
         JsonObject in = JsonObject.parse(file);
         ConsumerConfig.Builder config = ConsumerJson.readConfig(in).toBuilder();

@@ -11,7 +11,10 @@ import wavetank.core.api.monitor.MetaSnapshotInfo;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** Who leads and who follows, in an asset's group and in the meta group; and errors. Server and tool agree on these. */
+/**
+ * JSON mapping of Raft group status (assets and meta group) and of API errors. The server and the {@code nats} CLI use
+ * the same layout.
+ */
 final class ClusterJson {
     private ClusterJson() {}
 

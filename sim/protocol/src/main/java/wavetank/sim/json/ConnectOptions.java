@@ -1,6 +1,6 @@
 package wavetank.sim.json;
 
-/** What a client says of itself in {@code CONNECT} (NATS {@code ClientOpts}); what it leaves out is as a server takes it. */
+/** The options in a client's {@code CONNECT} (NATS {@code ClientOpts}). Omitted options have the server's defaults. */
 public record ConnectOptions(
         boolean verbose,
         boolean pedantic,
@@ -15,7 +15,7 @@ public record ConnectOptions(
         String language,
         String version,
         int protocol) {
-    /** Of one that has said nothing. */
+    /** The options of a client that has not sent {@code CONNECT} yet. */
     public static final ConnectOptions NONE =
             new ConnectOptions(false, false, true, false, false, "", "", "", false, "", "", "", 0);
 }

@@ -12,7 +12,7 @@ import wavetank.sim.gocompat.GoDuration;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** CONNZ, ROUTEZ and GATEWAYZ (NATS {@code Connz}, {@code Routez}, {@code Gatewayz}). */
+/** JSON mapping of CONNZ, ROUTEZ and GATEWAYZ (NATS {@code Connz}, {@code Routez}, {@code Gatewayz}). */
 public final class ConnzJson {
     private ConnzJson() {}
 

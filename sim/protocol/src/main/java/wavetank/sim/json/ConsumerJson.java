@@ -9,7 +9,10 @@ import wavetank.core.api.consumer.SequenceInfo;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** Consumers: written in the server's order (NATS {@code ConsumerConfig}, {@code ConsumerInfo}), read in any. */
+/**
+ * JSON mapping of consumers (NATS {@code ConsumerConfig}, {@code ConsumerInfo}). Writes fields in the server's order
+ * and reads them in any order.
+ */
 public final class ConsumerJson {
     private ConsumerJson() {}
 
@@ -23,7 +26,10 @@ public final class ConsumerJson {
         writeInfoTail(out, info);
     }
 
-    /** What follows name, time and configuration; server and tool agree from there on. */
+    /**
+     * Writes the fields after name, creation time and configuration, which the server and the {@code nats} CLI order
+     * identically.
+     */
     static void writeInfoTail(GoJsonWriter out, ConsumerInfo info) {
         out.object("delivered", nested -> writeSequence(nested, info.delivered()));
         out.object("ack_floor", nested -> writeSequence(nested, info.ackFloor()));
@@ -43,7 +49,7 @@ public final class ConsumerJson {
                 (nested, group) -> writeGroup(nested, group, info.pinned()));
     }
 
-    /** The server tells of the first priority group only. */
+    /** Writes a priority group. The server reports only the first one. */
     private static void writeGroup(GoJsonWriter out, String group, ConsumerInfo.Pinned pinned) {
         out.string("group", group);
         out.stringUnlessEmpty("pinned_client_id", pinned.client());
@@ -86,7 +92,7 @@ public final class ConsumerJson {
         return infos;
     }
 
-    /** Null when the answer has no such list. */
+    /** Returns the consumers in an array field, or null if the field is absent. */
     static @Nullable List<ConsumerInfo> readInfosOrNull(JsonObject in, String name) {
         return in.has(name) ? readInfos(in, name) : null;
     }

@@ -11,7 +11,7 @@ import wavetank.sim.gocompat.GoText;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.gocompat.JsonObject;
 
-/** The words that stand for the constants of the API's enumerations. */
+/** JSON names of the API's enum constants. */
 final class EnumJson {
     private EnumJson() {}
 

@@ -6,37 +6,40 @@ import wavetank.sim.gocompat.GoScanner;
 import wavetank.sim.gocompat.GoText;
 import wavetank.sim.gocompat.JsonObject;
 
-/** What a server's monitoring port says, made of what its system service answers (NATS {@code monitor.go}). */
+/** Converts system service responses into the bodies of the HTTP monitoring port (NATS {@code monitor.go}). */
 public final class HttpMonitorBody {
     private static final String JSON_NULL = "null";
 
     private HttpMonitorBody() {}
 
-    /** The data of an answer of a system service, indented by two blanks as over HTTP; nothing when it is a refusal. */
+    /** Returns the {@code data} field indented by two spaces, as served over HTTP, or empty for an error response. */
     public static Optional<String> data(byte[] response) {
         return rawField(response, "data").map(GoText::indent).filter(data -> !data.equals(JSON_NULL));
     }
 
-    /** The health of a server, compact, its code left out; nothing when it is a refusal. */
+    /** Returns the compact HEALTHZ body without its status code, or empty for an error response. */
     public static Optional<String> health(byte[] response) {
         return rawField(response, "data")
                 .map(WireJson::utf8)
                 .map(text -> text.replaceFirst(",\"status_code\":\\d+", ""));
     }
 
-    /** The HTTP status of a health: 200, or what the answer says besides. */
+    /**
+     * Returns the HTTP status of a HEALTHZ response: 200 if healthy, otherwise the reported code, or 503 if there is
+     * none.
+     */
     public static int healthStatus(byte[] response) {
         JsonObject health = JsonObject.parse(response).objectOrEmpty("data");
         int code = health.integer("status_code");
         return health.string("status").equals("ok") ? 200 : code == 0 ? 503 : code;
     }
 
-    /** Why a service refuses. */
+    /** Returns the description of an error response. */
     public static String errorDescription(byte[] response) {
         return JsonObject.parse(response).objectOrEmpty("error").string("description");
     }
 
-    /** The bytes of an object's member. */
+    /** Returns the raw bytes of a top-level field of a compact JSON object. */
     private static Optional<byte[]> rawField(byte[] object, String name) {
         GoScanner scanner = new GoScanner(object);
         if (scanner.atEnd() || !JsonObject.parse(object).has(name)) {

@@ -3,10 +3,10 @@ package wavetank.sim.json;
 import java.util.List;
 
 /**
- * What a server tells a client in {@code INFO} (NATS {@code Info}, what of it goes to clients).
+ * The client-facing fields of a server's {@code INFO} (NATS {@code Info}).
  *
- * @param account whose the connection is, or empty before that is settled
- * @param lameDuck whether the server is about to go away
+ * @param account the connection's account, or empty before authentication
+ * @param lameDuck whether the server is in lame duck mode
  */
 public record InfoMessage(
         String serverId,

@@ -11,40 +11,46 @@ import wavetank.core.api.monitor.ServerInfo;
 import wavetank.sim.gocompat.GoJsonWriter;
 
 /**
- * What a server tells of a message that has come through it (NATS {@code MsgTraceEvent}).
+ * The trace event that a server emits for a traced message (NATS {@code MsgTraceEvent}).
  *
- * @param headers as the message had them when it came
- * @param size bytes of the message, headers included
- * @param hops how many servers got it from this one
+ * @param headers the message headers on arrival
+ * @param size message size in bytes, including headers
+ * @param hops number of servers that this server forwarded the message to
  */
 public record MessageTraceEvent(ServerInfo server, Headers headers, int size, int hops, List<Step> steps) {
-    /** The other end of a connection. {@code kind}: NATS's number for clients, routes and gateways. */
+    /** The remote end of a connection. {@code kind} is the NATS connection kind: client, route or gateway. */
     public record Peer(int kind, long id, String name) {}
 
-    /** One thing that has happened to the message. */
+    /** One processing step of the traced message. */
     public sealed interface Step {
         Instant time();
     }
 
-    /** It came. */
+    /** The arrival of the message. */
     public record Ingress(Instant time, Peer from, String account, String subject) implements Step {}
 
-    /** It went on; {@code hop}: to another server, {@code subscription}: to a client; {@code error}: or why it did not. */
+    /**
+     * A delivery to another server ({@code hop}) or to a client ({@code subscription}). {@code error} is non-empty if
+     * it failed.
+     */
     public record Egress(Instant time, Peer to, String hop, String subscription, String queue, String error)
             implements Step {}
 
-    /** A stream took it, or would have. {@code hasInterest} is false when no consumer wants it. */
+    /**
+     * A match with a stream, which stored the message or would have. {@code hasInterest} is false if no consumer has
+     * interest.
+     */
     public record Stored(Instant time, String stream, String subject, boolean hasInterest, String error)
             implements Step {}
 
-    /** It is a request to a service of another account. */
+    /** A request that crossed into another account through a service import. */
     public record Import(Instant time, String account, String from, String to) implements Step {}
 
     public MessageTraceEvent {
         steps = List.copyOf(steps);
     }
 
-    /** The body of the message that tells it. */
+    /** Returns the message body of this event. */
     public Payload toPayload() {
         return Payload.of(GoJsonWriter.object(out -> {
             out.object("server", nested -> MonitorJson.writeServer(nested, server));

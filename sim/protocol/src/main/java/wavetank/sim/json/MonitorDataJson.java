@@ -15,7 +15,9 @@ import wavetank.core.api.monitor.SubscriptionList;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** The data of every monitoring service. It says itself what it is, by its members. */
+/**
+ * JSON mapping of the data of any monitoring endpoint. The reader infers the endpoint from the fields that are present.
+ */
 public final class MonitorDataJson {
     private MonitorDataJson() {}
 
@@ -68,7 +70,10 @@ public final class MonitorDataJson {
         }
     }
 
-    /** RAFTZ and IPQUEUESZ are tables under names of their own, told apart by what is in them. */
+    /**
+     * Parses the data of any endpoint. RAFTZ and IPQUEUESZ are maps with arbitrary keys and are distinguished by their
+     * values.
+     */
     public static MonitorData read(JsonObject in) {
         if (in.has("status")) {
             return RaftzJson.readHealth(in);

@@ -19,7 +19,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** What servers tell of themselves and of accounts: the sender, JSZ and account info (NATS {@code JSInfo}). */
+/** JSON mapping of the server envelope, JSZ and account info (NATS {@code JSInfo}). */
 public final class MonitorJson {
     private MonitorJson() {}
 
@@ -38,7 +38,7 @@ public final class MonitorJson {
         out.time("time", server.time());
     }
 
-    /** Both are off in a server that was not told otherwise; the simulator has no way to turn them on. */
+    /** Writes the feature flags with their default values. The simulator cannot enable them. */
     static void writeFeatureFlags(GoJsonWriter out) {
         out.bool("js_ack_fc_v2", false);
         out.bool("js_raft_delete_range", false);

@@ -8,14 +8,20 @@ import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.GoType;
 import wavetank.sim.gocompat.JsonObject;
 
-/** Bodies of requests to monitoring services: options and filter side by side, in an order of the service's own. */
+/**
+ * JSON mapping of monitoring requests. Options and server filter share one flat object, in an order that depends on the
+ * endpoint.
+ */
 final class MonitorRequestJson {
     private MonitorRequestJson() {}
 
-    /** The service is the last part of the subject; a name that no service has gives what a call without a body gives. */
+    /**
+     * Parses a monitoring request. {@code service} is the last subject token; an unknown one is treated as an endpoint
+     * that takes no body.
+     */
     static ApiRequest read(String service, byte[] body) {
         return switch (service) {
-            case "IDZ" -> new ApiRequest.Monitor(new MonitorOptions.Idz(), EventFilter.ALL); // whatever it says
+            case "IDZ" -> new ApiRequest.Monitor(new MonitorOptions.Idz(), EventFilter.ALL); // IDZ ignores its body.
             case "VARZ" -> read(body, RequestTypes.VARZ, in -> new MonitorOptions.Varz());
             case "EXPVARZ" -> read(body, RequestTypes.VARZ, in -> new MonitorOptions.Expvarz());
             case "HEALTHZ" -> read(body, RequestTypes.HEALTHZ, MonitorRequestJson::readHealthz);

@@ -5,11 +5,15 @@ import wavetank.core.kernel.DurationStrings;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.gocompat.JsonObject;
 
-/** How long a client wants to wait before a refused message comes again (NATS {@code processNak}). */
+/** Parser for the redelivery delay of a negative acknowledgment (NATS {@code processNak}). */
 public final class NakDelay {
     private NakDelay() {}
 
-    /** What follows {@code -NAK}: {@code {"delay":<ns>}}, a duration of Go, or nothing; 0 = at once, as for what cannot be read. */
+    /**
+     * Parses the argument of {@code -NAK}: {@code {"delay":<ns>}}, a Go duration, or nothing.
+     *
+     * @return the delay in ns; 0 (redeliver immediately) if the argument is absent or invalid
+     */
     public static long parseNanos(Payload argument) {
         String text = argument.text().strip();
         if (text.startsWith("{")) {

@@ -21,43 +21,43 @@ import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.GoText;
 
 /**
- * The tool's own JSON: what {@code nats … -j} prints and what its create requests hold. Its member order differs from the
- * server's. Printed texts are indented by two blanks a level and end without a line end.
+ * JSON as the {@code nats} CLI writes it, in {@code -j} output and in create requests. The field order differs from the
+ * server's. Printed output is indented by two spaces per level and has no trailing newline.
  */
 public final class NatsCliJson {
     private NatsCliJson() {}
 
-    /** {@code nats stream info -j}. */
+    /** Formats the output of {@code nats stream info -j}. */
     public static String streamInfo(StreamInfo info) {
         return GoText.indent(GoJsonWriter.object(out -> writeStreamInfo(out, info)));
     }
 
-    /** {@code nats consumer info -j}. */
+    /** Formats the output of {@code nats consumer info -j}. */
     public static String consumerInfo(ConsumerInfo info) {
         return GoText.indent(GoJsonWriter.object(out -> writeConsumerInfo(out, info)));
     }
 
-    /** {@code nats stream ls -j} and {@code nats consumer ls -j}: names. */
+    /** Formats the output of {@code nats stream ls -j} and {@code nats consumer ls -j}. */
     public static String names(List<String> names) {
         return names.isEmpty() ? "null" : GoText.indent(GoJsonWriter.stringArray(names));
     }
 
-    /** {@code nats stream subjects -j}: messages by subject. */
+    /** Formats the output of {@code nats stream subjects -j}: the message count per subject. */
     public static String subjects(SortedMap<String, Long> subjects) {
         return GoText.indent(GoJsonWriter.object(out -> subjects.forEach(out::number)));
     }
 
-    /** {@code nats stream gaps --json}: lists of numbers. */
+    /** Formats the output of {@code nats stream gaps --json}: an array of sequence ranges. */
     public static String ranges(List<List<Long>> ranges) {
         return GoText.indent(ranges.toString().replace(" ", "").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** {@code nats stream get -j}. */
+    /** Formats the output of {@code nats stream get -j}. */
     public static String storedMessage(ApiResponse.StoredMessage message) {
         return GoText.indent(GoJsonWriter.object(out -> ResponseWriter.writeMessage(out, message)));
     }
 
-    /** {@code nats rtt --json}: of one server, measured at {@code time}. */
+    /** Formats the output of {@code nats rtt --json} for one server, measured at {@code time}. */
     public static String roundTrip(String url, Instant time, long nanos) {
         byte[] target = GoJsonWriter.object(out -> {
             out.string("url", url);
@@ -112,7 +112,7 @@ public final class NatsCliJson {
         out.objectUnlessNull("placement", c.placement(), StreamJson::writePlacement);
         out.objectUnlessNull("mirror", c.mirror(), NatsCliJson::writeSource);
         out.objectsUnlessEmpty("sources", c.sources(), NatsCliJson::writeSource);
-        // The tool's zero value of the compression is "none", and it leaves that out.
+        // The CLI's zero value for compression is "none", which it omits.
         out.stringUnlessEmpty("compression", c.compression().equals("none") ? "" : c.compression());
         out.objectUnlessNull("subject_transform", c.subjectTransform(), StreamJson::writeTransform);
         out.objectUnlessNull("republish", c.republish(), StreamJson::writeRepublish);
@@ -141,7 +141,7 @@ public final class NatsCliJson {
         out.objectsUnlessEmpty("subject_transforms", source.subjectTransforms(), StreamJson::writeTransform);
     }
 
-    /** {@code nats subscribe --dump}: a message as the client library holds it, in one line. */
+    /** Formats a message for {@code nats subscribe --dump}: the nats.go {@code Msg} struct on one line. */
     public static String dumpedMessage(String subject, String reply, Headers headers, Payload body) {
         SortedMap<String, List<String>> values = new TreeMap<>();
         headers.fields().forEach(header -> values.computeIfAbsent(header.name(), name -> new ArrayList<>())
@@ -190,7 +190,7 @@ public final class NatsCliJson {
         out.number("num_replicas", c.numReplicas());
         out.boolUnlessFalse("mem_storage", c.memStorage());
         out.stringMapUnlessEmpty("metadata", c.metadata());
-        // Never left out: the tool holds a time here, not a pointer to one.
+        // Never omitted: the CLI's field is a time.Time, not a pointer.
         Instant pauseUntil = c.pauseUntil();
         out.time("pause_until", pauseUntil == null ? ApiTime.ZERO : pauseUntil);
         out.stringsUnlessEmpty("priority_groups", c.priorityGroups());

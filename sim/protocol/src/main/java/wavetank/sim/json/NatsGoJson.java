@@ -5,7 +5,10 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.gocompat.GoJsonWriter;
 
-/** What nats.go says of the streams and consumers that the tool makes through it: other members than the tool's own, in another order. */
+/**
+ * Stream and consumer configurations as nats.go serializes them. Some {@code nats} CLI commands create assets through
+ * nats.go, whose fields and field order differ from the CLI's own.
+ */
 final class NatsGoJson {
     private NatsGoJson() {}
 

@@ -9,7 +9,7 @@ import wavetank.sim.gocompat.GoDuration;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** HEALTHZ and RAFTZ (NATS {@code HealthStatus}, {@code RaftzStatus}). */
+/** JSON mapping of HEALTHZ and RAFTZ (NATS {@code HealthStatus}, {@code RaftzStatus}). */
 final class RaftzJson {
     private RaftzJson() {}
 

@@ -16,9 +16,10 @@ import wavetank.sim.gocompat.GoType;
 import wavetank.sim.gocompat.JsonObject;
 
 /**
- * Reads the bodies of requests at the server's border. Which shape a body must have says its subject. Bodies of {@code $JS.API} are read
- * strictly, as a server does whose JetStream configuration says {@code readStrict}, which is the default (NATS
- * {@code unmarshalRequest}); those of {@code $SYS.REQ} and of pull requests leniently.
+ * Server-side parser for request bodies. The subject determines the expected shape.
+ *
+ * <p>{@code $JS.API} bodies are parsed strictly, as with the server's default {@code readStrict} JetStream option (NATS
+ * {@code unmarshalRequest}). {@code $SYS.REQ} bodies and pull requests are parsed leniently.
  */
 public final class RequestReader {
     private static final String SYSTEM_PREFIX = "$SYS.REQ.";
@@ -26,12 +27,11 @@ public final class RequestReader {
     private RequestReader() {}
 
     /**
-     * The body as the call of the subject takes it.
+     * Parses the body of a request to {@code subject}. Never throws for invalid input.
      *
-     * @return {@link Empty} for no body or an empty object, except for creates and updates, and for bodies that the call
-     *     does not look at;
-     *     {@link Malformed} with Go's text of the mistake; {@link Unexpected} where the call takes no body but got
-     *     one; otherwise the record of the call
+     * @return {@link Empty} if the endpoint ignores its body, or if the body is absent or an empty object (except
+     *     for create and update); {@link Malformed} with Go's error message; {@link Unexpected} if the endpoint takes
+     *     no body but received one; otherwise the endpoint's request record
      */
     public static ApiRequest read(String subject, Payload body) {
         byte[] bytes = body.toBytes();
@@ -55,7 +55,7 @@ public final class RequestReader {
         };
     }
 
-    /** The call behind {@code $JS.API.} or {@code $JS.<domain>.API.}. */
+    /** Strips {@code $JS.API.} or {@code $JS.<domain>.API.} from a subject. */
     private static String withoutPrefix(String subject) {
         int api = subject.indexOf("API.");
         return subject.startsWith("$JS.") && api > 0 ? subject.substring(api + "API.".length()) : subject;
@@ -118,19 +118,22 @@ public final class RequestReader {
         };
     }
 
-    /** Calls that take no body. */
+    /** Parses the body of an endpoint that takes none. */
     static ApiRequest expectNoBody(byte[] body) {
         return isEmpty(body) ? new Empty() : new Unexpected();
     }
 
-    /** A body that says more about the call, and is not looked at unless it begins like JSON (NATS {@code isJSONObjectOrArray}). */
+    /**
+     * Parses an optional body, which is ignored unless it starts like a JSON object or array (NATS
+     * {@code isJSONObjectOrArray}).
+     */
     private static ApiRequest readOptional(byte[] body, GoType.Struct type, Function<JsonObject, ApiRequest> mapper) {
         GoScanner scanner = new GoScanner(body);
         boolean isJson = !scanner.atEnd() && (body[scanner.offset()] == '{' || body[scanner.offset()] == '[');
         return isJson ? readUnlessEmpty(body, type, mapper) : new Empty();
     }
 
-    /** A body that the call cannot do without. */
+    /** Parses a required body. An empty one yields {@link Empty}, which the handler rejects. */
     private static ApiRequest readUnlessEmpty(
             byte[] body, GoType.Struct type, Function<JsonObject, ApiRequest> mapper) {
         return isEmpty(body) ? new Empty() : readStrict(body, type, mapper);
@@ -149,7 +152,7 @@ public final class RequestReader {
         return error == null ? mapper.apply(result.value()) : new Malformed(error);
     }
 
-    /** No bytes, or one object without members (NATS {@code isEmptyRequest}). */
+    /** Returns whether the body has no bytes or is an object without fields (NATS {@code isEmptyRequest}). */
     private static boolean isEmpty(byte[] body) {
         if (body.length == 0) {
             return true;
@@ -226,7 +229,10 @@ public final class RequestReader {
                 in.bool("pedantic"));
     }
 
-    /** Nothing, a number, or an object; anything else counts as one message (NATS {@code nextReqFromMsg}). */
+    /**
+     * Parses a pull request: empty, a batch size, or an object. Anything else requests one message (NATS
+     * {@code nextReqFromMsg}).
+     */
     private static ApiRequest readPullRequest(byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8).strip();
         if (text.startsWith("{")) {
@@ -252,7 +258,7 @@ public final class RequestReader {
                         in.integer("priority")));
     }
 
-    /** {@code $SYS.REQ.SERVER.PING} is STATSZ; other services are named by the last token. */
+    /** Parses a system request. The last subject token names the endpoint; {@code $SYS.REQ.SERVER.PING} is STATSZ. */
     private static ApiRequest readSystemRequest(String subject, byte[] body) {
         String service = subject.substring(subject.lastIndexOf('.') + 1);
         return switch (service) {

@@ -20,7 +20,7 @@ import wavetank.sim.gocompat.GoType.SliceType;
 import wavetank.sim.gocompat.GoType.StringEnum;
 import wavetank.sim.gocompat.GoType.Struct;
 
-/** The bodies that nats-server 2.14 takes: names and kinds of their members, as its errors tell them. */
+/** The Go struct types of nats-server 2.14 request bodies, with the type and field names that appear in its errors. */
 final class RequestTypes {
     private static final Struct PLACEMENT =
             struct("Placement", field("cluster", STRING), field("tags", STRINGS), field("preferred", STRING));
@@ -88,7 +88,7 @@ final class RequestTypes {
             field("allow_batched", BOOL),
             field("metadata", METADATA));
 
-    /** Create and update of a stream. */
+    /** The body of stream create and update requests. */
     static final Struct STREAM =
             withEmbedded("StreamConfigRequest", "StreamConfig", STREAM_CONFIG, field("pedantic", BOOL));
 

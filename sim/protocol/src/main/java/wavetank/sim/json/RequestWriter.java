@@ -9,11 +9,16 @@ import wavetank.core.api.monitor.JszOptions;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.gocompat.GoJsonWriter;
 
-/** Writes the bodies that the {@code nats} tool v0.4.0 sends: its member order, its omissions, compact. */
+/**
+ * Client-side serializer for request bodies, with the field order and omitted fields of the {@code nats} CLI v0.4.0.
+ */
 public final class RequestWriter {
     private RequestWriter() {}
 
-    /** The body of a request; {@link ApiRequest.Empty} gives no bytes, {@link ApiRequest.StepDown} at least <code>{}</code>. */
+    /**
+     * Returns the body of a request. {@link ApiRequest.Empty} yields no bytes; {@link ApiRequest.StepDown} yields at
+     * least <code>{}</code>.
+     */
     public static Payload write(ApiRequest request) {
         if (request instanceof ApiRequest.Empty) {
             return Payload.EMPTY;
@@ -21,12 +26,16 @@ public final class RequestWriter {
         return Payload.of(GoJsonWriter.object(out -> writeFields(out, request)));
     }
 
-    /** The body that pauses a consumer. */
+    /** Returns the body of a consumer pause request. */
     public static Payload pauseUntil(Instant time) {
         return Payload.of(GoJsonWriter.object(out -> out.time("pause_until", time)));
     }
 
-    /** The body that asks for a backup; {@code checkMessages}: whether the messages are to be checked first. */
+    /**
+     * Returns the body of a stream backup request.
+     *
+     * @param checkMessages whether the server should verify message checksums first
+     */
     public static Payload backup(ApiRequest.StreamBackup request, boolean checkMessages) {
         return Payload.of(GoJsonWriter.object(out -> {
             out.string("deliver_subject", request.deliverSubject());
@@ -37,7 +46,7 @@ public final class RequestWriter {
         }));
     }
 
-    /** The body that creates a consumer as the client library does, which says less than the tool's own. */
+    /** Returns the body of a consumer create request as nats.go writes it, with fewer fields than the CLI's own. */
     public static Payload natsGoConsumerCreate(String stream, ConsumerConfig config, String action) {
         return Payload.of(GoJsonWriter.object(out -> {
             out.string("stream_name", stream);
@@ -46,7 +55,7 @@ public final class RequestWriter {
         }));
     }
 
-    /** The same of the library's older part, which has no actions. */
+    /** Returns the body of a consumer create request as the legacy nats.go API writes it, without an action. */
     public static Payload natsGoLegacyConsumerCreate(String stream, ConsumerConfig config) {
         return Payload.of(GoJsonWriter.object(out -> {
             out.string("stream_name", stream);
@@ -54,12 +63,12 @@ public final class RequestWriter {
         }));
     }
 
-    /** The body that creates or updates a stream as the client library does. */
+    /** Returns the body of a stream create or update request as nats.go writes it. */
     public static Payload natsGoStreamConfig(StreamConfig config) {
         return Payload.of(GoJsonWriter.object(out -> NatsGoJson.writeStream(out, config)));
     }
 
-    /** The body with which a server asks for a consumer that feeds a mirror or source. */
+    /** Returns the body that a server sends to create the consumer for a mirror or source. */
     public static Payload sourceConsumerCreate(ApiRequest.ConsumerCreate request) {
         return Payload.of(GoJsonWriter.object(out -> {
             out.string("stream_name", request.stream());

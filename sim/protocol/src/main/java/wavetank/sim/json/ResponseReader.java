@@ -17,17 +17,17 @@ import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.gocompat.JsonObject;
 
 /**
- * Reads answers on the client's side. An answer says itself what it is, by its {@code type} or by its members, so one method reads
- * all. Members that this version does not know are passed over, missing ones read as zero.
+ * Client-side parser for responses. The kind of response is inferred from its {@code type} field or from the fields
+ * present. Unknown fields are ignored and missing fields read as zero values.
  */
 public final class ResponseReader {
     private ResponseReader() {}
 
     /**
-     * The record of an answer: {@link ApiResponse.Failed}, {@link ApiResponse.SystemError} or
-     * {@link ApiResponse.PubFailed} where the answer is an error.
+     * Parses a response. Errors become {@link ApiResponse.Failed}, {@link ApiResponse.SystemError} or
+     * {@link ApiResponse.PubFailed}.
      *
-     * @throws JsonException when the bytes are no JSON object, or none of the answers known here
+     * @throws JsonException if the body is not a JSON object or not a recognized response
      */
     public static ApiResponse read(Payload body) {
         JsonObject in = JsonObject.parse(body.toBytes());
@@ -43,7 +43,9 @@ public final class ResponseReader {
         throw new JsonException("not an answer of the JetStream API");
     }
 
-    /** The error of an answer whose other members nobody asks for; null = it is none, and then it need not be taken apart. */
+    /**
+     * Returns only the error of a response, or null if it has none. Most successful responses are not parsed at all.
+     */
     public static @Nullable ApiError readError(Payload body) {
         if (!body.text().contains("\"error\"")) {
             return null;
@@ -52,18 +54,18 @@ public final class ResponseReader {
     }
 
     /**
-     * The data of JSZ without its envelope, as the monitoring port's {@code /jsz} serves it.
+     * Parses JSZ data without the server envelope, as served by the HTTP endpoint {@code /jsz}.
      *
-     * @throws JsonException when the bytes are no JSON object
+     * @throws JsonException if the body is not a JSON object
      */
     public static JetStreamInfo readJetStreamInfo(Payload body) {
         return MonitorJson.readJetStream(JsonObject.parse(body.toBytes()));
     }
 
     /**
-     * The data of any other monitoring service without its envelope, as the monitoring port serves it, and IDZ.
+     * Parses IDZ, or the data of any other monitoring endpoint without the server envelope, as served over HTTP.
      *
-     * @throws JsonException when the bytes are no JSON object
+     * @throws JsonException if the body is not a JSON object
      */
     public static MonitorData readMonitorData(Payload body) {
         return MonitorDataJson.read(JsonObject.parse(body.toBytes()));

@@ -14,9 +14,9 @@ import wavetank.core.api.monitor.MonitorData;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.GoText;
 
-/** Writes answers as nats-server 2.14 does: its member order, its omissions, compact. */
+/** Server-side serializer for responses, with the field order and omitted fields of nats-server 2.14. */
 public final class ResponseWriter {
-    /** What precedes each name in {@code writeType}. */
+    /** The prefix of every {@code writeType} value. */
     static final String TYPE_PREFIX = "io.nats.jetstream.api.v1.";
 
     private static final String PAUSE = "consumer_pause_response";
@@ -26,7 +26,7 @@ public final class ResponseWriter {
 
     private ResponseWriter() {}
 
-    /** The body of the message that carries the answer. */
+    /** Returns the message body of a response. */
     public static Payload write(ApiResponse response) {
         if (response instanceof ApiResponse.PubAck ack) {
             return Payload.of(formatPubAck(ack));
@@ -57,7 +57,7 @@ public final class ResponseWriter {
         }
     }
 
-    /** Writes what clients hear of their fast batches. */
+    /** Writes a flow control message of a fast batch publish, or returns false if the response is not one. */
     private static boolean tryWriteFlowControl(GoJsonWriter out, ApiResponse response) {
         if (response instanceof ApiResponse.FlowAck ack) {
             out.string("type", "ack");
@@ -77,12 +77,12 @@ public final class ResponseWriter {
         return true;
     }
 
-    /** Data as the monitoring port serves it, compact. */
+    /** Returns monitoring data as compact JSON, without the server envelope. */
     public static Payload write(MonitorData data) {
         return Payload.of(GoJsonWriter.object(out -> MonitorDataJson.write(out, data)));
     }
 
-    /** Who a server is comes without an envelope. */
+    /** Writes a monitoring response. IDZ is the only one without the server envelope. */
     private static void writeMonitor(GoJsonWriter out, ApiResponse.Monitor monitor) {
         if (monitor.data() instanceof MonitorData.Identity identity) {
             MonitorDataJson.write(out, identity);
@@ -105,7 +105,7 @@ public final class ResponseWriter {
         });
     }
 
-    /** Answers of {@code $JS.API}: the type comes first. */
+    /** Writes a {@code $JS.API} response, which starts with its type. */
     private static void writeTyped(GoJsonWriter out, ApiResponse response) {
         if (response instanceof ApiResponse.Failed failed) {
             writeFailed(out, failed);
@@ -168,7 +168,7 @@ public final class ResponseWriter {
             writeType(out, "stream_names_response");
             writePage(out, names.page());
             if (names.page().total() == 0) {
-                out.nullValue("streams"); // A slice that nobody made, in Go; of all lists only this one stays so.
+                out.nullValue("streams"); // A nil slice in Go. The other list responses write an empty array.
             } else {
                 out.strings("streams", names.streams());
             }
@@ -197,7 +197,7 @@ public final class ResponseWriter {
         out.stringMapUnlessEmpty("offline", offline);
     }
 
-    /** Paging fields and lists stay beside an error, in the calls that have them (seen in captures). */
+    /** Writes an error response. As in captured responses, paging fields and lists are written next to the error. */
     private static void writeFailed(GoJsonWriter out, ApiResponse.Failed failed) {
         writeType(out, failed.type());
         out.object("error", nested -> ClusterJson.writeError(nested, failed.error()));
@@ -214,7 +214,7 @@ public final class ResponseWriter {
             case "consumer_reset_response" -> out.number("reset_seq", 0);
             case PAUSE -> writePause(out, new ApiResponse.ConsumerPause(ApiTime.ZERO, 0));
             default -> {
-                // Nothing beside the error.
+                // Other responses have no fields besides the error.
             }
         }
     }
@@ -259,7 +259,10 @@ public final class ResponseWriter {
         return block.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Put together from pieces in the server, which is why a blank stands before {@code true} (NATS {@code processJetStreamMsg}). */
+    /**
+     * Formats a PubAck. The server concatenates it by hand, hence the space before {@code true} (NATS
+     * {@code processJetStreamMsg}).
+     */
     private static String formatPubAck(ApiResponse.PubAck ack) {
         String domain = ack.domain().isEmpty() ? "" : ",\"domain\":" + GoText.quote(ack.domain());
         String duplicate = ack.duplicate() ? ",\"duplicate\": true" : "";

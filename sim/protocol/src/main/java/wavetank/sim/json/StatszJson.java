@@ -11,7 +11,7 @@ import wavetank.core.api.monitor.ServerStats;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** A server's heartbeat (NATS {@code ServerStats}). */
+/** JSON mapping of STATSZ, the periodic server statistics (NATS {@code ServerStats}). */
 final class StatszJson {
     private StatszJson() {}
 
@@ -36,7 +36,7 @@ final class StatszJson {
         out.numberUnlessZero("gomaxprocs", stats.cores());
     }
 
-    /** The block is there only with JetStream enabled. */
+    /** Writes the {@code jetstream} object, which is present only if JetStream is enabled. */
     private static void writeJetStream(GoJsonWriter out, ServerStats stats) {
         JetStreamConfig config = stats.jetStreamConfig();
         if (config == null) {

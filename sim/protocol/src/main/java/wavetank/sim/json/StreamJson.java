@@ -19,7 +19,10 @@ import wavetank.core.api.subject.SubjectTransform;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** Streams: written in the server's order (NATS {@code StreamConfig}, {@code StreamInfo}), read in any. */
+/**
+ * JSON mapping of streams (NATS {@code StreamConfig}, {@code StreamInfo}). Writes fields in the server's order and
+ * reads them in any order.
+ */
 public final class StreamJson {
     private StreamJson() {}
 
@@ -30,7 +33,7 @@ public final class StreamJson {
         writeInfoTail(out, info);
     }
 
-    /** What follows the state; server and tool agree from there on. */
+    /** Writes the fields after the state, which the server and the {@code nats} CLI order identically. */
     static void writeInfoTail(GoJsonWriter out, StreamInfo info) {
         out.stringUnlessEmpty("domain", info.domain());
         out.objectUnlessNull("cluster", info.cluster(), ClusterJson::writeCluster);
@@ -147,7 +150,9 @@ public final class StreamJson {
         c.allowBatched = in.bool("allow_batched");
     }
 
-    /** {@code default} is Go's zero value and is never written. */
+    /**
+     * Reads the persist mode. {@code default} is Go's zero value, so it maps to the empty string and is never written.
+     */
     private static String readPersistMode(JsonObject in) {
         String mode = in.string("persist_mode").toLowerCase(Locale.ROOT);
         return mode.equals("default") ? "" : mode;
@@ -179,7 +184,10 @@ public final class StreamJson {
         return in == null ? null : new StreamSource.SourceConsumer(in.string("name"), in.string("deliver_subject"));
     }
 
-    /** What precedes transforms and external prefixes; server and tool agree up to there. */
+    /**
+     * Writes the fields before transforms and external prefixes, which the server and the {@code nats} CLI order
+     * identically.
+     */
     static void writeSourceStart(GoJsonWriter out, StreamSource source) {
         out.string("name", source.name());
         out.numberUnlessZero("opt_start_seq", source.startSeq());
@@ -263,7 +271,10 @@ public final class StreamJson {
         writeStateEnd(out, state);
     }
 
-    /** The four parts of a state; server and tool put the middle ones in different order. */
+    /**
+     * Writes the first of the four parts of a stream state. The server and the {@code nats} CLI order the middle two
+     * differently.
+     */
     static void writeStateStart(GoJsonWriter out, StreamState state) {
         out.number("messages", state.messages());
         out.number("bytes", state.bytes());

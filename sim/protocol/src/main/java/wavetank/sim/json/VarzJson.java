@@ -8,7 +8,7 @@ import wavetank.sim.gocompat.GoDuration;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
-/** VARZ (NATS {@code Varz}). */
+/** JSON mapping of VARZ (NATS {@code Varz}). */
 final class VarzJson {
     private VarzJson() {}
 

@@ -9,7 +9,7 @@ import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.gocompat.JsonObject;
 
-/** The JSON of the client protocol itself: {@code INFO} and {@code CONNECT}. */
+/** JSON mapping of the client protocol ({@code INFO}, {@code CONNECT}) and of control responses. */
 public final class WireJson {
     /** NATS {@code JSApiLevel}. */
     private static final int API_LEVEL = 4;
@@ -18,7 +18,7 @@ public final class WireJson {
 
     private WireJson() {}
 
-    /** The object of {@code INFO}, in the server's order of members. */
+    /** Returns the argument of {@code INFO}, with fields in the server's order. */
     public static byte[] info(InfoMessage message) {
         return GoJsonWriter.object(out -> {
             out.string("server_id", message.serverId());
@@ -47,13 +47,16 @@ public final class WireJson {
         });
     }
 
-    /** Public key for what clients encrypt for the server: {@code X} and 55 characters; nothing is encrypted here. */
+    /**
+     * Returns a placeholder for the server's public curve key: {@code X} plus 55 characters. The simulator encrypts
+     * nothing.
+     */
     private static String exchangeKey(String serverId) {
         byte[] seed = NameHash.digest(serverId).getBytes(StandardCharsets.US_ASCII);
         return "X" + BaseEncoding.base32().encode(seed).substring(0, 55);
     }
 
-    /** What {@code CONNECT} says, or null when it is no object. */
+    /** Parses the argument of {@code CONNECT}, or returns null if it is not a JSON object. */
     public static @Nullable ConnectOptions connect(byte[] body) {
         JsonObject in;
         try {
@@ -81,7 +84,7 @@ public final class WireJson {
         return in.has(name) ? in.bool(name) : defaultValue;
     }
 
-    /** The answer of {@code $SYS.REQ.USER.INFO}. */
+    /** Returns the response to {@code $SYS.REQ.USER.INFO}. */
     public static byte[] userInfo(ServerInfo server, String user, String account) {
         return GoJsonWriter.object(out -> {
             out.object("server", nested -> MonitorJson.writeServer(nested, server));
@@ -93,28 +96,28 @@ public final class WireJson {
         });
     }
 
-    /** An answer of a control request: what went wrong. */
+    /** Returns the error response to a control request. */
     public static byte[] error(String text) {
         return GoJsonWriter.object(out -> out.string("error", text));
     }
 
-    /** An answer of a control request: its lines. */
+    /** Returns the success response to a control request, carrying the command's output. */
     public static byte[] ok(String text) {
         return GoJsonWriter.object(out -> out.string("ok", text));
     }
 
-    /** An answer of a control request, read: what was done, or null when it was refused. */
+    /** Returns the output in a control response, or null if it is an error response. */
     public static @Nullable String readOk(byte[] body) {
         JsonObject in = JsonObject.parse(body);
         return in.has("ok") ? in.string("ok") : null;
     }
 
-    /** An answer of a control request, read: why it was refused. */
+    /** Returns the error message in a control response. */
     public static String readError(byte[] body) {
         return JsonObject.parse(body).string("error");
     }
 
-    /** What {@code CONNECT} says, as {@link #connect} reads it. */
+    /** Returns the argument of {@code CONNECT} for these options. */
     public static byte[] connect(ConnectOptions options) {
         return GoJsonWriter.object(out -> {
             out.bool("verbose", options.verbose());
@@ -133,7 +136,7 @@ public final class WireJson {
         });
     }
 
-    /** A body as text. */
+    /** Decodes a body as UTF-8. */
     public static String utf8(byte[] body) {
         return new String(body, StandardCharsets.UTF_8);
     }

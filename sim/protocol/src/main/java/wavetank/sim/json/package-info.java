@@ -1,19 +1,14 @@
 /**
- * Where bytes become API records and API records become bytes, the one place that knows JSON names, their order and
- * Go's habits. The entry points:
- *
+ * Conversion between API records and JSON. No other package knows the field names and field order that NATS uses. The
+ * entry points are:
  * <ul>
- *   <li>{@link wavetank.sim.json.ResponseWriter} and {@link wavetank.sim.json.RequestReader}: the server's border.
- *   <li>{@link wavetank.sim.json.ResponseReader} and {@link wavetank.sim.json.RequestWriter}: the tool's border.
- *   <li>{@link wavetank.sim.json.NatsCliJson}: what the tool prints with {@code -j}.
- *   <li>{@link wavetank.sim.json.capture.CapturedResponseReader}: answers that people keep in files.
+ *   <li>{@link wavetank.sim.json.RequestReader} and {@link wavetank.sim.json.ResponseWriter} for the server side;
+ *   <li>{@link wavetank.sim.json.RequestWriter} and {@link wavetank.sim.json.ResponseReader} for the client side;
+ *   <li>{@link wavetank.sim.json.NatsCliJson} for the {@code -j} output of the {@code nats} CLI.
  * </ul>
  *
- * <p>Below them lie one class for each family of records ({@code StreamJson}, {@code ConsumerJson}, {@code ClusterJson},
- * {@code MonitorJson}), the tree of an answer ({@code JsonObject}), the writer ({@code GoJsonWriter}) and what imitates Go's
- * {@code encoding/json} ({@code GoScanner}, {@code GoDecoder}, {@code GoType}, {@code GoTime}, {@code GoText}).
- *
- * <p>The package knows {@code wavetank.core.api} and nothing else of ours.
+ * <p>They delegate to one class per family of records, such as {@code StreamJson} and {@code ConsumerJson}. The
+ * emulation of Go's {@code encoding/json} is in {@code wavetank.sim.gocompat}.
  */
 @NullMarked
 package wavetank.sim.json;

@@ -2,7 +2,7 @@ package wavetank.sim.wire;
 
 import wavetank.sim.json.ConnectOptions;
 
-/** What a client says, complete. */
+/** A complete protocol operation sent by a client. */
 public sealed interface ClientOperation {
     record Connect(ConnectOptions options) implements ClientOperation {}
 
@@ -13,22 +13,25 @@ public sealed interface ClientOperation {
     /**
      * {@code PUB} or {@code HPUB}.
      *
-     * @param reply empty when nobody waits for an answer
-     * @param headers the block as it came, empty for {@code PUB}
+     * @param reply the reply subject, or empty
+     * @param headers the raw header block; empty for {@code PUB}
      */
-    @SuppressWarnings("ArrayRecordComponent") // compared by nobody
+    @SuppressWarnings("ArrayRecordComponent") // instances are never compared
     record Publish(String subject, String reply, byte[] headers, byte[] body) implements ClientOperation {}
 
-    /** {@code queue}: empty for a subscription of its own. */
+    /** {@code SUB}. {@code queue} is empty unless this is a queue subscription. */
     record Subscribe(String subject, String queue, String sid) implements ClientOperation {}
 
-    /** {@code max}: messages since the subscription began after which it ends; 0 = it ends now. */
+    /**
+     * {@code UNSUB}. {@code max} is the total number of messages after which the subscription ends; 0 ends it
+     * immediately.
+     */
     record Unsubscribe(String sid, long max) implements ClientOperation {}
 
     /**
-     * What cannot be read: nothing after it will be.
+     * A protocol violation. The parser ignores all later input.
      *
-     * @param error the text of {@code -ERR}, or empty when the server closes without a word
+     * @param error the {@code -ERR} message, or empty if the server closes the connection without one
      */
     record Broken(String error) implements ClientOperation {}
 }

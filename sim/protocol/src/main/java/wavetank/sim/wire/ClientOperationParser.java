@@ -7,8 +7,8 @@ import wavetank.sim.json.ConnectOptions;
 import wavetank.sim.json.WireJson;
 
 /**
- * Takes a client's bytes as they come, in pieces of any size, and gives out commands (NATS {@code parser.go parse}). After a {@link ClientOperation.Broken}
- * it takes nothing more. Never keeps more than a control line and one message.
+ * Incremental parser for the client protocol (NATS {@code parser.go parse}). It accepts input in chunks of any size,
+ * buffers at most one control line and one message, and ignores everything after a {@link ClientOperation.Broken}.
  */
 public final class ClientOperationParser {
     /** NATS {@code MAX_CONTROL_LINE_SIZE}. */
@@ -33,12 +33,12 @@ public final class ClientOperationParser {
     private static final byte[] ERR = ascii("-ERR");
     private static final byte[] INFO = ascii("INFO");
 
-    /** No operation has more. */
+    /** The maximum number of tokens in any operation. */
     private static final int MAX_TOKENS = 5;
 
     private static final int INITIAL_CAPACITY = 512;
 
-    /** Whose arguments are a JSON object may be longer: a token, a signature. */
+    /** Maximum length in bytes of a {@code CONNECT} line, which may carry a token or a signature. */
     private static final int MAX_CONNECT = 32_768;
 
     private byte[] buffer = new byte[INITIAL_CAPACITY];
@@ -46,13 +46,13 @@ public final class ClientOperationParser {
     private int end;
     private boolean failed;
 
-    /** Where the words of the present line begin and end, and how many there are. */
+    /** Start and end offsets of the tokens in the current line. */
     private final int[] tokenStarts = new int[MAX_TOKENS];
 
     private final int[] tokenEnds = new int[MAX_TOKENS];
     private int tokenCount;
 
-    /** Whether the payload of a message comes next, and what is known of that message. */
+    /** Whether a message payload comes next. The fields below describe that message. */
     private boolean awaitsPayload;
 
     private String subject = "";
@@ -60,21 +60,21 @@ public final class ClientOperationParser {
     private int headerSize;
     private int totalSize;
 
-    /** Whether the client has said that it knows no headers. */
+    /** Whether the client's {@code CONNECT} declared no header support. */
     private boolean headersDisabled;
 
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Takes the next bytes. */
+    /** Consumes the next chunk of input and passes each completed operation to {@code out}. */
     public void parse(byte[] bytes, int from, int length, Consumer<ClientOperation> out) {
         if (failed) {
             return;
         }
         append(bytes, from, length);
         while (!failed && (awaitsPayload ? readPayload(out) : readLine(out))) {
-            // the next one
+            // Keep parsing until the buffered input is incomplete.
         }
         compact();
     }
@@ -101,7 +101,7 @@ public final class ClientOperationParser {
         end = remaining;
     }
 
-    // ---- lines
+    // ---- control lines
 
     private boolean readLine(Consumer<ClientOperation> out) {
         int lineFeed = start;
@@ -123,7 +123,7 @@ public final class ClientOperationParser {
         return true;
     }
 
-    /** An operation that does not exist is refused before its line ends. */
+    /** Rejects a line as soon as its first byte cannot start any operation. Always returns false. */
     private boolean rejectUnknownOperation(Consumer<ClientOperation> out) {
         if (end > start && "CPSUH+-I".indexOf(Character.toUpperCase((char) (buffer[start] & 0xff))) < 0) {
             fail(UNKNOWN, out);
@@ -154,12 +154,15 @@ public final class ClientOperationParser {
             parseConnect(Arrays.copyOfRange(buffer, tokenEnds[0], to), out);
         } else if (!isOperation(OK)
                 && !isOperation(ERR)
-                && !isOperation(INFO)) { // a client may say so; it means nothing
+                && !isOperation(INFO)) { // +OK, -ERR and INFO from a client are accepted and ignored.
             fail(UNKNOWN, out);
         }
     }
 
-    /** Finds where the words of a line begin and end. The first one is the operation: it begins where the line does, and may be empty. */
+    /**
+     * Finds the token boundaries of a line. The first token is the operation name; it starts at the beginning of the
+     * line and may be empty.
+     */
     private void tokenize(int from, int to) {
         tokenCount = 0;
         int position = from;
@@ -183,7 +186,7 @@ public final class ClientOperationParser {
         return b == ' ' || b == '\t' || b == '\r';
     }
 
-    /** Whether the operation is that one, in capitals or not. */
+    /** Returns whether the first token equals {@code operation}, ignoring case. */
     private boolean isOperation(byte[] operation) {
         int start = tokenStarts[0];
         if (tokenEnds[0] - start != operation.length) {
@@ -202,7 +205,7 @@ public final class ClientOperationParser {
         return new String(buffer, tokenStarts[i], tokenEnds[i] - tokenStarts[i], StandardCharsets.UTF_8);
     }
 
-    /** A size, or −1 for what is none (NATS {@code parseSize}). */
+    /** Parses a token as a size, or returns −1 if it is invalid (NATS {@code parseSize}). */
     private long parseSize(int i) {
         if (tokenEnds[i] == tokenStarts[i]) {
             return -1;
@@ -271,7 +274,7 @@ public final class ClientOperationParser {
         }
     }
 
-    /** A payload ends with CR LF, or with LF alone. */
+    /** Reads a payload, which ends with CR LF or a bare LF. Returns false if it is incomplete or invalid. */
     private boolean readPayload(Consumer<ClientOperation> out) {
         int payloadEnd = start + totalSize;
         if (end <= payloadEnd) {

@@ -4,14 +4,14 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import wavetank.sim.json.WireJson;
 
-/** The bytes of commands, as a client sends them and {@link ClientOperationParser} reads them. */
+/** Serializer for client operations; the inverse of {@link ClientOperationParser}. */
 public final class ClientOperationWriter {
     private ClientOperationWriter() {}
 
     /**
-     * The bytes of one command.
+     * Returns the wire form of an operation.
      *
-     * @throws IllegalArgumentException for a {@link ClientOperation.Broken}, which has no bytes of its own
+     * @throws IllegalArgumentException for a {@link ClientOperation.Broken}, which has no wire form
      */
     public static byte[] write(ClientOperation operation) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();

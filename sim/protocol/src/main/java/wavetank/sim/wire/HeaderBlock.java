@@ -6,8 +6,9 @@ import java.util.List;
 import wavetank.core.api.common.Headers;
 
 /**
- * The header block of a message: {@code NATS/1.0}, a line for each header, an empty line. A status, such as {@code 404 No Messages}, stands behind the
- * version; in {@link Headers} it is the fields {@code Status} and {@code Description}.
+ * Codec for the header block of a message: {@code NATS/1.0}, one line per header, then an empty line. A status such as
+ * {@code 404 No Messages} follows the version on the first line; {@link Headers} represents it as the fields
+ * {@code Status} and {@code Description}.
  */
 public final class HeaderBlock {
     private static final String VERSION = "NATS/1.0";
@@ -16,7 +17,7 @@ public final class HeaderBlock {
 
     private HeaderBlock() {}
 
-    /** What a block says; lines that are none are left out, blanks around a value too. A status of a client counts for nothing. */
+    /** Parses a header block. Malformed lines and a status sent by a client are ignored; values are trimmed. */
     public static Headers parse(byte[] block) {
         if (block.length == 0) {
             return Headers.NONE;
@@ -34,7 +35,7 @@ public final class HeaderBlock {
         return fields.isEmpty() ? Headers.NONE : new Headers(fields);
     }
 
-    /** The bytes of headers, none for no headers. */
+    /** Serializes headers. Empty headers yield no bytes. */
     public static byte[] write(Headers headers) {
         if (headers.isEmpty()) {
             return new byte[0];
@@ -61,7 +62,7 @@ public final class HeaderBlock {
         return text.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** What a server says of a message that nobody takes. */
+    /** Returns the header block of the 503 "no responders" status. */
     public static byte[] noResponders(String subject) {
         String text = VERSION + " 503\r\nNats-Subject: " + subject + "\r\n\r\n";
         return text.getBytes(StandardCharsets.UTF_8);

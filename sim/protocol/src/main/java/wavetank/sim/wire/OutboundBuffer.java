@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Lines for a client, one after the other, until they are taken. */
+/** Buffer of serialized server operations that are waiting to be sent to one client. */
 public final class OutboundBuffer {
     private static final VarHandle LONG_VIEW =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -24,12 +24,19 @@ public final class OutboundBuffer {
     private int size;
     private long digest = BASIS;
 
-    /** {@code onNonEmpty} is told when there is something to take after there was nothing. */
+    /**
+     * Creates an empty buffer.
+     *
+     * @param onNonEmpty called whenever the buffer goes from empty to non-empty
+     */
     public OutboundBuffer(Runnable onNonEmpty) {
         this.onNonEmpty = onNonEmpty;
     }
 
-    /** Over all that was ever written, in words of eight bytes that begin anew with each line; whenever it was taken. */
+    /**
+     * Returns a hash of everything written so far. Each operation is hashed separately, so the result does not depend
+     * on when the buffer was drained.
+     */
     public long digest() {
         return digest;
     }
@@ -38,7 +45,7 @@ public final class OutboundBuffer {
         return size == 0;
     }
 
-    /** Gives out what has been written; the buffer is empty then. */
+    /** Returns the buffered bytes and empties the buffer. */
     public byte[] drain() {
         byte[] drained = Arrays.copyOf(bytes, size);
         size = 0;
@@ -82,7 +89,7 @@ public final class OutboundBuffer {
         finishOperation(start);
     }
 
-    /** {@code MSG}, or {@code HMSG} when there is a header block; {@code reply} may be empty. */
+    /** Writes {@code MSG}, or {@code HMSG} if there is a header block. {@code reply} may be empty. */
     public void message(String subject, String sid, String reply, byte[] headers, byte[] body) {
         int start = size;
         boolean plain = headers.length == 0;
@@ -107,7 +114,9 @@ public final class OutboundBuffer {
         finishOperation(start);
     }
 
-    /** A line, or a message, is complete. */
+    /**
+     * Adds the operation that starts at {@code start} to the digest, and notifies the listener if the buffer was empty.
+     */
     private void finishOperation(int start) {
         long sum = digest;
         int position = start;

@@ -1,6 +1,7 @@
 /**
- * The NATS client protocol as bytes: {@link wavetank.sim.wire.ClientOperationParser} makes commands of what a client sends, {@link wavetank.sim.wire.OutboundBuffer} lines of what
- * it is told, {@link wavetank.sim.wire.HeaderBlock} reads and writes headers. Knows neither sockets nor servers.
+ * The wire format of the NATS client protocol, independent of sockets and servers.
+ * {@link wavetank.sim.wire.ClientOperationParser} parses client input, {@link wavetank.sim.wire.OutboundBuffer} serializes server
+ * output, and {@link wavetank.sim.wire.HeaderBlock} reads and writes message headers.
  */
 @NullMarked
 package wavetank.sim.wire;

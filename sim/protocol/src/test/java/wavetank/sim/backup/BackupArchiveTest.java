@@ -25,8 +25,9 @@ import wavetank.core.kernel.WallClock;
 import wavetank.core.stream.store.StoredMessage;
 
 /**
- * {@code shop.tar.s2} is what nats-server 2.14.5 made of a stream of at most 12 messages, 4 of a subject: 20 were stored, then 15 and 20 deleted. One consumer had been given four, of
- * which it acknowledged the last and got the first again.
+ * Tests against {@code shop.tar.s2}, a backup written by nats-server 2.14.5. The stream was limited to 12 messages and
+ * 4 per subject; 20 were published, then 15 and 20 were deleted. One consumer received four messages, acknowledged the
+ * last, and had the first redelivered.
  */
 final class BackupArchiveTest {
     private static final WallClock CLOCK = new WallClock(Instant.parse("2026-12-24T19:12:00Z"));
@@ -87,7 +88,7 @@ final class BackupArchiveTest {
         assertThat(readIntact(archive.toByteArray())).isEqualTo(shop);
     }
 
-    /** Flips bits of the files in the archive, which is compressed again after that. */
+    /** Flips bits in the tar data and compresses it again, so that the outer checksums stay valid. */
     @Property(tries = 500)
     void corruptFilesNeverThrow(@ForAll @Size(min = 1, max = 5) List<@IntRange(max = 1 << 20) Integer> bits)
             throws IOException {

@@ -8,7 +8,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class HighwayHashTest {
-    /** Made with the library that nats-server uses, of the bytes 1, 8, 15 … under the key of {@code ORDERS}. */
+    /**
+     * The vectors come from the Go library that nats-server uses, for the bytes 1, 8, 15, … and the key {@code ORDERS}.
+     */
     @ParameterizedTest
     @CsvSource({
         "0, 09cc9df4fa96a66a",

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 final class S2Test {
     private static final String ORDERS = "orders.1 orders.2 orders.3 ";
 
-    /** Compressed by the library that nats-server uses; both repeat a distance, one of them for 70,000 bytes. */
+    /**
+     * The blocks come from the Go library that nats-server uses. Both contain repeat codes, one of them 70,000 bytes
+     * long.
+     */
     @Test
     void decodesBlocksFromTheGoLibrary() {
         assertThat(decode("9aIEAGERAR0AYxEAEGhlbGxv")).isEqualTo("a".repeat(70_000) + "hello");
@@ -27,7 +30,7 @@ final class S2Test {
         return text == null ? "damaged" : new String(text, UTF_8);
     }
 
-    /** {@code alphabetSize}: the fewer, the more often something comes again. */
+    /** A smaller {@code alphabetSize} makes the data more compressible. */
     @Property(tries = 200)
     void roundTripsRandomData(
             @ForAll long seed,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.api.common.ApiTime;
 
 class GoTimeTest {
-    /** From the year 1 to the year 9999. */
+    /** Covers the years 1 to 9999. */
     @Property
     void roundTripsAnyTime(
             @ForAll @LongRange(min = -62_135_596_800L, max = 253_402_300_799L) long seconds,
@@ -36,7 +36,7 @@ class GoTimeTest {
         assertThat(GoTime.parse("2026-01-02T03:04:05+02:00")).isEqualTo(Instant.parse("2026-01-02T01:04:05Z"));
     }
 
-    /** What has the usual shape is read by places; what differs from it anywhere is refused or read as before. */
+    /** Changes one character of a UTC timestamp; the fast path must accept or reject it exactly as the JDK does. */
     @Property
     void fastPathAgreesWithJdkParser(
             @ForAll @IntRange(max = 29) int index,

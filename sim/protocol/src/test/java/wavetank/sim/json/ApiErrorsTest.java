@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.api.common.ApiError;
 
-/** The catalogue of errors against the errors that real servers sent. */
+/** Checks the error catalogue against the errors that real servers returned. */
 class ApiErrorsTest {
     private static final String PLACEHOLDER = "\u0000";
 

@@ -20,8 +20,8 @@ import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
 /**
- * Bytes that a server v2.14.5 and a tool v0.4.0 wrote, of assets with nearly every option: what is written again is the same to
- * the last byte, escapes and blanks included.
+ * Checks that output of nats-server v2.14.5 and the {@code nats} CLI v0.4.0 round-trips byte for byte, including
+ * escapes and whitespace. The captured assets use nearly every option.
  */
 class ExactBytesTest {
     static List<String> responses() {

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Compares JSON as trees and counts: members by name and order, elements by place, values by kind and value. */
+/** Compares JSON trees, including field order, and counts the matches. */
 final class JsonTreeComparison {
     private final List<String> differences = new ArrayList<>();
     private int compared;
     private int equal;
 
-    /** Fields and elements that were compared. */
+    /** Returns the number of fields and elements compared. */
     int compared() {
         return compared;
     }
@@ -20,7 +20,7 @@ final class JsonTreeComparison {
         return equal;
     }
 
-    /** One line for each difference: where, what was expected, what was found. */
+    /** Returns one line per difference: path, expected value and actual value. */
     List<String> differences() {
         return differences;
     }

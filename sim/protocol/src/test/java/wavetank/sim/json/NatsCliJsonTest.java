@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.Payload;
 
-/** What the tool prints with {@code -j}, made of the very answer that the real tool had. */
+/** Compares {@code -j} output with that of the real {@code nats} CLI, given the same server response. */
 class NatsCliJsonTest {
     @Test
     void printsStreamInfoAsTheCliDoes() {

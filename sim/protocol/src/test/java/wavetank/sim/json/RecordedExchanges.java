@@ -15,24 +15,24 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Captured exchanges. They lie in the test resources; {@code -Doracle.root=DIR} walks another tree of the same shape, for
- * example all captures there are.
+ * Request/response exchanges captured from real servers, loaded from the test resources. {@code -Doracle.root=DIR}
+ * loads another directory with the same layout.
  */
 final class RecordedExchanges {
     static final JsonMapper JSON = JsonMapper.builder().build();
 
     /**
-     * What a client asked and what came back.
+     * A request and its responses.
      *
-     * @param file folder and name of the capture
-     * @param subject empty for a file that holds one bare answer
-     * @param request null when the body was empty
+     * @param file path of the capture, relative to the root
+     * @param subject the request subject; empty if the file holds a single bare response
+     * @param request the request body, or null if it was empty
      */
     record Exchange(String file, String subject, @Nullable JsonNode request, List<JsonNode> responses) {}
 
     private RecordedExchanges() {}
 
-    /** All exchanges, in order of their files. */
+    /** Returns all exchanges, sorted by file. */
     static List<Exchange> exchanges() {
         Path root = root();
         List<Exchange> exchanges = new ArrayList<>();

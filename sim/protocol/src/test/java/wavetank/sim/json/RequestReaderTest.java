@@ -20,9 +20,9 @@ import wavetank.core.api.common.Placement;
 import wavetank.core.api.monitor.EventFilter;
 import wavetank.core.api.monitor.JszOptions;
 
-/** What the server makes of bodies, right and wrong ones; the texts for the wrong ones are a real server's. */
+/** Tests parsing of valid and invalid request bodies. The expected error messages come from a real server. */
 class RequestReaderTest {
-    /** One observation of a real server: {@code response} is an error's number and text, or {@code fine}. */
+    /** A request and a real server's reaction: an error code with its description, or {@code fine}. */
     record Observation(String subject, String body, String response) {
         @Override
         public String toString() {

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.common.Payload;
 
-/** Every request that the tool was seen to send, read by the server's side and written by the tool's, is the same. */
+/** Checks that every captured {@code nats} CLI request is unchanged after being parsed and serialized again. */
 class RequestRoundTripTest {
     @Test
     void roundTripsEveryCapturedRequest() {
@@ -38,7 +38,10 @@ class RequestRoundTripTest {
         assertThat(requests).isGreaterThan(40);
     }
 
-    /** An empty object reads as no body; the tool sends one where it has nothing to say. */
+    /**
+     * Serializes a request. The CLI sends an empty object when it has no options, and the server parses that as no
+     * body.
+     */
     private static JsonNode serialize(ApiRequest request) {
         return request instanceof ApiRequest.Empty
                 ? RecordedExchanges.JSON.createObjectNode()
@@ -51,7 +54,7 @@ class RequestRoundTripTest {
         return subject.startsWith("$JS.API.") || isStatsz || subject.endsWith(".JSZ");
     }
 
-    /** Create requests of the older tools lack members that today's tool always sends. */
+    /** Create requests of older CLI versions lack fields that the current version always sends. */
     private static boolean isFromOlderCli(String file) {
         return file.endsWith(".classic.json") || file.endsWith(".ascii.json");
     }

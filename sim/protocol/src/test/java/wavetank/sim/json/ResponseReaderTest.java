@@ -11,7 +11,7 @@ import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.Payload;
 import wavetank.sim.gocompat.JsonException;
 
-/** What the tool makes of answers that are odd, old or broken. */
+/** Tests parsing of unusual, outdated and malformed responses. */
 class ResponseReaderTest {
     private static final String TYPE = "{\"type\":\"io.nats.jetstream.api.v1.";
 
@@ -43,7 +43,7 @@ class ResponseReaderTest {
                 .hasMessageContaining("unknown answer type");
     }
 
-    /** Whatever comes in, there is a record or a {@link JsonException}, on both sides of the border. */
+    /** For any input, both readers return a record or throw {@link JsonException}. */
     @Property
     void readersHandleArbitraryBytes(@ForAll byte[] bytes, @ForAll boolean object) {
         byte[] body = object

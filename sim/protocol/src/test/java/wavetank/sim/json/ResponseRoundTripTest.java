@@ -13,9 +13,9 @@ import wavetank.core.api.monitor.JetStreamInfo;
 import wavetank.core.api.monitor.MonitorData;
 import wavetank.sim.gocompat.GoJsonWriter;
 
-/** Every captured answer, read and written again, is the same tree with its members in the same order. */
+/** Checks that every captured response has the same values and field order after being parsed and serialized again. */
 class ResponseRoundTripTest {
-    /** Members by which a page of the monitoring port shows which it is; JSZ has a test of its own. */
+    /** Fields that identify the body of an HTTP monitoring endpoint. JSZ is tested separately. */
     private static final List<String> ENDPOINT_MARKER_FIELDS = List.of(
             "status",
             "num_routes",

@@ -14,15 +14,18 @@ import wavetank.core.raft.RaftView;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.host.ServerState;
 
-/** Notes what happens in groups and what led to it: a message to its sending, a sending to what its sender had just taken. */
+/**
+ * Records the events of Raft groups with causal links: a message delivery points to the event during which the message
+ * was sent.
+ */
 final class CauseLog implements ClusterObserver {
-    /** As many events of a member as are kept to be found again. */
+    /** Number of recent events kept per group member for resolving causes. */
     private static final int MAX_EVENTS_PER_MEMBER = 64;
 
-    /** As long as a chain gets; what went before is cut off. */
+    /** Maximum length of a causal chain. Earlier causes are dropped. */
     private static final int MAX_CHAIN_LENGTH = 40;
 
-    /** One event of a member of a group. {@code server}: who took it, −1 = nobody in particular. */
+    /** An event and a link to its cause. {@code server} is the server index, or −1 for a client event. */
     static final class Cause {
         final long step;
         final long time;
@@ -40,7 +43,7 @@ final class CauseLog implements ClusterObserver {
             this.depth = this.predecessor == null ? 0 : this.predecessor.depth + 1;
         }
 
-        /** From the first cause to this one. */
+        /** Returns the chain from the earliest cause to this event. */
         List<Cause> chain() {
             List<Cause> chain = new ArrayList<>();
             for (Cause cause = this; cause != null; cause = cause.predecessor) {
@@ -58,19 +61,24 @@ final class CauseLog implements ClusterObserver {
     private @Nullable Cause last;
     private @Nullable Cause found;
 
-    /** Looks out for the step {@code targetStep}; {@code steps} gives the number of the present one. */
+    /**
+     * Creates a log.
+     *
+     * @param targetStep the event loop step to capture
+     * @param steps supplies the current step number
+     */
     CauseLog(long targetStep, LongSupplier steps) {
         this.targetStep = targetStep;
         this.steps = steps;
     }
 
-    /** What happened in the step that is wanted, or null: nothing that shows. */
+    /** Returns the event of the target step, or null if that step had no recorded event. */
     @Nullable
     Cause found() {
         return found;
     }
 
-    /** What happened last. */
+    /** Returns the most recent event, or null if there is none. */
     @Nullable
     Cause last() {
         return last;
@@ -109,7 +117,7 @@ final class CauseLog implements ClusterObserver {
         remember(group, m.to, record(now, m.to, group + ": takes of #" + m.from + " " + m.toMessage(), predecessor));
     }
 
-    /** What a member does without a message is its timer's doing, or that of somebody outside. */
+    /** Attributes a step without an incoming message to an external event at the same instant, or else to a timer. */
     @Override
     public void afterStep(long now, String group, RaftView view) {
         Cause newest = recentEvents(group, view.self()).peekLast();

@@ -12,21 +12,23 @@ import wavetank.core.raft.Role;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.host.ServerState;
 
-/** Remembers of each group how its leader came to lead, and what has happened since it lost the one before. Changes nothing. */
+/**
+ * A read-only observer that records the latest election of each group, starting from the loss of the previous leader.
+ */
 public final class ElectionRecorder implements ClusterObserver {
     private static final int NO_SERVER = RaftView.NO_PEER;
 
-    /** What happened at an instant. {@code server}: whom it happened to. */
+    /** An event of an election, at cluster time in µs. {@code server} is the index of the server concerned. */
     public record ElectionStep(long time, int server, String description) {}
 
     /**
-     * An election.
+     * An election. Times are cluster time in µs.
      *
-     * @param previousLeader who led before, or {@link RaftView#NO_PEER}
-     * @param lostAt when that one was lost, −1 = there was none
-     * @param leader who leads, or NOBODY while it is not over
-     * @param wonAt when a candidate had the votes
-     * @param announcedAt when the layer above heard of it
+     * @param previousLeader the previous leader, or {@link RaftView#NO_PEER}
+     * @param lostAt when the previous leader was lost, or −1 if there was none
+     * @param leader the winner, or {@link RaftView#NO_PEER} while the election is in progress
+     * @param wonAt when the winner reached a quorum of votes
+     * @param announcedAt when the winner's state machine was notified
      */
     public record Election(
             int previousLeader,
@@ -57,18 +59,18 @@ public final class ElectionRecorder implements ClusterObserver {
     private final SortedMap<String, GroupState> groups = new TreeMap<>();
     private final SortedMap<Integer, Long> stateChangeTimes = new TreeMap<>();
 
-    /** When that server changed its state last, −1 = never. */
+    /** Returns the cluster time (µs) of the server's last state change, or −1 if there was none. */
     public long changedAt(int server) {
         return stateChangeTimes.getOrDefault(server, -1L);
     }
 
-    /** The last election of a group that is over. */
+    /** Returns the group's last completed election. */
     Optional<Election> lastElection(String group) {
         GroupState state = groups.get(group);
         return state == null ? Optional.empty() : Optional.ofNullable(state.last);
     }
 
-    /** The one that is not over, if there is any. */
+    /** Returns the group's election in progress, if any. */
     Optional<Election> ongoingElection(String group) {
         GroupState state = groups.get(group);
         return state == null || state.leader != NO_SERVER
@@ -109,7 +111,10 @@ public final class ElectionRecorder implements ClusterObserver {
         group.steps.add(new ElectionStep(now, server, description + describeLastContact(group, server)));
     }
 
-    /** Who heard that leader when; known while it is lost, and no longer when somebody stands. */
+    /**
+     * Encodes when each peer last had contact with the leader. Must be called when the leader is lost, because a
+     * campaign resets these times.
+     */
     private static String describeLastContact(GroupState group, int leader) {
         List<String> contacts = new ArrayList<>();
         group.views.forEach((peer, view) -> {
@@ -174,7 +179,7 @@ public final class ElectionRecorder implements ClusterObserver {
                 new ElectionStep(now, m.to, "votes " + (voter == null ? "" : describeVote(voter, m)) + "|" + m.from));
     }
 
-    /** What it will answer, and why (NATS {@code processVoteRequest}; Raft §5.4.1). */
+    /** Predicts the vote and describes its reason (NATS {@code processVoteRequest}; Raft §5.4.1). */
     private static String describeVote(RaftView voter, Message m) {
         String log = voter.lastTerm() + ":" + voter.lastIndex();
         if (m.term < voter.term()) {

@@ -12,61 +12,70 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.scenario.GroupRef;
 
-/** A cluster at an instant, as those who explain it see it. Looking changes nothing. Times are of the cluster, µs. */
+/** A read-only view of a simulation at one instant, used to build explanations. Times are cluster time in µs. */
 public interface ExplainContext {
     SimCluster cluster();
 
-    /** Whose stream is meant by that name. */
+    /** Returns the account that owns the named stream. */
     String account(String stream);
 
-    /** All streams that names mean. */
+    /** Returns the streams of all accounts. */
     List<StreamAssignment> streams();
 
-    /** A time of the cluster as time since t0. */
+    /** Converts cluster time to time since t0. */
     long sinceStart(long clusterTime);
 
-    /** All groups that should be there. */
+    /** Returns the meta group and the groups of all assigned streams and consumers. */
     List<GroupRef> allGroups();
 
     Optional<SimServer> leader(GroupRef group);
 
-    /** The servers that a group is assigned to. */
+    /** Returns the servers that a group is assigned to. */
     List<SimServer> peers(GroupRef group);
 
-    /** The RAFT node of a group on a server, or null: it does not run, is none of the peers, or there is no RAFT. */
+    /**
+     * Returns the group's Raft node on a server, or null if the server is down, is not a peer, or the group does not
+     * use Raft.
+     */
     @Nullable
     RaftView view(SimServer server, GroupRef group);
 
-    /** The name of the RAFT group, empty when there is none such. */
+    /** Returns the name of the Raft group, or an empty string if there is none. */
     String raftGroup(GroupRef group);
 
-    /** What is known of the assignments where most is known. */
+    /** Returns the most up-to-date meta state that any server has. */
     Optional<MetaState> assignments();
 
-    /** How leaders came to lead; empty when nobody has watched. */
+    /** Returns the election history, or empty if elections are not being recorded. */
     Optional<ElectionRecorder> elections();
 
-    /** A second simulation that has come to this very point by the same way. What is done there is not done here. */
+    /**
+     * Returns an independent simulation in the same state, built by replaying this run. Changes to it do not affect
+     * this run.
+     */
     Fork fork();
 
-    /** What faults have done to a server's disk, in the words of scenario files, each with its name; empty when nothing is wrong. */
+    /** Returns the faults active on a server's disk, in scenario syntax with their IDs; empty if there are none. */
     List<String> diskFaults(SimServer server);
 
-    /** What makes the way from one server to another worse than others, in the same words. */
+    /** Returns the faults and network rules that impair the link from one server to another, in scenario syntax. */
     List<String> linkFaults(SimServer from, SimServer to);
 
-    /** The rule that was broken, as it is reported; empty when none was. */
+    /** Returns the report lines of the invariant violation, or an empty list if there was none. */
     List<String> violation();
 
-    /** Plays the run again from its beginning to here, watched by what {@code observer} makes for its cluster. */
+    /**
+     * Replays the run from its start to the current instant, with the observer that the given factory creates for the
+     * new cluster.
+     */
     void replay(Function<SimCluster, ClusterObserver> observer);
 
-    /** A stage where things may be tried. */
+    /** A copy of the simulation that may be modified. */
     interface Fork extends ExplainContext {
-        /** Sends a request and gives the answer, or what there is instead of one. */
+        /** Sends a request and returns the response body, or a description of the failure. */
         String request(String subject, String body, String user);
 
-        /** Lets time pass, µs. */
+        /** Advances virtual time by the given number of µs. */
         void advance(long micros);
     }
 }

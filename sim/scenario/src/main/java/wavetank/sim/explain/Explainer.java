@@ -10,9 +10,9 @@ import wavetank.sim.scenario.phrase.NameParser;
 import wavetank.sim.scenario.text.SpellingSuggester;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** Takes questions. */
+/** Entry point of {@code explain}: parses a question and dispatches it to the explainer for its topic. */
 public final class Explainer {
-    /** What can be asked, as it is typed. */
+    /** The syntax of the supported questions. */
     public static final List<String> QUESTIONS = List.of(
             "placement STREAM",
             "placement --replicas N [--cluster C] [--tag T]... [--max-bytes B]",
@@ -31,10 +31,10 @@ public final class Explainer {
     }
 
     /**
-     * Answers.
+     * Returns the explanation for a question.
      *
-     * @param words the question, such as {@code placement ORDERS}
-     * @throws InvalidQuestionException when that is no question, or names what is not there
+     * @param words the tokens of the question, such as {@code placement ORDERS}
+     * @throws InvalidQuestionException if the question is malformed or names an unknown stream, consumer or server
      */
     public Explanation explain(List<String> words) {
         String topic = words.isEmpty() ? "" : words.get(0);
@@ -92,7 +92,7 @@ public final class Explainer {
         return group;
     }
 
-    /** A stream that is there. */
+    /** Returns the named stream, or throws {@link InvalidQuestionException} if it does not exist. */
     StreamAssignment resolveStream(String name) {
         List<String> known = new ArrayList<>();
         for (StreamAssignment stream : context.streams()) {
@@ -104,7 +104,7 @@ public final class Explainer {
         throw new InvalidQuestionException("unknown stream '" + name + "'" + suggestion(name, known));
     }
 
-    /** A server that is there. */
+    /** Returns the named server, or throws {@link InvalidQuestionException} if it does not exist. */
     SimServer resolveServer(String name) {
         SimServer server = context.cluster().server(name);
         if (server == null) {

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An answer: lines to read, and the same facts by name.
+ * The result of {@code explain}, as human-readable lines and as structured facts.
  *
- * @param facts values are texts, numbers, booleans, lists and maps of them
+ * @param facts the {@code --json} fields; values are strings, numbers, booleans, or lists and maps of these
  */
 public record Explanation(List<String> lines, Map<String, Object> facts) {
-    /** As wide as the text may be. */
+    /** Maximum line width in characters. */
     static final int WIDTH = 100;
 
     public Explanation {
@@ -19,7 +19,7 @@ public record Explanation(List<String> lines, Map<String, Object> facts) {
         facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
     }
 
-    /** The lines, each with its line feed. */
+    /** Returns the lines, each terminated by a newline. */
     public String text() {
         return String.join("\n", lines) + "\n";
     }

@@ -1,6 +1,6 @@
 package wavetank.sim.explain;
 
-/** A question that has no answer: it names what is not there, or is none. The message says what would be right. */
+/** Thrown when a question is malformed, names an unknown entity, or cannot be answered in the current state. */
 public final class InvalidQuestionException extends RuntimeException {
     InvalidQuestionException(String message) {
         super(message);

@@ -15,9 +15,9 @@ import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
-/** Why a replica is not current, as its leader sees it and as it is. */
+/** Explains why a replica is or is not current, from the leader's view and from the replica's own state. */
 final class LagExplainer {
-    /** jetstream_cluster.go: a replica that is silent for longer is not current. */
+    /** A replica without contact for longer than this is not current (NATS {@code jetstream_cluster.go}). */
     private static final long STALE_AFTER = 10 * Micros.SECOND;
 
     private final ExplainContext context;
@@ -71,7 +71,10 @@ final class LagExplainer {
         rows.add(List.of(label, text));
     }
 
-    /** The rules of a report's row (NATS {@code clusterInfo}, {@code Peers}), in their order. */
+    /**
+     * Applies the server's criteria for a current replica, in the server's order (NATS {@code clusterInfo},
+     * {@code Peers}).
+     */
     private String verdict(GroupRef group, SimServer peer, @Nullable SimServer leader, @Nullable RaftView leaderView) {
         if (leader == null) {
             return "nobody leads, so nobody says what is current";

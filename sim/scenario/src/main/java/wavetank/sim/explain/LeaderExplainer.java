@@ -15,7 +15,7 @@ import wavetank.sim.explain.ElectionRecorder.ElectionStep;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** How the leader of a group came to lead, or why there is none. */
+/** Explains how a group's leader was elected, or why the group has no leader. */
 final class LeaderExplainer {
     private static final Pattern PEER = Pattern.compile("#(\\d+)");
     private static final Pattern LAST_CONTACT = Pattern.compile("(\\d+)@(\\d+)");
@@ -28,7 +28,7 @@ final class LeaderExplainer {
         this.context = context;
     }
 
-    /** {@code words}: as the group was typed. */
+    /** Explains the leadership of a group. {@code words} is the group name as the user typed it. */
     Explanation explain(GroupRef group, List<String> words) {
         facts.put("question", "leader");
         facts.put("group", group.text());
@@ -111,7 +111,7 @@ final class LeaderExplainer {
         facts.put("steps", stepFacts);
     }
 
-    /** A step in words: what comes after a bar are details in numbers. */
+    /** Formats a step. The part of its description after {@code |} holds server indexes and times. */
     private String describe(ElectionStep step, Election election) {
         String[] parts = step.description().split("\\|", 2);
         String description =

@@ -24,19 +24,19 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** What a peer-remove would do: it is done on a copy, and what changes there is told. */
+/** Predicts the effects of a peer-remove by performing it in a fork of the simulation. */
 final class PeerRemoveExplainer {
-    /** As many streams as are named unless all are asked for. */
+    /** Maximum number of items listed without {@code --all}. */
     private static final int MAX_LISTED = 4;
 
-    /** By then the removed assets are re-placed; copying may take longer. */
+    /** Time allowed for reassigning the assets. Catch-up of the new replicas may take longer. */
     private static final long ASSIGNED_WITHIN = 30 * Micros.SECOND;
 
     private static final long CAUGHT_UP_WITHIN = 10 * Micros.MINUTE;
     private static final long MIN_POLL_INTERVAL = 5 * Micros.MILLISECOND;
     private static final Pattern ERROR = Pattern.compile("\"err_code\":(\\d+),\"description\":\"([^\"]*)\"");
 
-    /** A stream and its consumers, as assigned. */
+    /** The assignments of a stream and its consumers. */
     private record Asset(StreamAssignment stream, SortedMap<String, ConsumerAssignment> consumers) {}
 
     private final ExplainContext context;
@@ -68,7 +68,7 @@ final class PeerRemoveExplainer {
         return new Explanation(lines, facts);
     }
 
-    // ---- the whole server
+    // ---- removing a server
 
     private void explainServerRemoval(SimServer removed) {
         facts.put("server", removed.name());
@@ -122,7 +122,7 @@ final class PeerRemoveExplainer {
         }
     }
 
-    // ---- one stream
+    // ---- removing a stream peer
 
     private void explainStreamPeerRemoval(StreamAssignment stream, SimServer removed) {
         facts.put("server", removed.name());
@@ -149,9 +149,12 @@ final class PeerRemoveExplainer {
         computeEffects(fork, before, after, removed).report(fork.cluster().now() - start);
     }
 
-    // ---- the copy
+    // ---- running the fork
 
-    /** Says what the servers refuse; 10075 is no refusal: the peer is removed all the same. */
+    /**
+     * Reports an error response and returns whether the removal was rejected. Error 10075 is not a rejection: the
+     * server removes the peer anyway.
+     */
     private boolean reportIfRejected(String operation, String response) {
         Matcher error = ERROR.matcher(response);
         if (error.find()) {
@@ -190,7 +193,7 @@ final class PeerRemoveExplainer {
         return groups;
     }
 
-    /** Until nothing is assigned to it any more, then until the new replicas are current. */
+    /** Runs until the assets are reassigned, then until the new replicas are current. */
     private void settle(ExplainContext.Fork fork, SortedSet<String> hadQuorum, BooleanSupplier isReassigned) {
         boolean replaced = await(fork, isReassigned, ASSIGNED_WITHIN);
         recordQuorumRisks(fork, hadQuorum);
@@ -202,7 +205,7 @@ final class PeerRemoveExplainer {
         facts.put("copied", caughtUp);
     }
 
-    /** Lets time pass until it is so, looking now and then, the less often the longer it takes. */
+    /** Runs until the condition holds, polling with a growing interval. Returns false on timeout. */
     private static boolean await(ExplainContext.Fork fork, BooleanSupplier done, long timeout) {
         long start = fork.cluster().now();
         while (!done.getAsBoolean()) {
@@ -232,7 +235,7 @@ final class PeerRemoveExplainer {
         }
     }
 
-    /** Whether a replica has what its leader has committed. */
+    /** Returns whether a replica has everything that its leader has committed. */
     private static boolean isCurrent(ExplainContext fork, GroupRef group, SimServer peer) {
         SimServer leader = fork.leader(group).orElse(null);
         RaftView leaderView = leader == null ? null : fork.view(leader, group);
@@ -264,7 +267,7 @@ final class PeerRemoveExplainer {
                 : insight.stream(fork.account(stream.name()), stream.name());
     }
 
-    /** Whether no asset that can be moved is assigned to it; those that cannot stay where they are. */
+    /** Returns whether every stream that had a replica on the removed server has a new assignment. */
     private static boolean isEvacuated(ExplainContext fork, SimServer removed, SortedMap<String, Asset> before) {
         SortedMap<String, Asset> now = assets(fork);
         for (Map.Entry<String, Asset> entry : before.entrySet()) {
@@ -290,7 +293,7 @@ final class PeerRemoveExplainer {
         return assets;
     }
 
-    // ---- what has changed
+    // ---- effects
 
     private final class RemovalEffects {
         final List<Object> moved = new ArrayList<>();
@@ -431,7 +434,7 @@ final class PeerRemoveExplainer {
         });
     }
 
-    /** Bytes of a stream where it is led; −1 = nobody leads, so nobody knows. */
+    /** Returns the size in bytes of a stream on its leader, or −1 if it has no leader. */
     private static long streamBytes(ExplainContext context, String stream) {
         StreamNode node = node(
                 context,

@@ -26,15 +26,18 @@ import wavetank.sim.scenario.text.SizeFormat;
 import wavetank.sim.scenario.text.SyntaxException;
 import wavetank.sim.scenario.topology.AccountSpec;
 
-/** Which servers hold a stream, or would hold a new one, and why the others do not (NATS {@code selectPeerGroup}). */
+/**
+ * Explains which servers host a stream, or would host a new one, and why the others were rejected (NATS
+ * {@code selectPeerGroup}).
+ */
 final class PlacementExplainer {
-    /** More than there can be, so that every server is looked at. */
+    /** A replica count that no cluster can satisfy, which makes the selector evaluate every server. */
     private static final int ALL_SERVERS = 1_000;
 
     private static final String PROBE_STREAM = "EXPLAIN_PLACEMENT";
     private static final Pattern DESCRIPTION = Pattern.compile("\"description\":\"((?:[^\"\\\\]|\\\\.)*)\"");
 
-    /** What is asked for. */
+    /** The placement constraints of a stream, and its peers if it has been placed. */
     private record PlacementSpec(
             int replicas, String cluster, List<String> tags, long maxBytes, Storage storage, List<Integer> peers) {}
 
@@ -61,7 +64,7 @@ final class PlacementExplainer {
                         "the meta group has no leader: nothing can be placed (explain quorum)"));
     }
 
-    // ---- a stream that is there
+    // ---- existing stream
 
     private Explanation explainExisting(StreamAssignment stream) {
         Placement placement = stream.config().placement();
@@ -101,7 +104,7 @@ final class PlacementExplainer {
                                 context.sinceStart(context.cluster().now()))));
     }
 
-    // ---- one that might be
+    // ---- hypothetical stream
 
     private PlacementSpec parseSpec(List<String> words) {
         int replicas = 0;
@@ -146,7 +149,7 @@ final class PlacementExplainer {
         }
     }
 
-    /** Makes the stream on a copy, and looks where it is: that is exact, chance included. */
+    /** Creates the stream in a fork of the simulation, so that the prediction is exact even for random tie-breaks. */
     private Explanation explainHypothetical(PlacementSpec spec) {
         metaLeader();
         ExplainContext.Fork fork = context.fork();
@@ -214,7 +217,7 @@ final class PlacementExplainer {
         return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 
-    // ---- the servers
+    // ---- server table
 
     private ServerInspector insight() {
         ServerInspector insight = metaLeader().insightOrNull();
@@ -280,7 +283,7 @@ final class PlacementExplainer {
         facts.put("servers", servers);
     }
 
-    /** The first filter that turns each server down. */
+    /** Returns, by server index, the first filter that rejects each server. */
     private SortedMap<Integer, String> rejectionReasons(PlacementSpec spec, List<ServerView> views) {
         SortedMap<Integer, String> rejections = new TreeMap<>();
         if (select(spec, ALL_SERVERS, views) instanceof PlacementResult.Rejected all) {
@@ -298,7 +301,7 @@ final class PlacementExplainer {
         return rejections;
     }
 
-    /** Those that fit, best first: replicated streams, room, streams. */
+    /** Returns the eligible servers, best first: ranked by HA assets, then free space, then stream count. */
     private List<Integer> rankCandidates(
             PlacementSpec spec, List<ServerView> views, SortedMap<Integer, String> rejections) {
         List<ServerView> eligible =

@@ -10,15 +10,20 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.scenario.GroupRef;
 
-/** Which groups have a quorum, who reaches whom, who would have to come back. */
+/**
+ * Explains which groups have a quorum, which peers can reach each other, and which servers must return to restore a
+ * lost quorum.
+ */
 final class QuorumExplainer {
-    /** How a group stands. {@code connected}: the largest set of running peers of which each reaches each other. */
+    /**
+     * The quorum status of a group. {@code connected} is the largest set of responsive peers that can all reach each other.
+     */
     record QuorumStatus(GroupRef group, List<SimServer> peers, int quorum, List<SimServer> connected) {
         boolean isLost() {
             return connected.size() < quorum;
         }
 
-        /** Failures that it can still take. */
+        /** Returns the number of further failures that the group tolerates; negative if quorum is lost. */
         int tolerableFailures() {
             return connected.size() - quorum;
         }
@@ -79,7 +84,7 @@ final class QuorumExplainer {
         return statuses.stream().map(s -> s.group().text()).toList();
     }
 
-    /** How a group stands now. */
+    /** Returns the current quorum status of a group. */
     static QuorumStatus statusOf(ExplainContext context, GroupRef group) {
         List<SimServer> peers = context.peers(group);
         if (group instanceof GroupRef.Meta && peers.isEmpty()) {
@@ -88,7 +93,7 @@ final class QuorumExplainer {
         return new QuorumStatus(group, peers, peers.size() / 2 + 1, largestConnectedSet(context.cluster(), peers));
     }
 
-    /** Who belongs to it, as those know who still run; without any, all. */
+    /** Returns the union of the peer sets known to the running servers, or all servers if none is running. */
     private static List<SimServer> members(ExplainContext context, GroupRef group) {
         long set = 0;
         for (SimServer server : context.cluster().servers()) {
@@ -125,7 +130,7 @@ final class QuorumExplainer {
         return server.isRunning() && !server.isPaused();
     }
 
-    /** Whether two servers can talk to each other. */
+    /** Returns whether both servers are responsive and connected in both directions. */
     static boolean canCommunicate(SimCluster cluster, SimServer a, SimServer b) {
         boolean unblocked = !cluster.isBlocked(a, b) && !cluster.isBlocked(b, a);
         return isResponsive(a)

@@ -9,12 +9,14 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** What clients see of a group without a quorum: who is left of it still answers questions about it (sections 17.1 and 17.2 of the spec). */
+/**
+ * Describes what clients observe while a group has no quorum. Its remaining replicas still respond to info requests.
+ */
 final class QuorumLossImpact {
     private final ExplainContext context;
     private final GroupRef group;
 
-    /** Those of its peers that run. */
+    /** The peers that are running and not paused. */
     private final List<SimServer> responsive;
 
     QuorumLossImpact(ExplainContext context, GroupRef group, List<SimServer> responsive) {
@@ -33,7 +35,12 @@ final class QuorumLossImpact {
                 : "no messages for who pulls; " + describeResponse("CONSUMER.INFO", "with 10008", "10119");
     }
 
-    /** {@code leaderless}: how a replica answers that knows of no leader; {@code offline}: the error when no replica runs. */
+    /**
+     * Describes the response to an info request.
+     *
+     * @param leaderless how a replica without a leader responds
+     * @param offline the error code returned when no replica is running
+     */
     private String describeResponse(String endpoint, String leaderless, String offline) {
         if (responsive.isEmpty()) {
             return endpoint + " is answered " + describeWithoutReplicas(offline);

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import wavetank.sim.scenario.text.Numbers;
 
-/** One event with what led to it; the run is played again and watched more closely. */
+/** Explains one event loop step, or an invariant violation, by replaying the run with a {@link CauseLog}. */
 final class StepExplainer {
     private static final Pattern PEER = Pattern.compile("#(\\d+)");
 

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import wavetank.core.kernel.Micros;
 
-/** How explanations are laid out. */
+/** Text formatting helpers for explanations. */
 final class TextLayout {
     private TextLayout() {}
 
-    /** A time since t0 as a clock shows it: {@code 00:01:10.250}. */
+    /** Formats µs since t0 as {@code 00:01:10.250}. */
     static String formatClock(long micros) {
         long millis = Math.abs(micros) / Micros.MILLISECOND;
         String sign = micros < 0 ? "-" : "";
@@ -23,13 +23,13 @@ final class TextLayout {
                         millis % 1_000);
     }
 
-    /** A line with something at its right end, if there is room for both. */
+    /** Returns a line with {@code right} aligned to the right margin, if both parts fit. */
     static String justify(String left, String right) {
         int gap = Explanation.WIDTH - left.length() - right.length();
         return gap < 2 ? left + "  " + right : left + " ".repeat(gap) + right;
     }
 
-    /** Rows as columns, two spaces apart and indented by two; the first row is the head. */
+    /** Formats rows as columns, separated and indented by two spaces. The first row is the header. */
     static List<String> table(List<List<String>> rows) {
         int columns = rows.get(0).size();
         int[] width = new int[columns];
@@ -51,7 +51,7 @@ final class TextLayout {
         return lines;
     }
 
-    /** A line that is too long, on several, the others indented. */
+    /** Wraps a line at spaces and indents the continuation lines. */
     static List<String> wrap(String line, int indent) {
         List<String> lines = new ArrayList<>();
         String rest = line;

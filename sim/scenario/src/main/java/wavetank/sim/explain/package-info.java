@@ -1,7 +1,8 @@
 /**
- * Why: the answers that the real tool does not give. {@link wavetank.sim.explain.Explainer} takes a question, one class each finds the facts and makes
- * an {@link wavetank.sim.explain.Explanation} of them. {@link wavetank.sim.explain.ExplainContext} is what they look at; where something must be tried, it is on a
- * copy. {@link wavetank.sim.explain.ElectionRecorder} remembers how leaders came to lead.
+ * The {@code explain} command, which gives reasons that the {@code nats} CLI cannot.
+ * {@link wavetank.sim.explain.Explainer} parses a question, and one class per topic builds the
+ * {@link wavetank.sim.explain.Explanation}. They read the simulation through {@link wavetank.sim.explain.ExplainContext} and try
+ * out changes only in a fork. {@link wavetank.sim.explain.ElectionRecorder} records the election history.
  */
 @NullMarked
 package wavetank.sim.explain;

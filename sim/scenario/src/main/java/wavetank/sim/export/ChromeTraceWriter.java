@@ -6,7 +6,9 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Events in the format that Chrome's traces have, an event a line. Times are µs; {@code nameProcess} and {@code nameTrack} are numbers from 1. */
+/**
+ * Writer for the Chrome trace event format, one event per line. Times are in µs; process and track numbers start at 1.
+ */
 final class ChromeTraceWriter {
     private static final JsonFactory FACTORY =
             JsonFactory.builder().rootValueSeparator(",\n").build();
@@ -44,13 +46,13 @@ final class ChromeTraceWriter {
         event.writeEndObject();
     }
 
-    /** What a process is called. They stand in the order of their numbers. */
+    /** Names a process. Processes are displayed in numeric order. */
     void nameProcess(int process, String name) {
         writeEvent("M", "process_name", process, event -> writeNameArgument(event, name));
         writeEvent("M", "process_sort_index", process, event -> writeArgument(event, "sort_index", process));
     }
 
-    /** What a track is called; the same order. */
+    /** Names a track. Tracks are displayed in numeric order. */
     void nameTrack(int process, int track, String name) {
         writeEvent("M", "thread_name", process, event -> {
             event.writeNumberProperty("tid", track);
@@ -68,7 +70,7 @@ final class ChromeTraceWriter {
         event.writeEndObject();
     }
 
-    /** A time with a name; {@code term} 0 = none. Those of one track do not overlap. */
+    /** Writes a named slice. Slices on one track must not overlap. A {@code term} of 0 is omitted. */
     void slice(int process, int track, String name, StateHistory.Span<?> span, long term) {
         writeEvent("X", name, process, event -> {
             writePosition(event, track, span.from());
@@ -79,7 +81,7 @@ final class ChromeTraceWriter {
         });
     }
 
-    /** Something that happened. */
+    /** Writes an instant event. */
     void instant(int process, int track, long time, String name) {
         writeEvent("i", name, process, event -> {
             writePosition(event, track, time);
@@ -87,7 +89,7 @@ final class ChromeTraceWriter {
         });
     }
 
-    /** One end of an arrow between the periods of two tracks; {@code id}: of the arrow. */
+    /** Writes one end of a flow arrow between two slices. Both ends share the {@code id}. */
     void flow(boolean isEnd, int id, String name, int process, int track, long time) {
         writeEvent(isEnd ? "f" : "s", name, process, event -> {
             writePosition(event, track, time);
@@ -99,7 +101,7 @@ final class ChromeTraceWriter {
         });
     }
 
-    /** A value from that time on. */
+    /** Writes a counter value that applies from the given time on. */
     void counter(int process, String counterName, String seriesName, long time, long value) {
         writeEvent("C", counterName, process, event -> {
             event.writeNumberProperty("ts", time);

@@ -13,9 +13,12 @@ import wavetank.sim.export.HtmlReportExporter.Leader;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.GroupRef;
 
-/** Who led the groups of a run that is over, at times since t0, by what people call them; those that nobody knows any more are left out. */
+/**
+ * The leader history of each group in a finished run, keyed by display name, with times in µs since t0. Groups that no
+ * longer exist are omitted.
+ */
 final class GroupLeaderHistories {
-    /** Groups that are drawn; those whose leaders changed most come first. */
+    /** Maximum number of groups shown. Those with the most leader changes are kept. */
     private static final int MAX_GROUPS = 40;
 
     private static final String META = new GroupRef.Meta().text();
@@ -25,7 +28,11 @@ final class GroupLeaderHistories {
     private final long end;
     private final SortedMap<String, StateHistory<Leader>> groups = new TreeMap<>();
 
-    /** {@code end} of the run, µs since t0. */
+    /**
+     * Collects the histories.
+     *
+     * @param end the end of the run in µs since t0
+     */
     GroupLeaderHistories(HtmlReportExporter recorded, ScenarioRun run, long end) {
         this.recorded = recorded;
         this.run = run;
@@ -40,7 +47,7 @@ final class GroupLeaderHistories {
         }
     }
 
-    /** Without replicas nobody is elected: who has it leads while it runs. */
+    /** Derives the history of an R1 group, which has no elections: its server leads whenever it is running. */
     private StateHistory<Leader> singleReplicaHistory(String server) {
         StateHistory<Leader> history = new StateHistory<>();
         for (StateHistory.Span<ServerState> span : recorded.servers()
@@ -54,12 +61,12 @@ final class GroupLeaderHistories {
         return history;
     }
 
-    /** Who led that group. */
+    /** Returns the leader history of a group. */
     StateHistory<Leader> leaders(String group) {
         return groups.getOrDefault(group, new StateHistory<>());
     }
 
-    /** The groups to draw: the meta group first, the others by name. */
+    /** Returns the groups to show: the meta group first, then the others by name. */
     List<String> shownGroups() {
         List<String> names = new ArrayList<>(groups.keySet());
         names.sort(Comparator.comparingInt(name -> -changeCount(name)));
@@ -68,7 +75,7 @@ final class GroupLeaderHistories {
         return shown;
     }
 
-    /** How many are not among them. */
+    /** Returns the number of groups that are not shown. */
     int omittedCount() {
         return Math.max(0, groups.size() - MAX_GROUPS);
     }

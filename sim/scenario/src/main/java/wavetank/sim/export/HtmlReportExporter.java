@@ -20,9 +20,9 @@ import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
 
-/** Follows a run from its beginning, and draws it when it is over. */
+/** Records a run and exports it as an HTML report with a timeline chart. */
 public final class HtmlReportExporter extends NoOpOutput implements RunExporter, ClusterObserver {
-    /** A fault. {@code to} empty: it lasted to the end, or left something that does not end. */
+    /** An injected fault. {@code to} is empty if the fault was never healed. */
     static final class FaultPeriod {
         final String id;
         final String kind;
@@ -38,10 +38,10 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
         }
     }
 
-    /** A line of what happened; {@code details}: what a command printed. Times are µs since t0. */
+    /** An entry of the event list. The time is in µs since t0; {@code details} is the output of a command, or empty. */
     record LoggedEvent(long at, String kind, String text, String details) {}
 
-    /** Who leads a group: a server's name, or nobody. */
+    /** The leader of a group. {@code name} is empty while the group has no leader. */
     record Leader(Optional<String> name, long term) {
         static final Leader NONE = new Leader(Optional.empty(), 0);
     }
@@ -54,7 +54,11 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
     private final List<LoggedEvent> events = new ArrayList<>();
     private @Nullable ScenarioRun run;
 
-    /** {@code sink}: takes the page, HTML, when the run is over. */
+    /**
+     * Creates an exporter.
+     *
+     * @param sink receives the HTML when the run ends
+     */
     public HtmlReportExporter(Consumer<String> sink) {
         this.sink = sink;
     }
@@ -71,17 +75,17 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
         return current;
     }
 
-    /** States by server, at the cluster's times. */
+    /** Returns the state history by server name, in cluster time. */
     SortedMap<String, StateHistory<ServerState>> servers() {
         return servers;
     }
 
-    /** By RAFT group, at the cluster's times. */
+    /** Returns the leader history by Raft group name, in cluster time. */
     SortedMap<String, StateHistory<Leader>> leaders() {
         return leaders;
     }
 
-    /** By stream, at the cluster's times. */
+    /** Returns the times of publish acknowledgments by stream name, in cluster time. */
     SortedMap<String, LongList> acknowledged() {
         return acknowledged;
     }
@@ -94,7 +98,7 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
         return events;
     }
 
-    // ---- the cluster, at its own times
+    // ---- cluster events, in cluster time
 
     @Override
     public boolean observesHeartbeats() {
@@ -133,7 +137,7 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
         acknowledged.computeIfAbsent(ack.stream(), s -> new LongArrayList()).add(now);
     }
 
-    // ---- what the run tells, at times since t0
+    // ---- run output, in time since t0
 
     @Override
     public void onEntry(long time, String line) {

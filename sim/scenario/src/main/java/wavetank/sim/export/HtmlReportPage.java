@@ -20,7 +20,7 @@ import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 import wavetank.sim.scenario.text.ShellWords;
 
-/** The page of a run that is over: one file, which needs no other. */
+/** Renders a finished run as a self-contained HTML page. */
 final class HtmlReportPage {
     private final HtmlReportExporter recorded;
     private final ScenarioRun run;
@@ -73,7 +73,7 @@ final class HtmlReportPage {
                 .close();
     }
 
-    // ---- the picture
+    // ---- chart
 
     private String renderChart() {
         List<String> servers =
@@ -114,7 +114,7 @@ final class HtmlReportPage {
         return shifted;
     }
 
-    // ---- in words
+    // ---- expectations and event list
 
     private void writeExpectations() {
         if (result.expectations().isEmpty()) {
@@ -139,7 +139,7 @@ final class HtmlReportPage {
         html.close().close();
     }
 
-    /** A text, and what is shown when somebody wants to see more. */
+    /** Writes a summary line that expands to show its details, if there are any. */
     private void writeExpandable(String text, String details) {
         if (details.isBlank()) {
             html.text(text);

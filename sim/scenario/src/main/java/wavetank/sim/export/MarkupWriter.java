@@ -5,9 +5,8 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/** Writes elements; all text is escaped. */
+/** Fluent writer for HTML and SVG elements. Text and attribute values are escaped. */
 final class MarkupWriter {
-    /** Something that writes. */
     @FunctionalInterface
     private interface WriteAction {
         void write(XMLStreamWriter xml) throws XMLStreamException;
@@ -33,7 +32,7 @@ final class MarkupWriter {
         return this;
     }
 
-    /** Opens an element; {@code attributes}: names and values in turn. */
+    /** Opens an element. {@code attributes} alternates names and values. */
     MarkupWriter open(String name, Object... attributes) {
         return perform(w -> {
             w.writeStartElement(name);
@@ -47,12 +46,12 @@ final class MarkupWriter {
         }
     }
 
-    /** Another attribute of the element that has just been opened. */
+    /** Adds an attribute to the element that was just opened. */
     MarkupWriter attribute(String attribute, Object value) {
         return perform(w -> writeAttributes(w, attribute, value));
     }
 
-    /** An element that has nothing in it. */
+    /** Writes an empty element. */
     MarkupWriter empty(String name, Object... attributes) {
         return perform(w -> {
             w.writeEmptyElement(name);
@@ -60,7 +59,7 @@ final class MarkupWriter {
         });
     }
 
-    /** Closes the element that was opened last. */
+    /** Closes the innermost open element. */
     MarkupWriter close() {
         return perform(w -> {
             w.writeCharacters("");
@@ -72,14 +71,14 @@ final class MarkupWriter {
         return perform(w -> w.writeCharacters(content));
     }
 
-    /** An element with nothing but text in it. */
+    /** Writes an element that contains only text. */
     MarkupWriter element(String name, String content, Object... attributes) {
         return open(name, attributes).text(content).close();
     }
 
-    /** As it is: for style sheets. */
+    /** Writes content without escaping it. */
     MarkupWriter raw(String content) {
-        perform(w -> w.writeCharacters("")); // ends the tag that is open
+        perform(w -> w.writeCharacters("")); // finishes the pending start tag
         perform(XMLStreamWriter::flush);
         text.append(content);
         return this;

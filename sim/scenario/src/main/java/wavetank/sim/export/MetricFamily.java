@@ -1,8 +1,8 @@
 package wavetank.sim.export;
 
 /**
- * What is measured, by the names under which people know it. Those of {@code gnatsd} and {@code jetstream} are prometheus-nats-exporter's, so that dashboards made
- * for it show a run; the others are what it lacks.
+ * The exported metrics. The {@code gnatsd} and {@code jetstream} names match prometheus-nats-exporter, so that its
+ * dashboards work with a run. The {@code wavetank} metrics have no equivalent there.
  */
 enum MetricFamily {
     CONNECTIONS("gnatsd_varz_connections", "Clients that are connected."),
@@ -55,7 +55,7 @@ enum MetricFamily {
         this(metricName, help, false);
     }
 
-    /** {@code isCounter}: it only grows. */
+    /** Creates a family that is a counter if {@code isCounter} is true, and a gauge otherwise. */
     MetricFamily(String metricName, String help, boolean isCounter) {
         this.metricName = metricName;
         this.help = help;

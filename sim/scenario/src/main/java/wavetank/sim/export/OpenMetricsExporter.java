@@ -30,11 +30,12 @@ import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.GroupRef;
 
 /**
- * What Prometheus would have measured in a run, had it asked all servers each second of virtual time; as OpenMetrics, with the times that the cluster's clocks
- * showed. Labels say what something is, not how it is just then: where a leader changes, no series ends.
+ * Exports a run as OpenMetrics text, as if Prometheus had scraped every server once per virtual second. Timestamps use
+ * the simulated wall clock. Labels identify an entity and never its current state, so a leader change does not end a
+ * series.
  */
 public final class OpenMetricsExporter extends NoOpOutput implements RunExporter, ClusterObserver {
-    /** {@code labels}: as they are written. */
+    /** A metric with one label set. {@code labels} is already formatted. */
     private record Series(MetricFamily family, String labels) implements Comparable<Series> {
         private static final Comparator<Series> ORDER =
                 Comparator.comparing(Series::family).thenComparing(Series::labels);
@@ -45,7 +46,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         }
     }
 
-    /** Some 40 MB of text. */
+    /** About 40 MB of text. */
     private static final int MAX_SAMPLES = 400_000;
 
     private final Consumer<String> sink;
@@ -55,7 +56,11 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
     private int faults;
     private @Nullable ScenarioRun run;
 
-    /** {@code sink}: takes the measurements when the run is over. */
+    /**
+     * Creates an exporter.
+     *
+     * @param sink receives the OpenMetrics text when the run ends
+     */
     public OpenMetricsExporter(Consumer<String> sink) {
         this.sink = sink;
     }
@@ -71,7 +76,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         });
     }
 
-    // ---- what is counted
+    // ---- counters
 
     @Override
     public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
@@ -90,7 +95,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         faults += undone ? -1 : 1;
     }
 
-    // ---- what is looked at
+    // ---- sampled values
 
     private void sample(ScenarioRun scenarioRun) {
         for (SimServer server : scenarioRun.cluster().servers()) {
@@ -157,7 +162,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         put(MetricFamily.SERVER_BYTES, labels, bytes);
     }
 
-    /** Looks at the consumers that a server has of a stream, and counts them. */
+    /** Samples a stream's consumers on one server and returns their number. */
     private int sampleConsumers(ServerInspector server, StreamNode stream, String labels) {
         int count = 0;
         for (ConsumerAssignment assignment : server.assignments().consumers(stream.account(), stream.name())) {
@@ -170,7 +175,9 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         return count;
     }
 
-    /** What the group has agreed on: a leader's own books, which it puts right when it is asked, are left alone. */
+    /**
+     * Samples the replicated consumer state. Reading the leader's local state would update it and so change the run.
+     */
     private void sample(ConsumerNode consumer, StreamStore store, String labels) {
         ConsumerState state = consumer.state();
         put(MetricFamily.DELIVERED_CONSUMER_SEQ, labels, state.deliveredConsumer());
@@ -205,9 +212,9 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
         put(MetricFamily.ELECTIONS, labels("group", group.text()), elected);
     }
 
-    // ---- the file
+    // ---- output
 
-    /** {@code namesAndValues}: in turn. */
+    /** Formats labels from alternating names and values. */
     static String labels(String... namesAndValues) {
         StringBuilder labels = new StringBuilder();
         for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -260,7 +267,7 @@ public final class OpenMetricsExporter extends NoOpOutput implements RunExporter
                 .append('\n');
     }
 
-    /** Since 1970; Prometheus knows milliseconds. */
+    /** Formats Unix seconds with millisecond precision, the resolution of Prometheus. */
     private static String formatTimestamp(Instant at) {
         return String.format(Locale.ROOT, "%d.%03d", at.getEpochSecond(), at.getNano() / 1_000_000);
     }

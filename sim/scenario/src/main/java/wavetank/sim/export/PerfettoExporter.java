@@ -22,11 +22,13 @@ import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.GroupRef;
 
 /**
- * A run as tracks for https://ui.perfetto.dev: a process for each server, with a track for what the server was and one for each group that says which role it
- * had there; votes as arrows; terms, commits and lags as curves; what happened as marks. Times are virtual µs since t0.
+ * Exports a run as a trace for https://ui.perfetto.dev.
+ *
+ * <p>Each server is a process, with one track for its state and one for its role in each group. Votes are flow arrows;
+ * term, commit index and lag are counters; scenario and cluster events are instants. Times are in virtual µs since t0.
  */
 public final class PerfettoExporter extends NoOpOutput implements RunExporter, ClusterObserver {
-    /** What a server was in a group. */
+    /** A server's role and term in a group. */
     private record RoleState(Role role, long term) {
         static final RoleState ABSENT = new RoleState(Role.CLOSED, 0);
     }
@@ -47,7 +49,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
     private static final long PERIOD = 100 * Micros.MILLISECOND;
     private static final int MAX_SAMPLES = 50_000;
 
-    /** Those of a cluster that does nothing but elect; others have some hundred. */
+    /** Only reached by a cluster that holds elections constantly; typical runs have a few hundred. */
     private static final int MAX_VOTES = 5_000;
 
     private static final int MAX_INSTANTS = 10_000;
@@ -59,7 +61,12 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
     private final TimeSeriesSampler<CounterKey> counters = new TimeSeriesSampler<>(PERIOD, MAX_SAMPLES);
     private @Nullable ScenarioRun run;
 
-    /** {@code recorded}: follows the same run; {@code sink}: takes the trace, JSON, when the run is over. */
+    /**
+     * Creates an exporter.
+     *
+     * @param recorded an exporter attached to the same run, whose recorded history is reused
+     * @param sink receives the JSON trace when the run ends
+     */
     public PerfettoExporter(HtmlReportExporter recorded, Consumer<String> sink) {
         this.recorded = recorded;
         this.sink = sink;
@@ -72,7 +79,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         scenarioRun.afterEach(() -> sample(scenarioRun));
     }
 
-    // ---- the cluster, at its own times
+    // ---- cluster events, in cluster time
 
     @Override
     public void afterStep(long now, String group, RaftView view) {
@@ -126,7 +133,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         }
     }
 
-    // ---- the file
+    // ---- output
 
     @Override
     public void onRunFinished(RunResult result) {
@@ -135,17 +142,20 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         sink.accept(new TraceBuilder(finishedRun, result).build());
     }
 
-    /** Writes what has been seen. */
+    /** Builds the trace from the recorded events. */
     private final class TraceBuilder {
-        /** The run's own process, above the servers'. */
+        /** The process for run-level events, displayed above the servers. */
         private static final int RUN = 1;
 
-        /** Its tracks for what the scenario does, and for what comes of it. Numbers of processes are no tracks': readers take such a one for the main thread. */
+        /**
+         * The run's tracks for timeline entries and for cluster events. Track numbers must differ from process numbers,
+         * or viewers treat the track as the main thread.
+         */
         private static final int ENTRIES = 101;
 
         private static final int CLUSTER_EVENTS = 102;
 
-        /** A server's own track; those of groups follow. */
+        /** A server's state track. The group tracks follow it. */
         private static final int SERVER = 101;
 
         private final ScenarioRun finishedRun;
@@ -153,7 +163,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         private final GroupLeaderHistories leaderHistories;
         private final List<String> groups;
 
-        /** By what people call the group. */
+        /** Role histories, keyed by group display name and server index. */
         private final SortedMap<String, SortedMap<Integer, StateHistory<RoleState>>> rolesByGroup = new TreeMap<>();
 
         private final ChromeTraceWriter json = new ChromeTraceWriter();
@@ -245,7 +255,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
                     .spansBetween(0, end);
         }
 
-        /** Without replicas there are no roles, but somebody leads. */
+        /** Derives leader spans for an R1 group, which has no Raft roles. */
         private List<StateHistory.Span<RoleState>> singleReplicaSpans(String group, SimServer server) {
             return leaderHistories.leaders(group).spansBetween(0, end).stream()
                     .filter(span -> span.state().name().equals(Optional.of(server.name())))

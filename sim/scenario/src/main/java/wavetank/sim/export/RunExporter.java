@@ -3,8 +3,8 @@ package wavetank.sim.export;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunOutput;
 
-/** Who watches a run to tell of it when it is over: the run's output and its cluster. */
+/** Observes a run and its cluster, and writes a file when the run ends. */
 public interface RunExporter extends RunOutput {
-    /** Follows that run, which has not begun. */
+    /** Attaches this exporter to a run that has not started yet. */
     void attach(ScenarioRun run);
 }

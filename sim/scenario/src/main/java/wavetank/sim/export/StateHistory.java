@@ -5,37 +5,37 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 
-/** What one thing was, one after the other: which state a server had, who led a group. */
+/** The sequence of states of one entity over time, such as a server's state or a group's leader. */
 final class StateHistory<T> {
-    /** {@code from}, {@code to}: µs of virtual time. */
+    /** A period with a constant state. {@code from} and {@code to} are in virtual µs. */
     record Span<T>(long from, long to, T state) {}
 
     private record Change<T>(long time, T state) {}
 
     private final List<Change<T>> changes = new ArrayList<>();
 
-    /** From then on it is that. */
+    /** Records the state from the given time on. */
     void set(long time, T state) {
         if (changes.isEmpty() || !changes.get(changes.size() - 1).state().equals(state)) {
             changes.add(new Change<>(time, state));
         }
     }
 
-    /** If it is such a thing now, it becomes another. */
+    /** Records a new state if the current one matches a condition. */
     void replaceIf(long time, Predicate<T> condition, T replacement) {
         if (!changes.isEmpty() && condition.test(changes.get(changes.size() - 1).state())) {
             set(time, replacement);
         }
     }
 
-    /** The same by another clock. */
+    /** Returns a copy with every time converted by the given function. */
     StateHistory<T> mapTimes(LongUnaryOperator mapping) {
         StateHistory<T> mapped = new StateHistory<>();
         changes.forEach(change -> mapped.set(mapping.applyAsLong(change.time()), change.state()));
         return mapped;
     }
 
-    /** What it was between two times. */
+    /** Returns the spans that overlap an interval, clipped to it. */
     List<Span<T>> spansBetween(long from, long to) {
         List<Span<T>> spans = new ArrayList<>();
         for (int i = 0; i < changes.size(); i++) {

@@ -3,7 +3,7 @@ package wavetank.sim.export;
 import java.util.Locale;
 import wavetank.core.kernel.Micros;
 
-/** Where times are on the picture. */
+/** Maps times from 0 to {@code end} (virtual µs) to x coordinates (pixels). */
 record TimeAxis(long end, double left, double width) {
     private static final long[] TICK_INTERVALS = {
         Micros.MILLISECOND,
@@ -29,7 +29,7 @@ record TimeAxis(long end, double left, double width) {
         return left + width * Math.min(Math.max(time, 0), end) / end;
     }
 
-    /** µs between two ticks. */
+    /** Returns the interval between ticks in µs. */
     long tickInterval() {
         for (long step : TICK_INTERVALS) {
             if (end / step <= MAX_TICKS) {
@@ -39,7 +39,7 @@ record TimeAxis(long end, double left, double width) {
         return end / MAX_TICKS;
     }
 
-    /** A length as an attribute has it. */
+    /** Formats a length as an SVG attribute value. */
     static String formatLength(double pixels) {
         return String.format(Locale.ROOT, "%.1f", pixels);
     }

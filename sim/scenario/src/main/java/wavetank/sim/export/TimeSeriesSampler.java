@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Values over time, each taken in the first event of a period. When there are more than is useful, the period becomes twice as long, for those that are there,
- * too: so a long run, or one of many groups, has as many as a short one.
+ * A set of time series with bounded size, sampled at the first event of each period. When there are too many samples,
+ * the period doubles and the existing samples are thinned to match.
  */
 final class TimeSeriesSampler<K extends Comparable<K>> {
-    /** What one thing was: times in order, and the values then. */
+    /** The samples of one series, in time order. */
     static final class Samples {
         final LongList times = new LongArrayList();
         final LongList values = new LongArrayList();
@@ -20,7 +20,7 @@ final class TimeSeriesSampler<K extends Comparable<K>> {
             values.add(value);
         }
 
-        /** The first of each period. */
+        /** Returns a copy with only the first sample of each period. */
         private Samples downsample(long period) {
             Samples result = new Samples();
             for (int i = 0; i < times.size(); i++) {
@@ -39,13 +39,21 @@ final class TimeSeriesSampler<K extends Comparable<K>> {
     private long sampleTime;
     private int count;
 
-    /** {@code period}: µs, at first; {@code maxSamples}: values, roughly. */
+    /**
+     * Creates a sampler.
+     *
+     * @param period initial sampling period in µs
+     * @param maxSamples approximate limit on the number of samples over all series
+     */
     TimeSeriesSampler(long period, int maxSamples) {
         this.period = period;
         this.maxSamples = maxSamples;
     }
 
-    /** Whether it is time to {@link #put} values, those of {@code time}, which is never negative. */
+    /**
+     * Returns whether a sample is due at {@code time} (µs, not negative). If so, later {@link #put} calls use that
+     * time.
+     */
     boolean isDue(long time) {
         if (time < nextSampleTime) {
             return false;

@@ -12,7 +12,7 @@ import wavetank.sim.export.HtmlReportExporter.Leader;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
-/** Draws tracks below each other, along one axis of time. */
+/** An SVG chart of horizontal tracks that share one time axis. */
 final class TimelineChart {
     private static final int WIDTH = 1_120;
     private static final int LABEL_WIDTH = 170;
@@ -26,10 +26,10 @@ final class TimelineChart {
     private static final int MAX_COLUMNS = 190;
     private static final int MIN_COLUMNS = 20;
 
-    /** With more faults than that, their names would cover each other. */
+    /** With more faults than this, their labels would overlap. */
     private static final int MAX_FAULT_LABELS = 30;
 
-    /** Neighbours in this order are easy to tell apart. */
+    /** Server colours, ordered so that adjacent ones are easy to distinguish. */
     private static final List<String> COLOURS = List.of(
             "#3b6fb6", "#c77d1e", "#3f8f6b", "#8a5aa8", "#a8513f", "#4a8fa3", "#8c8430", "#b05c86", "#5d6b7a",
             "#7a9a3a");
@@ -39,13 +39,18 @@ final class TimelineChart {
     private final List<String> servers;
     private int y = TOP;
 
-    /** {@code end}: µs since t0; {@code servers}: their names, each of which has a colour. */
+    /**
+     * Creates an empty chart.
+     *
+     * @param end the end of the time axis in µs since t0
+     * @param servers the server names; a server's position determines its colour
+     */
     TimelineChart(long end, List<String> servers) {
         this.axis = new TimeAxis(Math.max(1, end), LABEL_WIDTH, WIDTH - LABEL_WIDTH - MARGIN);
         this.servers = servers;
     }
 
-    /** A heading between tracks. */
+    /** Adds a heading between tracks. */
     void addHeading(String text) {
         y += HEADING_HEIGHT + 6;
         svg.element("text", text, "x", 0, "y", y - 5, "class", "soft");
@@ -57,7 +62,7 @@ final class TimelineChart {
         openRect(LABEL_WIDTH, y, axis.width(), BAR_HEIGHT, "class", "track").close();
     }
 
-    /** Opens a rectangle; {@code attribute}: {@code class} or {@code fill}. */
+    /** Opens a rectangle. {@code attribute} is {@code class} or {@code fill}. */
     private MarkupWriter openRect(double x, double top, double width, double height, String attribute, String value) {
         return svg.open("rect", "x", formatLength(x), "y", formatLength(top))
                 .attribute("width", formatLength(width))
@@ -135,7 +140,7 @@ final class TimelineChart {
         return COLOURS.get(Math.max(0, servers.indexOf(server)) % COLOURS.size());
     }
 
-    /** How many there were a second, as columns; {@code times}: µs since t0, in order. */
+    /** Adds a column chart of events per second. {@code times} are in µs since t0, ascending. */
     void addRateChart(String name, LongList times) {
         long span = Math.max(axis.end() / MAX_COLUMNS, Math.min(Micros.SECOND, 1 + axis.end() / MIN_COLUMNS));
         int[] counts = new int[(int) (axis.end() / span) + 1];
@@ -159,7 +164,7 @@ final class TimelineChart {
         y += RATE_CHART_HEIGHT;
     }
 
-    /** The whole of it, with lines where times and faults are. */
+    /** Returns the complete SVG, with grid lines and fault markers. */
     String toSvg(List<FaultPeriod> faults) {
         MarkupWriter document = new MarkupWriter();
         document.open(

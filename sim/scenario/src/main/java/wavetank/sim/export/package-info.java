@@ -1,6 +1,7 @@
 /**
- * A run to look at: who led, which servers were up, what was done to them, how many messages got through. {@link wavetank.sim.export.HtmlReportExporter} draws one page,
- * {@link wavetank.sim.export.PerfettoExporter} writes tracks for Perfetto, {@link wavetank.sim.export.OpenMetricsExporter} what Prometheus would have measured.
+ * Exporters that visualize a run: leaders, server states, faults and throughput.
+ * {@link wavetank.sim.export.HtmlReportExporter} writes an HTML page, {@link wavetank.sim.export.PerfettoExporter} a Perfetto
+ * trace, and {@link wavetank.sim.export.OpenMetricsExporter} OpenMetrics text for Prometheus.
  */
 @NullMarked
 package wavetank.sim.export;

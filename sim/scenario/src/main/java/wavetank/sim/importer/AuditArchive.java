@@ -13,14 +13,19 @@ import wavetank.core.api.common.Payload;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.json.capture.AuditManifest;
 
-/** The archive of {@code nats audit gather}: a ZIP whose manifest says what each file in it is; their paths mean nothing. */
+/**
+ * Reader for {@code nats audit gather} archives. An archive is a ZIP file whose manifest tags each entry; entry paths
+ * are not significant.
+ */
 final class AuditArchive {
-    /** {@code readTags}: by label, such as {@code cluster}, {@code server}, {@code account}. */
+    /**
+     * One archive entry. {@code readTags} is keyed by label, such as {@code cluster}, {@code server} or {@code account}.
+     */
     record Artifact(String path, SortedMap<String, String> readTags, Payload json) {}
 
     private static final String MANIFEST = "capture/misc/manifest.json";
 
-    /** Beyond that it is no capture of a cluster that can be simulated. */
+    /** Size limit of an entry in bytes. A larger one would describe a cluster too big to simulate. */
     private static final int MAX_ARTIFACT_BYTES = 1 << 28;
 
     private AuditArchive() {}
@@ -30,9 +35,9 @@ final class AuditArchive {
     }
 
     /**
-     * The pages of some kinds, by path.
+     * Returns the entries whose artifact type matches {@code kinds}, sorted by path.
      *
-     * @throws CaptureException with a message that lacks the file's name
+     * @throws CaptureException if the archive is corrupt; the caller prepends the file name to the message
      */
     static List<Artifact> artifacts(byte[] zip, Predicate<String> kinds) {
         Payload manifest = readEntries(zip, MANIFEST::equals).get(MANIFEST);

@@ -1,6 +1,6 @@
 package wavetank.sim.importer;
 
-/** Files that no scenario can be made of; the message is {@code FILE: what, and what would be right}. */
+/** Thrown when capture files cannot be converted to a scenario. The message has the form {@code FILE: problem}. */
 public final class CaptureException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -10,21 +10,21 @@ import wavetank.sim.json.capture.CapturedResponse;
 import wavetank.sim.json.capture.CapturedResponseReader;
 
 /**
- * A file of one capture.
+ * An input file of an import.
  *
- * @param name as messages call it
+ * @param name the file name used in error messages
  */
 public record CaptureFile(String name, Payload content) {
     private static final Set<String> ARTIFACT_TYPES =
             new TreeSet<>(List.of("jetstream_info", "variables", "routes", "gateways", "stream_info"));
 
-    /** What an archive calls the cluster of a server that is in none. */
+    /** The cluster tag that an audit archive gives to a standalone server. */
     private static final String NO_CLUSTER = "unclustered";
 
     static final String EXPECTED_INPUT =
             "an archive of 'nats audit gather' or the output of" + " 'nats server request jetstream --all' is wanted";
 
-    /** Without its folder: where somebody keeps it is nobody's business. */
+    /** Returns the name without its directory, so that local paths do not end up in the scenario. */
     String shortName() {
         return name.substring(name.lastIndexOf('/') + 1);
     }
@@ -58,7 +58,7 @@ public record CaptureFile(String name, Payload content) {
         return cluster.equals(NO_CLUSTER) ? "" : cluster;
     }
 
-    /** {@code path}: what errors begin with. */
+    /** Parses the responses in a file. {@code path} is the prefix for error messages. */
     private static List<CapturedResponse> read(String path, Payload json) {
         try {
             return CapturedResponseReader.read(json.toBytes());
@@ -67,7 +67,7 @@ public record CaptureFile(String name, Payload content) {
         }
     }
 
-    /** Whether it begins as answers do. */
+    /** Returns whether the content starts like a JSON object or array. */
     private static boolean isJson(byte[] bytes) {
         for (byte b : bytes) {
             if (!Character.isWhitespace(b)) {

@@ -9,12 +9,12 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.scenario.topology.ServerConfig;
 
 /**
- * A real cluster at the time of its last capture.
+ * The state of a real cluster at its latest capture.
  *
- * @param time {@link wavetank.core.api.common.ApiTime#ZERO} when no server said it
- * @param accounts those with most streams first
- * @param streams as old as they are, the oldest first
- * @param latencies as far as anybody measured them
+ * @param time the capture time, or {@link wavetank.core.api.common.ApiTime#ZERO} if no server reported one
+ * @param accounts the accounts, by descending number of streams
+ * @param streams the streams, oldest first
+ * @param latencies the latencies that servers measured
  */
 record CapturedCluster(
         Instant time,
@@ -23,21 +23,21 @@ record CapturedCluster(
         List<Account> accounts,
         List<Stream> streams,
         List<LinkLatency> latencies) {
-    /** Where a server's tags, limits and options are from. */
+    /** The origin of a server's tags, limits and options. */
     enum ConfigOrigin {
         REPORTED,
         PEERS,
-        /** Neighbours in a cluster that is a guess itself. */
+        /** Copied from the servers of a cluster that was itself guessed. */
         GUESSED_PEERS,
         DEFAULTS
     }
 
     /**
-     * What a server has.
+     * The resource usage of a server.
      *
-     * @param stored bytes of its streams in files
-     * @param reserved bytes that its streams may have in files
-     * @param haAssets RAFT nodes
+     * @param stored bytes stored in file streams
+     * @param reserved bytes reserved for file streams
+     * @param haAssets number of Raft nodes
      */
     record Usage(long stored, long reserved, int haAssets) {
         static final Usage NONE = new Usage(0, 0, 0);
@@ -46,9 +46,9 @@ record CapturedCluster(
     /**
      * A server.
      *
-     * @param maxMemory bytes
-     * @param maxFile bytes
-     * @param isDown whether the others had not heard of it for some time
+     * @param maxMemory memory storage limit in bytes
+     * @param maxFile file storage limit in bytes
+     * @param isDown whether the meta leader reported it as offline or unresponsive
      */
     record Server(
             String name,
@@ -71,8 +71,8 @@ record CapturedCluster(
     /**
      * A stream.
      *
-     * @param servers those of its group, by name
-     * @param publishRate how busy its publishers are; absent when nobody knows
+     * @param servers names of the servers in its Raft group
+     * @param publishRate its publish rate, or empty if unknown
      */
     record Stream(
             String account,
@@ -84,18 +84,21 @@ record CapturedCluster(
             List<Consumer> consumers,
             Optional<PublishRate> publishRate) {}
 
-    /** {@code measured}: between two captures, not over the stream's life. */
+    /**
+     * A rate in messages per second. {@code measured} is true if it was derived from two captures, and false if it is
+     * the mean over the stream's lifetime.
+     */
     record PublishRate(double perSecond, boolean measured) {}
 
     /**
      * A consumer.
      *
-     * @param active whether somebody has taken messages from it
-     * @param unprocessed messages that it has still to deliver, or that have not been acknowledged; absent when its leader has not told
+     * @param active whether it has delivered any message
+     * @param unprocessed number of undelivered or unacknowledged messages; empty if its leader did not report
      */
     record Consumer(ConsumerConfig config, Optional<String> leader, boolean active, Optional<Long> unprocessed) {}
 
-    /** {@code micros}: one way. */
+    /** The one-way latency in µs between two servers or two clusters. */
     record LinkLatency(String from, String to, boolean betweenClusters, long micros) {}
 
     List<String> clusters() {

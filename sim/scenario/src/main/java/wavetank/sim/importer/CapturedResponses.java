@@ -18,15 +18,15 @@ import wavetank.core.api.monitor.ServerVariables;
 import wavetank.core.api.monitor.StreamDetail;
 import wavetank.sim.json.capture.CapturedResponse;
 
-/** All that servers said, in whatever files it was. */
+/** The responses collected from all input files. */
 final class CapturedResponses {
-    /** Who an answer is of, as far as the file says it around the answer; empty where it does not. */
+    /** The source of a response according to the archive manifest. Unknown parts are empty. */
     record Origin(String account, String server, String cluster) {}
 
-    /** What a server said of its JetStream. */
+    /** A server and its JSZ response. */
     record ServerReport(ServerInfo server, JetStreamInfo info) {}
 
-    /** A stream that was captured alone. */
+    /** A stream that was captured outside of a JSZ response. */
     record StandaloneStream(Origin origin, StreamDetail detail) {}
 
     private record JszResponse(Origin origin, @Nullable ServerInfo sender, JetStreamInfo info) {}
@@ -56,7 +56,7 @@ final class CapturedResponses {
         }
     }
 
-    /** What servers said of their JetStream, the oldest first. */
+    /** Returns the JSZ responses of JetStream-enabled servers, oldest first. */
     List<ServerReport> serverReports() {
         return jszResponses.stream()
                 .filter(response -> !response.info().disabled())
@@ -99,7 +99,7 @@ final class CapturedResponses {
                 response.info().now());
     }
 
-    /** Pings between a server and its clients, ns; 0: not told. */
+    /** Returns the server's client ping interval in ns, or 0 if its VARZ was not captured. */
     long pingInterval(String serverId) {
         ServerVariables varz = variables.get(serverId);
         return varz == null ? 0 : varz.limits().pingIntervalNanos();
@@ -117,12 +117,12 @@ final class CapturedResponses {
         return streams;
     }
 
-    /** Names of settings that nothing here holds. */
+    /** Returns the names of the captured settings that wavetank does not model. */
     SortedSet<String> unknownSettings() {
         return unknownSettings;
     }
 
-    /** When the last answer was given. */
+    /** Returns the time of the latest JSZ response. */
     Instant latestTime() {
         return jszResponses.stream()
                 .map(response -> response.info().now())

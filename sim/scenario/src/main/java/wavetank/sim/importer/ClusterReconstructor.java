@@ -32,9 +32,9 @@ import wavetank.sim.importer.CapturedResponses.ServerReport;
 import wavetank.sim.scenario.topology.ServerConfig;
 import wavetank.sim.scenario.topology.Topology;
 
-/** Makes one cluster of what its servers said, each of itself and of the others. */
+/** Reconstructs a cluster from what each server reported about itself and its peers. */
 final class ClusterReconstructor {
-    /** A peer that is not heard for so long is down: the leader hears each one every second. */
+    /** A peer counts as down after this long without contact. The leader normally has contact every second. */
     private static final long DOWN_AFTER_NANOS = 5_000_000_000L;
 
     private static final long NANOS_PER_MICRO = 1_000;
@@ -45,7 +45,7 @@ final class ClusterReconstructor {
     private final ImportNotes notes;
     private final List<ServerReport> reports;
 
-    /** The last answer of each server. */
+    /** The latest report of each server. */
     private final SortedMap<String, ServerReport> latest = new TreeMap<>();
 
     ClusterReconstructor(CapturedResponses responses, ImportNotes notes) {
@@ -55,7 +55,7 @@ final class ClusterReconstructor {
         reports.forEach(report -> latest.put(report.server().name(), report));
     }
 
-    /** Servers of other domains have a meta group of their own. */
+    /** Keeps the servers of the largest JetStream domain. Other domains have their own meta groups. */
     private List<ServerReport> inLargestDomain(List<ServerReport> all) {
         SortedMap<String, Set<String>> domains = new TreeMap<>();
         all.forEach(report -> domains.computeIfAbsent(report.server().domain(), domain -> new LinkedHashSet<>())
@@ -170,7 +170,7 @@ final class ClusterReconstructor {
                 OptionalLong.empty());
     }
 
-    /** The cluster that streams on it are in, empty when nobody says it. */
+    /** Returns the server's cluster according to the streams placed on it, or an empty string if unknown. */
     private String clusterOf(String server) {
         return Stream.concat(
                         latest.values().stream()
@@ -190,7 +190,7 @@ final class ClusterReconstructor {
 
     // ---- the meta group
 
-    /** Its other members, as its leader knows them: nobody else does. */
+    /** Returns the followers of the meta group. Only the meta leader reports them. */
     private List<PeerInfo> metaPeers() {
         return metaGroups()
                 .map(MetaClusterInfo::replicas)
@@ -233,7 +233,7 @@ final class ClusterReconstructor {
                 .toList();
     }
 
-    /** What an account has reserved is what it may use. */
+    /** Derives an account's limits from its reservations, which equal the limits. */
     private static AccountLimits limits(AccountDetail account) {
         JetStreamUsage usage = account.usage();
         return new AccountLimits(
@@ -247,7 +247,10 @@ final class ClusterReconstructor {
                 false);
     }
 
-    /** All ones, read as −1: as much as there is. Less than is in use: limits by number of replicas, which are not told. */
+    /**
+     * Returns −1 (unlimited) if the reservation is below the usage. That covers the maximum uint64, which reads as −1,
+     * and tiered limits, which JSZ does not report.
+     */
     private static long limit(long reserved, long used) {
         return reserved < used ? -1 : reserved;
     }

@@ -13,7 +13,7 @@ import wavetank.core.api.subject.SubjectTransform;
 import wavetank.sim.importer.CapturedCluster.LinkLatency;
 import wavetank.sim.scenario.topology.ServerConfig;
 
-/** Gives a cluster, and all in it, other names. */
+/** Applies a {@link NameMapper} to every name in a captured cluster. */
 final class ClusterRenamer {
     private final NameMapper names;
 
@@ -113,7 +113,7 @@ final class ClusterRenamer {
     }
 
     private StreamSource rename(String account, StreamSource source) {
-        boolean isExternal = source.external() != null; // and then it is no stream of this account
+        boolean isExternal = source.external() != null; // an external source is not a stream of this account
         return new StreamSource(
                 isExternal ? names.consumer(source.name()) : names.stream(account, source.name()),
                 source.startSeq(),

@@ -5,9 +5,9 @@ import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.sim.json.capture.ConfigDiff;
 
-/** A real consumer, and what of it a scenario can say. */
+/** Reduces a real consumer configuration to the settings that a scenario supports. */
 final class ConsumerConverter {
-    /** What servers fill in where nothing is said (NATS {@code setConsumerConfigDefaults}). */
+    /** The server's defaults (NATS {@code setConsumerConfigDefaults}). */
     private static final long ACK_WAIT_NANOS = 30_000_000_000L;
 
     private static final int MAX_ACK_PENDING = 1_000;
@@ -41,7 +41,7 @@ final class ConsumerConverter {
         return config;
     }
 
-    /** Names of settings that the real one has and the scenario's has not. */
+    /** Returns the JSON names of the real consumer's settings that the scenario omits. */
     List<String> omittedSettings() {
         ConsumerConfig.Builder withDefaults = config.toBuilder();
         withDefaults.ackWaitNanos = real.ackWaitNanos();

@@ -10,7 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import wavetank.sim.scenario.file.CommentSource;
 
-/** What was assumed or left out: each thing said once with a few examples, and in the file beside all that it is true of. */
+/**
+ * The assumptions and omissions of an import. Each is reported once with a few examples, and also as an inline comment
+ * on each affected item.
+ */
 final class ImportNotes implements CommentSource {
     private record Note(String section, String text) {}
 
@@ -19,18 +22,18 @@ final class ImportNotes implements CommentSource {
     private final Map<Note, Set<String>> notes = new LinkedHashMap<>();
     private final SortedMap<String, List<String>> inlineComments = new TreeMap<>();
 
-    /** {@code section}: the key of the scenario that it is about. */
+    /** Adds a note. {@code section} is the top-level scenario key that it concerns. */
     void add(String section, String text) {
         notes.computeIfAbsent(new Note(section, text), note -> new LinkedHashSet<>());
     }
 
-    /** {@code name}: one more that it is true of. */
+    /** Adds a note, with {@code name} as one more affected item. */
     void add(String section, String text, String name) {
         notes.computeIfAbsent(new Note(section, text), note -> new LinkedHashSet<>())
                 .add(name);
     }
 
-    /** {@code key}: as {@link CommentSource#inline} has it. */
+    /** Adds an inline comment for the item that {@link CommentSource#inline} identifies by this key. */
     void addInline(String key, String text) {
         inlineComments.computeIfAbsent(key, unused -> new ArrayList<>()).add(text);
     }

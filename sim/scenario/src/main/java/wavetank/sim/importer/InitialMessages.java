@@ -8,15 +8,18 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.scenario.StreamSpec;
 import wavetank.sim.scenario.text.SizeFormat;
 
-/** The messages that streams have at the beginning: as many bytes as in reality, in fewer and larger messages where there are very many. */
+/**
+ * Chooses the messages that each stream starts with. The real byte count is preserved where possible; a stream with
+ * very many messages gets fewer, larger ones.
+ */
 final class InitialMessages {
-    /** For all streams together: storing them takes some seconds. */
+    /** Limit over all streams. Storing this many messages takes a few seconds. */
     private static final long MAX_TOTAL_MESSAGES = 50_000;
 
     private static final int MAX_PAYLOAD_BYTES = 1 << 20;
     private static final int DEFAULT_PAYLOAD_BYTES = 256;
 
-    /** Bytes that servers count for a message besides its subject and payload, by storage. */
+    /** Per-message overhead in bytes that servers count on top of subject and payload, by storage type. */
     private static final long FILE_OVERHEAD_BYTES = 30;
 
     private static final long MEMORY_OVERHEAD_BYTES = 16;
@@ -33,7 +36,7 @@ final class InitialMessages {
         this.notes = notes;
     }
 
-    /** The most that each may have if those with less leave the rest to the others. {@code counts}: ascending. */
+    /** Returns the max-min fair limit per stream. {@code counts} must be in ascending order. */
     private static long fairShare(List<Long> counts) {
         long remaining = MAX_TOTAL_MESSAGES;
         for (int i = 0; i < counts.size(); i++) {
@@ -77,12 +80,15 @@ final class InitialMessages {
                 "in reality " + count + ", " + SizeFormat.formatRounded(stream.bytes()));
     }
 
-    /** Counters refuse what is no number, and who hears no acknowledgment sends again. */
+    /**
+     * Returns false for counter streams, which reject non-numeric messages, and for no-ack streams, where publishers
+     * would retry.
+     */
     static boolean acceptsPlainPublishes(StreamConfig config) {
         return !config.allowMsgCounter() && !config.noAck();
     }
 
-    /** The mean size of a payload as it really is, or what a scenario takes for one. */
+    /** Returns the real mean payload size in bytes, or the default size if the stream is empty. */
     static int meanPayloadBytes(CapturedCluster.Stream stream, StreamConfig config) {
         return stream.messages() <= 0
                 ? DEFAULT_PAYLOAD_BYTES
@@ -99,7 +105,7 @@ final class InitialMessages {
         return config.maxMsgSize() > 0 ? Math.min(MAX_PAYLOAD_BYTES, config.maxMsgSize()) : MAX_PAYLOAD_BYTES;
     }
 
-    /** Where the scenario's messages go. */
+    /** Returns the subject that the scenario publishes to. */
     static String publishSubject(StreamConfig config) {
         String first =
                 config.subjects().isEmpty() ? config.name() : config.subjects().get(0);

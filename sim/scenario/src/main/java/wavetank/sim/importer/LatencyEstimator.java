@@ -8,10 +8,13 @@ import wavetank.core.api.monitor.GatewayList;
 import wavetank.core.api.monitor.RouteList;
 import wavetank.sim.importer.CapturedCluster.LinkLatency;
 
-/** How long messages take between servers and between clusters: half of the shortest round trip that either side measured. */
+/**
+ * Estimates one-way latencies between servers and between clusters as half the shortest round-trip time measured by
+ * either side.
+ */
 final class LatencyEstimator {
     private record Pair(String from, String to, boolean betweenClusters) implements Comparable<Pair> {
-        /** The same for both directions. */
+        /** Returns the same pair for both directions. */
         static Pair of(String report, String other, boolean betweenClusters) {
             return report.compareTo(other) < 0
                     ? new Pair(report, other, betweenClusters)

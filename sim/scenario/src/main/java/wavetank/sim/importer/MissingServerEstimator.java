@@ -15,9 +15,9 @@ import wavetank.sim.importer.CapturedCluster.Server;
 import wavetank.sim.scenario.topology.ServerConfig;
 import wavetank.sim.scenario.topology.Topology;
 
-/** Servers of which only their name is known: they are taken to be as the others of their cluster. */
+/** Estimates the configuration of a server that is known only by name, from the other servers of its cluster. */
 final class MissingServerEstimator {
-    /** A quarter of the most that a scenario can say. */
+    /** A quarter of the largest size that a scenario can express. */
     private static final long MAX_BYTES = 1L << 58;
 
     private final List<Server> known;
@@ -30,7 +30,11 @@ final class MissingServerEstimator {
         this.bytes = bytes;
     }
 
-    /** {@code cluster}: empty when nobody says it. */
+    /**
+     * Returns the estimated server.
+     *
+     * @param cluster its cluster, or empty if unknown
+     */
     Server estimate(String name, String cluster, boolean isDown) {
         String clusterName = cluster.isEmpty() ? smallestCluster() : cluster;
         boolean isGuessed = cluster.isEmpty()
@@ -55,7 +59,7 @@ final class MissingServerEstimator {
                 isDown);
     }
 
-    /** One with the options that servers have by themselves, and with room for so many bytes twice. */
+    /** Returns a server with default options and enough file storage for at least twice {@code bytes}. */
     static Server defaultServer(String name, String cluster, long bytes) {
         return new Server(
                 name,
@@ -79,7 +83,7 @@ final class MissingServerEstimator {
                 .orElse("C1");
     }
 
-    /** What all neighbours have, and a failure zone in which no other replica of its streams is. */
+    /** Returns the tags common to all peers, plus a failure zone that no other replica of the server's streams uses. */
     private List<String> estimateTags(String name, List<Server> peers) {
         List<String> tags = new ArrayList<>(peers.get(0).tags());
         peers.forEach(peer -> tags.retainAll(peer.tags()));

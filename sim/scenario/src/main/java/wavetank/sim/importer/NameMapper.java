@@ -1,6 +1,6 @@
 package wavetank.sim.importer;
 
-/** What things of a real cluster are called in the scenario. The same is always called the same, different ones differently. */
+/** A one-to-one mapping from the names in a real cluster to the names in the scenario. */
 interface NameMapper {
     String server(String name);
 
@@ -8,17 +8,17 @@ interface NameMapper {
 
     String account(String name);
 
-    /** Streams of different accounts, too, are called differently. */
+    /** Maps a stream name. Streams with the same name in different accounts get different names. */
     String stream(String account, String name);
 
     String consumer(String name);
 
-    /** A subject, or a pattern of subjects; patterns match the same ones as before. */
+    /** Maps a subject or subject filter, preserving which filters match which subjects. */
     String subject(String pattern);
 
-    /** A tag of servers, or the beginning of one. */
+    /** Maps a server tag or a tag prefix. */
     String tag(String tag);
 
-    /** Whether descriptions and metadata may be shown. */
+    /** Returns whether descriptions and metadata may be copied into the scenario. */
     boolean keepsFreeText();
 }

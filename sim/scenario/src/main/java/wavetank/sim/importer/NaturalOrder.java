@@ -4,7 +4,7 @@ import com.google.common.base.Strings;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 
-/** The order that people expect of names with numbers in them: {@code n2} before {@code n10}. */
+/** Natural sort order for names that contain numbers: {@code n2} before {@code n10}. */
 final class NaturalOrder {
     private static final Pattern NUMBER = Pattern.compile("\\d+");
     private static final int DIGITS = 20;

@@ -10,14 +10,16 @@ import wavetank.sim.scenario.topology.LinkRule;
 import wavetank.sim.scenario.topology.NetworkSpec;
 import wavetank.sim.scenario.topology.NetworkSpec.PairRule;
 
-/** Links: one rule for all of a kind, and rules of their own for those that are much longer or shorter. */
+/**
+ * Converts measured latencies into network rules: one for routes, one for gateways, and per-pair rules for outliers.
+ */
 final class NetworkConverter {
-    /** Of the 99th percentile to the median, as in {@link NetworkSpec#DEFAULT}. */
+    /** Ratio of the 99th percentile to the median, as in {@link NetworkSpec#DEFAULT}. */
     private static final int ROUTE_SPREAD = 4;
 
     private static final double GATEWAY_SPREAD = 1.75;
 
-    /** Shorter differences are chance. */
+    /** Smaller differences are treated as measurement noise. */
     private static final long MIN_OUTLIER_MICROS = Micros.MILLISECOND;
 
     private final CapturedCluster live;

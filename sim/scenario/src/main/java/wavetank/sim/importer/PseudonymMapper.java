@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names that tell nothing, numbered as they come: {@code n1}, {@code S2}. A list of them, kept from one capture to the next, lets the same
- * things have the same names again. Wildcards, and tokens of subjects that begin with a {@code $}, stay as they are.
+ * Replaces names by pseudonyms that are numbered in order of appearance, such as {@code n1} and {@code S2}. A saved
+ * mapping keeps the pseudonyms stable across captures. Wildcards and subject tokens that start with {@code $} are kept.
  */
 final class PseudonymMapper implements NameMapper {
     private static final String SEPARATOR = " = ";
@@ -36,7 +36,11 @@ final class PseudonymMapper implements NameMapper {
         return prefixes;
     }
 
-    /** {@code known}: what {@link #toLines} gave for an earlier capture, or nothing. */
+    /**
+     * Creates a mapper.
+     *
+     * @param known the result of {@link #toLines} for an earlier capture, or an empty list
+     */
     PseudonymMapper(List<String> known) {
         for (String line : known) {
             int space = line.indexOf(' ');
@@ -56,7 +60,7 @@ final class PseudonymMapper implements NameMapper {
         }
     }
 
-    /** A line for each, {@code KIND NAME = REAL NAME}. */
+    /** Returns the mapping as lines of the form {@code KIND NAME = REAL NAME}. */
     List<String> toLines() {
         List<String> lines = new ArrayList<>();
         names.forEach((real, name) -> {
@@ -124,7 +128,10 @@ final class PseudonymMapper implements NameMapper {
         return String.join(".", tokens);
     }
 
-    /** What stands before the first sign, as in {@code az:a}, is the same wherever it stands: zones are told apart by their beginning. */
+    /**
+     * Maps the parts before and after the first separator (as in {@code az:a}) independently, because
+     * {@code unique_tag} matches by prefix.
+     */
     @Override
     public String tag(String tag) {
         Matcher separator = TAG_SEPARATOR.matcher(tag);

@@ -8,7 +8,10 @@ import java.util.TreeSet;
 import wavetank.sim.importer.CapturedCluster.Server;
 import wavetank.sim.scenario.topology.ServerConfig;
 
-/** Options of servers that streams are older than: with them, nobody could make these streams again where they are. */
+/**
+ * Drops server options that existing streams violate. Such options were set after the streams were created, and would
+ * prevent the scenario from creating the streams on the same servers.
+ */
 final class RelaxedOptions {
     private static final String SECTION = "config";
 
@@ -20,7 +23,7 @@ final class RelaxedOptions {
         this.notes = notes;
     }
 
-    /** The cluster without such options. */
+    /** Returns the cluster without the violated options. */
     CapturedCluster apply() {
         boolean keepUniqueTag = live.streams().stream().noneMatch(this::hasReplicasInSameZone);
         boolean keepMaxHaAssets = live.servers().stream().noneMatch(RelaxedOptions::exceedsMaxHaAssets);
@@ -65,7 +68,9 @@ final class RelaxedOptions {
                 .orElse("");
     }
 
-    /** The last one may have been made when it was just full. */
+    /**
+     * Allows one asset over the limit, because the last asset may have been created when the server was exactly at it.
+     */
     private static boolean exceedsMaxHaAssets(Server server) {
         return server.usage().haAssets() - 1L > server.config().maxHaAssets().orElse(Integer.MAX_VALUE);
     }

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import wavetank.sim.scenario.topology.AccountSpec;
 
-/** Real names, changed only where a scenario could not have them. */
+/** Keeps real names and changes only those that are invalid or ambiguous in a scenario. */
 final class SanitizingNameMapper implements NameMapper {
-    /** The account of servers that were given none. */
+    /** The global account, used by servers that have no accounts configured. */
     private static final String GLOBAL = "$G";
 
     private final Map<String, String> names = new LinkedHashMap<>();
@@ -44,7 +44,7 @@ final class SanitizingNameMapper implements NameMapper {
                 "stream", "streams", account + " > " + name, sanitizeAssetName(isTaken ? name + "_" + account : name));
     }
 
-    /** They share their name with nobody but the other consumers of their stream, which the real cluster saw to. */
+    /** Needs no deduplication: consumer names are scoped to their stream, where the real cluster keeps them unique. */
     @Override
     public String consumer(String name) {
         return sanitizeAssetName(name);

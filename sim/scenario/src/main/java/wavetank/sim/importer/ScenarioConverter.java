@@ -21,11 +21,11 @@ import wavetank.sim.scenario.topology.ServerConfig;
 import wavetank.sim.scenario.topology.ServerProfile;
 import wavetank.sim.scenario.topology.Topology;
 
-/** The scenario of a live cluster. */
+/** Converts a captured cluster into a scenario. */
 final class ScenarioConverter {
     private static final String NEWER_PROFILE_VERSION = "2.14";
 
-    /** What servers do that nobody told otherwise. */
+    /** The server's default options. */
     private static final ServerConfig DEFAULT_CONFIG = new ServerConfig(
             Optional.of(new ServerConfig.Sync(false, 2 * Micros.MINUTE)),
             OptionalLong.of(2 * Micros.MINUTE),
@@ -108,7 +108,7 @@ final class ScenarioConverter {
                 .toList());
     }
 
-    /** What most servers are set to. */
+    /** Returns the most common server configuration. */
     private ServerConfig commonConfig() {
         LinkedHashMap<ServerConfig, Integer> counts = new LinkedHashMap<>();
         live.servers().forEach(server -> counts.merge(server.config(), 1, Integer::sum));

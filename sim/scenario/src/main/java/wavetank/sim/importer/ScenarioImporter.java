@@ -11,14 +11,14 @@ import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 import wavetank.sim.scenario.file.ScenarioWriter;
 
-/** Makes a scenario file of captures. */
+/** Converts captures of a real cluster into a scenario file. */
 public final class ScenarioImporter {
     /**
-     * A scenario file.
+     * The result of an import.
      *
-     * @param text what is in it
-     * @param notes what was assumed or left out, a sentence each
-     * @param names the list of pseudonyms, empty without them
+     * @param text the scenario as YAML
+     * @param notes one sentence per assumption or omission
+     * @param names the pseudonym mapping, one line per name; empty unless the import was anonymized
      */
     public record Result(String text, List<String> notes, List<String> names) {}
 
@@ -38,9 +38,9 @@ public final class ScenarioImporter {
     private ScenarioImporter() {}
 
     /**
-     * The scenario, with names as they are but for those that a scenario could not have.
+     * Imports with real names. Only names that are invalid in a scenario are changed.
      *
-     * @throws CaptureException when it cannot be made of those files
+     * @throws CaptureException if the files cannot be converted
      */
     public static Result importWithRealNames(List<CaptureFile> files) {
         ImportNotes notes = new ImportNotes();
@@ -52,10 +52,10 @@ public final class ScenarioImporter {
     }
 
     /**
-     * The scenario with pseudonyms.
+     * Imports with pseudonyms instead of real names.
      *
-     * @param knownPseudonyms {@link Result#names} of an earlier capture of the cluster, or nothing
-     * @throws CaptureException when it cannot be made of those files, or of that list
+     * @param knownPseudonyms {@link Result#names} from an earlier import of the same cluster, or an empty list
+     * @throws CaptureException if the files cannot be converted or the pseudonym list is malformed
      */
     public static Result importAnonymized(List<CaptureFile> files, List<String> knownPseudonyms) {
         PseudonymMapper names = new PseudonymMapper(knownPseudonyms);
@@ -94,7 +94,7 @@ public final class ScenarioImporter {
                 : "A cluster as captured";
     }
 
-    /** Servers that were down are down here, too; else there is a suggestion. */
+    /** Returns a timeline that kills the servers that were down, or a commented-out example if none were. */
     private static String timeline(CapturedCluster live, ImportNotes notes) {
         List<String> down = live.servers().stream()
                 .filter(CapturedCluster.Server::isDown)

@@ -6,11 +6,12 @@ import wavetank.sim.importer.CapturedCluster.Server;
 import wavetank.sim.scenario.StreamSpec;
 
 /**
- * Servers with as much free room as in reality, though their streams store less here: by it the meta leader chooses where replicas go
- * (NATS {@code selectPeerGroup}: the limit less what is reserved, or stored where that is more).
+ * Lowers storage limits so that each server has as much free space as in reality, although the simulated streams hold
+ * less data. The meta leader places replicas by free space (NATS {@code selectPeerGroup}: the limit minus the larger of
+ * reserved and stored bytes).
  */
 final class StorageLimitScaler {
-    /** Less is no matter. */
+    /** Smaller differences are ignored. */
     private static final long MIN_ADJUSTMENT_BYTES = 1L << 30;
 
     private static final long ROUNDING_BYTES = 1L << 20;
@@ -23,7 +24,7 @@ final class StorageLimitScaler {
         this.notes = notes;
     }
 
-    /** The server's limit in the scenario, bytes. */
+    /** Returns the server's file storage limit in the scenario, in bytes. */
     long maxFile(Server server) {
         long simulatedBytes = streams.stream()
                 .filter(stream -> stream.config().storage() == Storage.FILE

@@ -18,12 +18,12 @@ import wavetank.sim.scenario.ConsumerSpec;
 import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.StreamSpec;
 
-/** Streams, with what a scenario can say of them. */
+/** Converts captured streams and consumers into scenario specs, noting each unsupported setting. */
 final class StreamConverter {
     private static final String SECTION = "streams";
     private static final String OMITTED_NOTE = "settings that a scenario does not have, left out";
 
-    /** Servers set metadata of that kind themselves. */
+    /** Prefix of the metadata keys that servers set themselves. */
     private static final String SERVER_METADATA_PREFIX = "_nats.";
 
     private static final long MAX_MESSAGE_BYTES = 1 << 20;
@@ -85,7 +85,9 @@ final class StreamConverter {
         return builder.build();
     }
 
-    /** Only what is true of the servers that it is on: it may have been changed since. */
+    /**
+     * Keeps only the constraints that the stream's current servers satisfy; tags may have changed since it was placed.
+     */
     private @Nullable Placement placement(CapturedCluster.Stream stream) {
         Placement requested = stream.config().placement();
         if (requested == null) {
@@ -112,7 +114,7 @@ final class StreamConverter {
         return server.tags().stream().anyMatch(name::equalsIgnoreCase) != isNegated;
     }
 
-    /** Null for one that is not to be had here. */
+    /** Returns the mirror or source for the scenario, or null if its origin stream is external or was not captured. */
     private @Nullable StreamSource convertSource(String stream, @Nullable StreamSource source) {
         if (source == null) {
             return null;
@@ -169,7 +171,10 @@ final class StreamConverter {
         return consumers;
     }
 
-    /** The same share of the stream's messages as in reality, of {@code count}; empty: all that are for it. */
+    /**
+     * Scales the consumer's real backlog to a stream of {@code count} messages. Empty means that all matching messages
+     * are unprocessed.
+     */
     private static Optional<Long> unprocessed(
             CapturedCluster.Stream stream, CapturedCluster.Consumer consumer, long count) {
         boolean matchesFilter =

@@ -24,7 +24,10 @@ import wavetank.sim.importer.CapturedResponses.ServerReport;
 import wavetank.sim.importer.CapturedResponses.StandaloneStream;
 import wavetank.sim.scenario.topology.AccountSpec;
 
-/** Streams, each from what all its replicas say: its leader knows most, but a consumer without replicas only its own server. */
+/**
+ * Reconstructs each stream from the reports of all its replicas. The leader's report is preferred, but an R1 consumer
+ * appears only in the report of its own server.
+ */
 final class StreamReconstructor {
     private record Key(String account, String name) implements Comparable<Key> {
         @Override
@@ -34,7 +37,7 @@ final class StreamReconstructor {
         }
     }
 
-    /** {@code server}: who says it; empty when the file does not tell. */
+    /** One replica's report. {@code server} is empty if the file does not identify it. */
     private record Replica(String server, Instant time, StreamDetail detail) {
         boolean isLeader() {
             ClusterInfo group = detail.cluster();
@@ -46,13 +49,13 @@ final class StreamReconstructor {
     private static final Comparator<Replica> BY_AUTHORITY =
             Comparator.comparing(Replica::isLeader).thenComparing(Replica::time).thenComparing(Replica::server);
 
-    /** Between two answers of a server that shall tell a rate. */
+    /** Minimum time between two responses of a server for deriving a publish rate. */
     private static final Duration MIN_RATE_INTERVAL = Duration.ofSeconds(1);
 
-    /** A mean over less says more about a test than about a stream. */
+    /** Minimum stream lifetime for using its mean rate. A shorter one usually reflects a test, not steady traffic. */
     private static final Duration MIN_LIFETIME = Duration.ofMinutes(10);
 
-    /** A stream that has been silent for so much of its life is not written to any more. */
+    /** A stream counts as inactive once it has been idle for its lifetime divided by this number. */
     private static final int MAX_IDLE_DIVISOR = 10;
 
     private final SortedMap<Key, List<Replica>> latestReplicas = new TreeMap<>();
@@ -73,7 +76,7 @@ final class StreamReconstructor {
         }
     }
 
-    /** Where nothing says it, the one that has a stream of that name. */
+    /** Returns the stream's account. If the file names none, uses the account that has a stream of the same name. */
     private String accountOf(StandaloneStream stream) {
         String account = stream.origin().account();
         return !account.isEmpty()
@@ -95,7 +98,7 @@ final class StreamReconstructor {
         }
     }
 
-    /** The oldest first. */
+    /** Returns the streams, oldest first. */
     List<CapturedCluster.Stream> streams() {
         List<CapturedCluster.Stream> streams = new ArrayList<>();
         latestReplicas.entrySet().stream()
@@ -158,18 +161,18 @@ final class StreamReconstructor {
         return List.copyOf(best.values());
     }
 
-    /** Servers make consumers for their copies of streams, and the simulated ones do, too. */
+    /** Returns whether a server created the consumer for a mirror or source. Simulated servers create their own. */
     private static boolean isInternal(ConsumerConfig config) {
         return config.sourcing() || config.direct() || config.ackPolicy() == AckPolicy.FLOW_CONTROL;
     }
 
-    /** As everybody does who is alone. */
+    /** Returns whether the server leads the consumer. An unclustered consumer is its own leader. */
     private static boolean isConsumerLeader(String server, ConsumerInfo consumer) {
         ClusterInfo group = consumer.cluster();
         return group == null || group.leader().equals(server);
     }
 
-    /** Only its leader knows how many messages are left for it; others say 0. */
+    /** Converts a consumer. Only the leader reports the backlog; followers report 0. */
     private static CapturedCluster.Consumer consumer(ConsumerInfo info, boolean fromLeader) {
         ClusterInfo group = info.cluster();
         ConsumerConfig.Builder config = info.config().toBuilder();
@@ -181,7 +184,7 @@ final class StreamReconstructor {
                 fromLeader ? Optional.of(info.numPending() + info.numAckPending()) : Optional.empty());
     }
 
-    // ---- how fast it grows
+    // ---- publish rate
 
     private Optional<PublishRate> publishRate(Key key, Replica best) {
         List<Replica> history = allReplicas.getOrDefault(key, List.of()).stream()

@@ -10,16 +10,18 @@ import wavetank.sim.scenario.Rate;
 import wavetank.sim.scenario.StreamSpec;
 import wavetank.sim.scenario.WorkloadSpec;
 
-/** Publishers as busy as the real ones, of the busiest streams; and who takes the messages, where somebody did. */
+/**
+ * Derives workloads for the busiest streams: publishers at the real rates, and clients for the active pull consumers.
+ */
 final class WorkloadConverter {
     private record ActiveStream(StreamSpec spec, CapturedCluster.Stream live, PublishRate publishRate) {}
 
     private static final int MAX_STREAMS = 10;
 
-    /** Of all together: half a minute of more would be slow to run. */
+    /** Limit on the total publish rate. Above it, even a 30-second scenario is slow to run. */
     private static final double MAX_TOTAL_PER_SECOND = 500;
 
-    /** Below, a run would hardly see a message. */
+    /** Below this rate, a typical run would publish almost nothing. */
     private static final double MIN_PER_SECOND = 0.1;
 
     private static final int TENTHS = 10;
@@ -93,7 +95,7 @@ final class WorkloadConverter {
                 RETRIES);
     }
 
-    /** In tenths below 10 per second. */
+    /** Rounds to whole messages per second, or to tenths below 10 per second. */
     private static Rate rate(double perSecond) {
         return perSecond >= TENTHS
                 ? Rate.perSecond(Math.round(perSecond))

@@ -1,13 +1,13 @@
 /**
- * Captures of live clusters become scenarios. {@link wavetank.sim.importer.ScenarioImporter} is the entry and has the order of things:
- *
- * <ul>
- *   <li>{@code CaptureFile} tells kinds of files apart, {@code AuditArchive} takes the tool's archives apart, {@code CapturedResponses} collects what
- *       servers said.
- *   <li>{@code ClusterReconstructor} makes one {@code CapturedCluster} of it, {@code ClusterRenamer} gives it other names, {@code RelaxedOptions} lets go of options that
- *       its streams do not keep to.
- *   <li>{@code ScenarioConverter} makes the scenario. {@code ImportNotes} has a word on everything that the captures do not say or a scenario does not have.
- * </ul>
+ * Conversion of captures of real clusters into scenarios. {@link wavetank.sim.importer.ScenarioImporter} is the entry point
+ * and runs three stages:
+ * <ol>
+ *   <li>{@code CaptureFile} detects the file type, {@code AuditArchive} unpacks audit archives, and
+ *       {@code CapturedResponses} collects the responses.
+ *   <li>{@code ClusterReconstructor} builds one {@code CapturedCluster} from them, {@code ClusterRenamer} maps its names, and
+ *       {@code RelaxedOptions} drops options that its streams violate.
+ *   <li>{@code ScenarioConverter} builds the scenario, and {@code ImportNotes} records every assumption and omission.
+ * </ol>
  */
 @NullMarked
 package wavetank.sim.importer;

@@ -36,9 +36,12 @@ import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.StreamSpec;
 
-/** Brings a cluster to t0: everybody started, streams and consumers made through the API, leaders where they are wanted, all current. */
+/**
+ * Brings a cluster to t0. It starts all servers, creates streams and consumers through the API, moves leaders to the
+ * requested servers, and waits until all replicas are current.
+ */
 final class ClusterSetup {
-    /** How long one thing may take that is waited for. */
+    /** Time limit for each setup step. */
     private static final long STEP_TIMEOUT = 5 * MINUTE;
 
     private static final long REQUEST_TIMEOUT = 5 * SECOND;
@@ -49,13 +52,13 @@ final class ClusterSetup {
     private final RunContext context;
     private final Scenario scenario;
 
-    /** Where the file says what is being made. */
+    /** Location in the scenario file of the stream or consumer being created. */
     private SourceLocation location = SourceLocation.UNKNOWN;
 
-    /** The group that the cluster has last been found to wait for. */
+    /** The group that was most recently found not to be current. */
     private @Nullable GroupRef laggingGroup;
 
-    /** By account and server, until all is made. */
+    /** Connections by account and server. Closed after the last stream is created. */
     private final Map<String, SimConnection> connections = new TreeMap<>();
 
     ClusterSetup(RunContext context) {
@@ -87,7 +90,10 @@ final class ClusterSetup {
                 && context.cluster().haveAllServersReported();
     }
 
-    /** Asked after every event: the group that was not current a moment ago is looked at first. */
+    /**
+     * Returns whether all groups are current. Called after every event, so it first checks the group that was lagging
+     * last time.
+     */
     private boolean isSettled() {
         ClusterInspector inspector = context.inspector();
         if (laggingGroup != null && !inspector.isCurrent(laggingGroup)) {
@@ -195,7 +201,7 @@ final class ClusterSetup {
         return found.index();
     }
 
-    /** A server whose clients' streams go where this one is to go. */
+    /** Returns a server to send requests through, in the cluster where the stream should be placed. */
     private SimServer entryServerFor(StreamSpec stream) {
         if (!stream.placedOn().isEmpty()) {
             return context.cluster().servers().get(serverIndex(stream.placedOn().get(0)));
@@ -243,7 +249,10 @@ final class ClusterSetup {
                         group, "CONSUMER.LEADER.STEPDOWN." + stream.name() + "." + consumer.name(), stream, name));
     }
 
-    /** Puts a new consumer behind all but the last {@code unprocessed} messages that are for it: they have one subject. */
+    /**
+     * Advances a new consumer past all but the last {@code unprocessed} of its pending messages. Assumes that they share one
+     * subject.
+     */
     private void skipProcessed(StreamSpec stream, ConsumerInfo consumer, long unprocessed) {
         long processed = consumer.numPending() - unprocessed;
         if (processed < 0) {
@@ -282,7 +291,11 @@ final class ClusterSetup {
 
     // ---- requests
 
-    /** Makes a request, and gives the answer; an error, or none, ends the set-up. */
+    /**
+     * Sends a request and returns the response.
+     *
+     * @throws ScenarioException on an API error or a timeout
+     */
     private Payload requestOrFail(String account, String subject, ApiRequest body, SimServer server) {
         CliConnection.RequestResult response = request(account, subject, body, server);
         if (response instanceof CliConnection.RequestResult.Success received) {

@@ -18,9 +18,9 @@ import wavetank.sim.run.context.RunContext;
 import wavetank.sim.run.fault.FaultDescriptions;
 import wavetank.sim.scenario.GroupRef;
 
-/** A run as those see it who explain it. */
+/** Exposes a run to the {@code explain} commands. */
 final class RunExplainContext implements ExplainContext.Fork {
-    /** The run that can be played again. */
+    /** Replays the run and provides its violation report. */
     interface Replayer {
         ExplainContext.Fork copy();
 

@@ -61,14 +61,19 @@ import wavetank.sim.scenario.text.ShellWords;
 import wavetank.sim.trace.CompositeObserver;
 import wavetank.sim.trace.TraceWriter;
 
-/** One run of a scenario with one seed, from an empty cluster to its result. */
+/**
+ * One run of a scenario with one seed, from an empty cluster to the result.
+ *
+ * <p>Use {@link #run} for a complete run, or {@link #startInteractive()} followed by {@link #execute(TimelineEntry)} to drive the run
+ * interactively. t0 is the virtual time at which setup ends. Not thread-safe.
+ */
 public final class ScenarioRun {
-    /** As many faults as a report of a violation names. */
+    /** Number of recent faults listed in a violation report. */
     private static final int REPORTED_FAULTS = 3;
 
     private static final long DEFAULT_TAIL = 30 * SECOND;
 
-    /** {@code time}: µs since t0. */
+    /** Totals for the result line. {@code time} is in µs since t0. */
     private record RunTotals(long time, long steps, long acked, long digest) {}
 
     private final Scenario scenario;
@@ -93,7 +98,7 @@ public final class ScenarioRun {
     private final boolean checksEnabled;
     private Optional<ViolationReport> violationReport = Optional.empty();
 
-    /** What the run was, before its end was asked whether all goes on. */
+    /** The totals before the progress check, whose probes must not affect the result. */
     private Optional<RunTotals> totalsBeforeProgressCheck = Optional.empty();
 
     private Optional<ElectionRecorder> electionRecorder = Optional.empty();
@@ -106,7 +111,11 @@ public final class ScenarioRun {
         this(scenario, seed, style, output, true);
     }
 
-    /** {@code checksEnabled}: whether rules are held against what happens; expectations are in any case. */
+    /**
+     * Creates a run.
+     *
+     * @param checksEnabled false to disable invariant checks; expectations are still evaluated
+     */
     public ScenarioRun(Scenario scenario, long seed, CliStyle style, RunOutput output, boolean checksEnabled) {
         this.scenario = scenario;
         this.seed = seed;
@@ -155,7 +164,10 @@ public final class ScenarioRun {
         }
     }
 
-    /** Without checks, too, somebody must know which messages have been removed if they are counted. */
+    /**
+     * Creates the observers that every run has. Counting lost messages needs the JetStream checker even when checks are
+     * disabled, because it tracks legitimate removals.
+     */
     private ClusterObserver createBaseObserver(PubAckRecorder pubAcks) {
         if (checksEnabled) {
             return new CompositeObserver(
@@ -166,7 +178,7 @@ public final class ScenarioRun {
                 : new CompositeObserver(eventLogger, pubAcks, violationPolicy.jetStreamChecker());
     }
 
-    /** Remembers from now on how leaders come to lead, to be asked about it; to be called before anything happens. */
+    /** Records elections so that {@code explain} can describe them. Call before the run starts. */
     public void recordElections() {
         electionRecorder = Optional.of(new ElectionRecorder());
         cluster().setObserver(allObservers());
@@ -179,7 +191,7 @@ public final class ScenarioRun {
         return all.size() == 1 ? baseObserver : new CompositeObserver(all.toArray(ClusterObserver[]::new));
     }
 
-    /** Somebody watches the cluster, too; to be called before anything happens. */
+    /** Adds a cluster observer. Call before the run starts. */
     public void addObserver(ClusterObserver observer) {
         extraObservers.add(observer);
         cluster().setObserver(allObservers());
@@ -189,22 +201,27 @@ public final class ScenarioRun {
         return scenario;
     }
 
-    /** A time of the cluster, µs, as time since t0. */
+    /** Converts a cluster time in µs to µs since t0. */
     public long toRunTime(long clusterTime) {
         return context.toRunTime(clusterTime);
     }
 
-    /** What a RAFT group serves, by the group's name; empty when that is not known any more. */
+    /**
+     * Returns the stream, consumer or meta group that the named Raft group replicates, or empty if it is no longer
+     * known.
+     */
     public Optional<GroupRef> groupOf(String raftGroup) {
         return eventLogger.groupOf(raftGroup);
     }
 
-    /** The cluster that is run. */
     public SimCluster cluster() {
         return context.cluster();
     }
 
-    /** Somebody looks at the cluster after each event from t0 on, and changes nothing; to be called before anything happens. */
+    /**
+     * Registers a callback that runs after every event from t0 on. It must not modify the cluster. Call before the run
+     * starts.
+     */
     public void afterEach(Runnable callback) {
         Runnable before = afterEachEvent;
         afterEachEvent = () -> {
@@ -216,7 +233,9 @@ public final class ScenarioRun {
         cluster().loop().setAfterEachEvent(afterEachEvent);
     }
 
-    /** Writes a trace, whole lines with their line feeds, to {@code lines}; to be called before anything happens. */
+    /**
+     * Sends a trace of the run to {@code lines}, as complete lines with their line feeds. Call before the run starts.
+     */
     public void trace(Consumer<String> lines) {
         addObserver(tracer(lines));
     }
@@ -225,12 +244,16 @@ public final class ScenarioRun {
         return new TraceWriter(server -> cluster().servers().get(server).name(), context::toRunTime, lines);
     }
 
-    /** What is so in the cluster right now. */
+    /** Returns a read-only view of the current cluster state. */
     public ClusterInspector inspector() {
         return context.inspector();
     }
 
-    /** Runs a command of the tool as {@code nats LINE} would be typed; {@code answers} to its prompts, none = nobody is there to ask. */
+    /**
+     * Runs {@code nats LINE}.
+     *
+     * @param answers scripted answers to the command's prompts; if there are none, the configured prompter is used
+     */
     public CommandResult nats(String line, String... answers) {
         List<String> given = List.of(answers);
         return commands.run(
@@ -240,13 +263,17 @@ public final class ScenarioRun {
                 given.isEmpty() ? Optional.empty() : Optional.of(given));
     }
 
-    /** Refuses a scenario that needs what this version does not have. */
+    /**
+     * Checks that every action of the scenario can be simulated.
+     *
+     * @throws ScenarioException if one cannot
+     */
     public static void requireSupported(Scenario scenario) {
         TimelineExecutor.requireSupported(scenario.file(), scenario.timeline());
         TimelineExecutor.requireSupported(scenario.file(), scenario.faults());
     }
 
-    /** Brings the cluster to t0. */
+    /** Starts the cluster and creates its streams and consumers, up to t0. */
     public void setUp() {
         new ClusterSetup(context).run();
         markT0();
@@ -258,7 +285,12 @@ public final class ScenarioRun {
         conditions.recordInitialLeaders();
     }
 
-    /** Runs it all: set-up, timeline, shows, settling, expectations. {@code until}: µs after t0 at which it stops; once it settles, it settles to the end. */
+    /**
+     * Runs the whole scenario: setup, timeline, {@code runShowCommands} commands, settling and expectations.
+     *
+     * @param until time in µs since t0 at which to stop; settling, once started, always completes
+     * @throws ScenarioException if setup fails or the scenario contains an unsupported action
+     */
     public RunResult run(OptionalLong until) {
         requireSupported(scenario);
         output.onRunStarted(seed);
@@ -323,7 +355,7 @@ public final class ScenarioRun {
                 cluster().digest());
     }
 
-    /** From t0 on clients work, and faults may come. */
+    /** Starts the workloads, the scheduled faults and the nemesis. Call at t0. */
     private void startWorkloadsAndFaults() {
         workloads.scheduleAll();
         new FaultScheduler(context, faults, output).scheduleNext();
@@ -331,17 +363,17 @@ public final class ScenarioRun {
         nemesis.ifPresent(NemesisDriver::scheduleNext);
     }
 
-    /** What the nemesis has done so far, as the scenario's {@code faults} would do it again. */
+    /** Returns the faults that the nemesis has injected, as {@code faults} entries that reproduce them. */
     public List<TimelineEntry> injectedFaults() {
         return nemesis.map(NemesisDriver::injectedFaults).orElse(List.of());
     }
 
-    /** Begins a run that is led by hand: the cluster stands at t0, the workloads begin. */
+    /** Starts an interactive run: sets up the cluster and starts the workloads. */
     public void startInteractive() {
         startInteractive(0);
     }
 
-    /** As {@link #startInteractive()}, but t0 is not before {@code earliest}: µs since the cluster's clocks showed the scenario's epoch. */
+    /** Like {@link #startInteractive()}, but delays t0 until at least {@code earliest} µs after the scenario's epoch. */
     public void startInteractive(long earliest) {
         requireSupported(scenario);
         new ClusterSetup(context).run();
@@ -351,10 +383,11 @@ public final class ScenarioRun {
     }
 
     /**
-     * Reads a line that was typed, as an entry to {@link #execute}.
+     * Parses an interactively entered line into an entry for {@link #execute(TimelineEntry)}.
      *
-     * @param source what messages call the place, before the number of the line, from 1
-     * @throws ScenarioException when it is none, or cannot be played
+     * @param source name of the input, for error messages
+     * @param number line number, from 1
+     * @throws ScenarioException if the line is invalid or its action is not supported
      */
     public ActionLineParser.ParsedEntry parseLine(String source, int number, String line) {
         ActionLineParser.ParsedEntry typed = ActionLineParser.parse(
@@ -367,7 +400,7 @@ public final class ScenarioRun {
         return typed;
     }
 
-    /** The scenario with what has been played by hand at the end of its timeline. */
+    /** Returns the scenario with the interactive entries appended to its timeline. */
     private Scenario scenarioWithManualEntries() {
         Scenario.Builder draft = scenario.toBuilder();
         List<TimelineEntry> entries = new ArrayList<>(scenario.timeline());
@@ -376,22 +409,22 @@ public final class ScenarioRun {
         return draft.build();
     }
 
-    /** Plays an entry at once, as if it were the next of the timeline. */
+    /** Executes an entry now, as if it were the next entry of the timeline. */
     public void execute(TimelineEntry entry) {
         manualEntries.add(entry);
         runCatchingViolation(() -> timeline.execute(List.of(entry), Micros.NEVER));
     }
 
-    /** What the command or request that came last printed. */
+    /** Returns the output of the most recent command or API request. */
     public String lastOutput() {
         return commands.lastResult().text();
     }
 
     /**
-     * Lets happen, of a run that is led by hand, what happens at the next moment at which anything does.
+     * Advances an interactive run to the next instant that has events, and processes them.
      *
-     * @param lines takes it as a trace
-     * @return how long that was, µs: a wait of that length does the same
+     * @param lines receives the trace of those events
+     * @return elapsed time in µs; a {@code wait} of this length has the same effect
      */
     public long step(Consumer<String> lines) {
         long before = context.time();
@@ -409,31 +442,36 @@ public final class ScenarioRun {
         return entry(new Action.Wait(micros));
     }
 
-    /** Who is asked from now on by commands that come without answers, by where a question's line goes. */
+    /** Sets the factory that creates the prompter for commands without scripted answers, given the command's stdout. */
     public void setPrompterFactory(Function<Consumer<String>, Prompter> factory) {
         commands.setPrompterFactory(factory);
     }
 
-    /** What commands may run messages through from now on; at first there is nothing. No traffic depends on it. */
+    /**
+     * Sets the external programs through which commands can pipe messages; by default there are none. They do not
+     * affect cluster traffic.
+     */
     public void setPrograms(ProgramRunner programs) {
         commands.setPrograms(programs);
     }
 
-    /** The exit status of the tool's command that ran last. */
+    /** Returns the exit status of the most recent command. */
     public int lastExit() {
         return commands.lastResult().exit();
     }
 
     /**
-     * Answers a question about what is so now. Nothing changes by it.
+     * Explains an aspect of the current cluster state without changing it.
      *
-     * @throws wavetank.sim.explain.InvalidQuestionException when that is no question, or names what is not there
+     * @param words the arguments of {@code explain}
+     * @throws wavetank.sim.explain.InvalidQuestionException if the arguments are invalid or name something that does not
+     *     exist
      */
     public Explanation explain(List<String> words) {
         return new Explainer(explainContext()).explain(words);
     }
 
-    /** A copy is never asked: whoever explains reads the original's answer. */
+    /** Skips {@code explain} entries in a copy of the run, where their output would be discarded. */
     private Optional<Explanation> explainUnlessCopy(List<String> words) {
         return isCopy ? Optional.empty() : Optional.of(explain(words));
     }
@@ -462,7 +500,7 @@ public final class ScenarioRun {
                 });
     }
 
-    /** Plays again what has been played, rules and all, so that a violation comes at the same event. */
+    /** Replays the run so far with the same checks, so that a violation occurs at the same event. */
     private void replay(Function<SimCluster, ClusterObserver> observer) {
         ScenarioRun replayRun = new ScenarioRun(scenario, seed, style, new NoOpOutput(), checksEnabled);
         replayRun.isCopy = true;
@@ -477,7 +515,7 @@ public final class ScenarioRun {
                 context.time()));
     }
 
-    /** Does it up to where a rule is broken, if one is. */
+    /** Runs the action and reports a violation if one interrupts it. */
     private void runCatchingViolation(Runnable action) {
         try {
             action.run();
@@ -489,7 +527,10 @@ public final class ScenarioRun {
         }
     }
 
-    /** A second run that has come to this very point by the same way; commands given by {@link #nats} are not part of it. */
+    /**
+     * Returns a second run that has been replayed to the same point. Commands run through {@link #nats} are not
+     * replayed.
+     */
     private ScenarioRun copy() {
         ScenarioRun copy = new ScenarioRun(scenario, seed, style, new NoOpOutput(), false);
         copy.isCopy = true;
@@ -502,22 +543,22 @@ public final class ScenarioRun {
         return copy;
     }
 
-    /** The entry that was played last is this one from now on: what was not known before it was played is in it. */
+    /** Replaces the most recent interactive entry, to record details that became known only while it executed. */
     public void replaceLastEntry(TimelineEntry entry) {
         manualEntries.set(manualEntries.size() - 1, entry);
     }
 
-    /** Time since t0, µs. */
+    /** Returns the time since t0 in µs. */
     public long time() {
         return context.time();
     }
 
-    /** How it stands: the result if the run were over. */
+    /** Returns the result that the run would have if it ended now. */
     public RunResult result() {
         return computeResult();
     }
 
-    /** Plays the timeline up to {@code time} after t0, and nothing more; µs. */
+    /** Starts the workloads and executes the timeline up to {@code time} µs after t0. Call after {@link #setUp}. */
     public void runTo(long time) {
         requireSupported(scenario);
         startWorkloadsAndFaults();
@@ -527,7 +568,7 @@ public final class ScenarioRun {
         });
     }
 
-    /** Goes on after {@link #runTo}: the rest of the timeline, and on to the end of {@code run for}. */
+    /** Continues after {@link #runTo} with the rest of the timeline, up to the end of {@code run for}. */
     public void runRemaining() {
         runCatchingViolation(() -> {
             timeline.execute(remainingEntries, Micros.NEVER);
@@ -535,7 +576,10 @@ public final class ScenarioRun {
         });
     }
 
-    /** Plays the timeline, and on to the end of {@code run for}; nothing more. */
+    /**
+     * Executes the timeline up to the end of {@code run for}, without settling or final expectations. Call after
+     * {@link #setUp}.
+     */
     public void runToEnd() {
         requireSupported(scenario);
         startWorkloadsAndFaults();
@@ -545,7 +589,10 @@ public final class ScenarioRun {
         });
     }
 
-    /** The end of {@code run for}: as said, else 30 s after the last entry; never before now. */
+    /**
+     * Returns the end of the run in µs since t0: the value of {@code run for}, or by default 30 s after the last entry.
+     * Never earlier than now.
+     */
     private long endOfRun() {
         if (scenario.runForMicros().isPresent()) {
             return Math.max(context.time(), scenario.runForMicros().getAsLong());

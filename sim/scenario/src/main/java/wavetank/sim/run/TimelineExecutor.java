@@ -29,15 +29,15 @@ import wavetank.sim.scenario.TimelineEntry;
 import wavetank.sim.scenario.Trigger;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** Plays the entries of a scenario, one after the other, in virtual time. */
+/** Executes the timeline entries of a scenario in order, in virtual time. */
 final class TimelineExecutor {
-    /** Who answers questions about the run; nothing comes back where nobody reads it. */
+    /** Handles {@code explain} entries. Returns empty if the explanation would be discarded. */
     @FunctionalInterface
     interface ExplainHandler {
         Optional<Explanation> explain(List<String> words);
     }
 
-    /** An entry that fires again and again. */
+    /** An {@code every} entry and its next due time in µs since t0. */
     private static final class RepeatingEntry {
         final TimelineEntry entry;
         final long period;
@@ -62,10 +62,13 @@ final class TimelineExecutor {
     private final ExplainHandler explainHandler;
     private long end = Micros.NEVER;
 
-    /** Actions that have been performed. */
+    /** Number of completed actions. */
     private long performed;
 
-    /** Before which action to stop, {@link Micros#NEVER} = before none; then what happens at {@link #end} still does. */
+    /**
+     * During a replay, the number of actions after which to stop; otherwise {@link Micros#NEVER}. A replay also
+     * executes entries that are due exactly at {@link #end}.
+     */
     private long stopBefore = Micros.NEVER;
 
     TimelineExecutor(
@@ -89,7 +92,11 @@ final class TimelineExecutor {
         this.output = output;
     }
 
-    /** Refuses what this version cannot play, before anything has happened. */
+    /**
+     * Checks that every action can be simulated.
+     *
+     * @throws ScenarioException if one cannot
+     */
     static void requireSupported(String file, List<TimelineEntry> entries) {
         for (TimelineEntry entry : entries) {
             entry.action().ifPresent(action -> {
@@ -104,7 +111,7 @@ final class TimelineExecutor {
         }
     }
 
-    /** Plays all entries; what happens after {@code until} (µs after t0) does not. Gives the entries that it did not come to. */
+    /** Executes entries until {@code until} µs after t0 and returns those that were not reached. */
     List<TimelineEntry> execute(List<TimelineEntry> entries, long until) {
         end = until;
         for (int i = 0; i < entries.size(); i++) {
@@ -126,17 +133,20 @@ final class TimelineExecutor {
         return List.of();
     }
 
-    /** Actions that have been performed so far, one that is under way not counted. */
+    /** Returns the number of completed actions, excluding one that is in progress. */
     long performedCount() {
         return performed;
     }
 
-    /** An action has been performed elsewhere. */
+    /** Counts an action that was performed outside the timeline. */
     void countExternalAction() {
         performed++;
     }
 
-    /** Plays {@code entries} up to where another timeline stands that has performed so many actions at that time. */
+    /**
+     * Replays {@code entries} to the point at which the original timeline had completed {@code actions} actions, at
+     * {@code time} µs after t0.
+     */
     void replayUpTo(List<TimelineEntry> entries, long actions, long time) {
         stopBefore = actions;
         try {
@@ -149,7 +159,7 @@ final class TimelineExecutor {
         end = Micros.NEVER;
     }
 
-    /** It has come to the action before which to stop. */
+    /** Unwinds a replay that has reached its last action. */
     private static final class StoppedException extends RuntimeException {
         StoppedException() {
             super(null, null, false, false);
@@ -160,7 +170,7 @@ final class TimelineExecutor {
         return stopBefore == Micros.NEVER ? context.time() >= end : context.time() > end;
     }
 
-    /** Lets time pass up to {@code time} after t0; repeated entries fire meanwhile. */
+    /** Advances to {@code time} µs after t0, executing repeating entries as they fall due. */
     void advanceTo(long time) {
         long stop = Math.min(time, end);
         for (RepeatingEntry next = nextDue(stop); next != null; next = nextDue(stop)) {
@@ -181,7 +191,7 @@ final class TimelineExecutor {
         return first;
     }
 
-    /** Waits for the moment of an entry; false when its condition does not come true, or the run is over. */
+    /** Waits until the entry is due. Returns false if its condition times out or the run ends first. */
     private boolean await(TimelineEntry entry) {
         Trigger when = entry.trigger();
         if (when instanceof Trigger.At at) {
@@ -223,7 +233,7 @@ final class TimelineExecutor {
         return true;
     }
 
-    // ---- doing
+    // ---- executing actions
 
     private void perform(TimelineEntry entry) {
         if (performed == stopBefore) {
@@ -328,7 +338,7 @@ final class TimelineExecutor {
         }
     }
 
-    /** Replaces each selector in a text by the one server that it gives. */
+    /** Replaces each selector in the template with the name of the single server that it matches. */
     private String expand(TextTemplate template) throws FaultInjector.NotApplicableException {
         StringBuilder text = new StringBuilder();
         for (TextTemplate.Part part : template.parts()) {

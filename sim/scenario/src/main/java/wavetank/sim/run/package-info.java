@@ -1,6 +1,7 @@
 /**
- * A scenario made to happen: {@link wavetank.sim.run.ScenarioRun} is one run with one seed. {@link wavetank.sim.run.context.RunContext} is what stands on the stage: the
- * cluster and the clock of the run; {@link wavetank.sim.run.ClusterSetup} puts it there, {@link wavetank.sim.run.TimelineExecutor} moves it, {@link wavetank.sim.run.context.ClusterInspector} looks at it.
+ * Runs scenarios. {@link wavetank.sim.run.ScenarioRun} is the entry point: one run with one seed. It uses
+ * {@link wavetank.sim.run.ClusterSetup} to bring the cluster to t0 and {@link wavetank.sim.run.TimelineExecutor} to execute the
+ * timeline.
  */
 @NullMarked
 package wavetank.sim.run;

@@ -16,20 +16,23 @@ import wavetank.sim.scenario.topology.DiskSpec.Budget;
 import wavetank.sim.scenario.topology.LatencySpec;
 import wavetank.sim.scenario.topology.ServerProfile;
 
-/** What an entry does: a {@link Fault}, a {@link Recovery} or an {@link Operation}. Times in virtual µs, sizes in bytes. */
+/**
+ * The action of a timeline entry: a {@link Fault}, a {@link Recovery} or an {@link Operation}. Durations are in virtual
+ * µs, sizes in bytes.
+ */
 public sealed interface Action {
-    /** Its word in files, such as {@code power off}. */
+    /** Returns the action's key in scenario files, such as {@code power off}. */
     String kind();
 
-    /** What it is done to, as a file says it; empty when the kind says it all. */
+    /** Returns the action's target in scenario syntax, or an empty string if it has none. */
     String subject();
 
-    /** Kind and subject: {@code kill leader of ORDERS}. */
+    /** Returns the kind followed by the subject, such as {@code kill leader of ORDERS}. */
     default String text() {
         return subject().isEmpty() ? kind() : kind() + " " + subject();
     }
 
-    /** An action that chooses servers, so that {@code as} can name them. */
+    /** An action that targets servers. The entry's {@code as} key can label them. */
     sealed interface ServerAction extends Action {
         ServerSelector target();
 
@@ -39,26 +42,29 @@ public sealed interface Action {
         }
     }
 
-    /** Does damage; gets a fault id. */
+    /** An action that injects a fault. Each injected fault is assigned an id: F1, F2 and so on. */
     sealed interface Fault extends Action {
-        /** Whether {@code for} can undo it. */
+        /** Returns whether the entry's {@code for} key can revert the fault. */
         default boolean isReversible() {
             return true;
         }
 
-        /** How long it lasts if the entry does not say {@code for}, µs; empty: until somebody undoes it. */
+        /**
+         * Returns the duration (µs) that applies without a {@code for} key, or empty if the fault lasts until it is
+         * reverted.
+         */
         default OptionalLong defaultDurationMicros() {
             return OptionalLong.empty();
         }
     }
 
-    /** Undoes damage or adds to the cluster. */
+    /** An action that reverts a fault or adds a server. */
     sealed interface Recovery extends Action {}
 
-    /** What operators and clients do. */
+    /** An operator or client action. */
     sealed interface Operation extends Action {}
 
-    // Network
+    // Network faults
 
     record Partition(PartitionLayout layout, Direction direction, PartitionMode mode) implements Fault {
         @Override
@@ -72,7 +78,7 @@ public sealed interface Action {
         }
     }
 
-    /** From everybody; from clients too unless {@code keepClients}. */
+    /** Disconnects servers from all other servers and, unless {@code keepClients} is set, from clients. */
     record Isolate(ServerSelector target, Direction direction, PartitionMode mode, boolean keepClients)
             implements Fault, ServerAction {
         @Override
@@ -118,7 +124,10 @@ public sealed interface Action {
         }
     }
 
-    /** They clog one by one within {@code overMicros}, and are free again one by one within as much. */
+    /**
+     * Stalls the servers' links one server at a time within {@code overMicros}, then releases them over the same
+     * period.
+     */
     record Swizzle(ServerSelector target, long overMicros) implements Fault, ServerAction {
         @Override
         public String kind() {
@@ -165,11 +174,11 @@ public sealed interface Action {
         }
     }
 
-    // Process and clock
+    // Process and clock faults
 
-    /** The instant between two storage effects of one step, the n-th time it comes. */
+    /** The n-th occurrence of a crash point, which lies between two disk operations of one simulation step. */
     record CrashTrigger(CrashPoint point, int occurrence) {
-        /** As it stands behind what is done: {@code after wal append}. */
+        /** Formats the suffix of the action's subject, such as {@code after wal append}. */
         private static String text(Optional<CrashTrigger> during) {
             return during.map(c -> " " + c.point.keyword() + (c.occurrence > 1 ? ", occurrence " + c.occurrence : ""))
                     .orElse("");
@@ -188,7 +197,7 @@ public sealed interface Action {
         }
     }
 
-    /** Servers go off one after the other, {@code withinMicros} in all. */
+    /** Powers off the servers one after another, spread over {@code withinMicros}. */
     record PowerOff(ServerSelector target, long withinMicros, UnsyncedWrites unsynced, Optional<CrashTrigger> during)
             implements Fault, ServerAction {
         @Override
@@ -209,7 +218,7 @@ public sealed interface Action {
         }
     }
 
-    /** {@code recoveryMicros}: time that JetStream takes beyond the model's. */
+    /** Starts stopped servers. {@code recoveryMicros} is added to the modeled JetStream recovery time. */
     record Start(ServerSelector target, long recoveryMicros) implements Recovery, ServerAction {
         @Override
         public String kind() {
@@ -250,7 +259,7 @@ public sealed interface Action {
         }
     }
 
-    /** {@code metaOnly}: the meta group's directory alone. */
+    /** Deletes the servers' store, or only the meta group's directory if {@code metaOnly} is set. */
     record Wipe(ServerSelector target, boolean metaOnly) implements Fault, ServerAction {
         @Override
         public String kind() {
@@ -268,7 +277,7 @@ public sealed interface Action {
         }
     }
 
-    /** What the meta group decides is stored and acknowledged, but not carried out. */
+    /** Makes the servers store and acknowledge meta group entries without applying them. */
     record PauseApplies(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
@@ -276,7 +285,7 @@ public sealed interface Action {
         }
     }
 
-    /** They never stand for the leadership of the meta group. */
+    /** Makes the servers observers, which never campaign in the meta group. */
     record Observe(ServerSelector target) implements Fault, ServerAction {
         @Override
         public String kind() {
@@ -301,7 +310,7 @@ public sealed interface Action {
         }
     }
 
-    /** {@code cluster} absent: the only one. */
+    /** Adds a server. {@code cluster} may be empty if the topology has only one cluster. */
     record AddServer(String name, Optional<String> cluster, List<String> tags) implements Recovery {
         public AddServer {
             tags = List.copyOf(tags);
@@ -318,10 +327,10 @@ public sealed interface Action {
         }
     }
 
-    /** A clock that swings by {@code amplitude} and back within each period. */
+    /** A clock offset that oscillates by the amplitude once per period. */
     record Strobe(long amplitudeMicros, long periodMicros) {}
 
-    /** Wall clock only, but {@code driftPpm} acts on timers too. */
+    /** Distorts the servers' wall clocks. Only {@code driftPpm} also affects timers. */
     record Clock(
             ServerSelector target,
             OptionalLong skewMicros,
@@ -342,9 +351,9 @@ public sealed interface Action {
         }
     }
 
-    // Disk
+    // Disk faults
 
-    /** Damage to a kind of file; not undoable. */
+    /** A fault that affects one kind of file. It is irreversible unless the subtype says otherwise. */
     sealed interface DiskFault extends Fault, ServerAction {
         FileKind file();
 
@@ -359,7 +368,7 @@ public sealed interface Action {
         }
     }
 
-    /** {@code record}: which one, from 1, for {@link FaultOptions.FileRegion#RECORD}. */
+    /** Flips bits in files. {@code record} is the 1-based record number for {@link FaultOptions.FileRegion#RECORD}. */
     record FlipBits(ServerSelector target, FileKind file, int bits, FaultOptions.FileRegion region, OptionalLong record)
             implements DiskFault {
         @Override
@@ -368,7 +377,7 @@ public sealed interface Action {
         }
     }
 
-    /** {@code bytes} absent: a Zipf-distributed part of the file. */
+    /** Truncates files by {@code bytes} or, if that is empty, by a Zipf-distributed amount. */
     record Truncate(ServerSelector target, FileKind file, OptionalLong bytes) implements DiskFault {
         @Override
         public String kind() {
@@ -410,7 +419,7 @@ public sealed interface Action {
             return "io error";
         }
 
-        /** The disk is mended, and what has failed starts again. */
+        /** Returns true: reverting repairs the disk and restarts whatever failed. */
         @Override
         public boolean isReversible() {
             return true;
@@ -424,7 +433,7 @@ public sealed interface Action {
         }
     }
 
-    /** By a factor, or to a latency. */
+    /** Slows the disk by a factor, or sets its latency. */
     record SlowDisk(ServerSelector target, double factor, Optional<LatencySpec> latency)
             implements Fault, ServerAction {
         @Override
@@ -433,7 +442,7 @@ public sealed interface Action {
         }
     }
 
-    /** From here on. */
+    /** Sets the disk fault budget for the rest of the run. */
     record SetBudget(Budget budget) implements Operation {
         @Override
         public String kind() {
@@ -446,9 +455,9 @@ public sealed interface Action {
         }
     }
 
-    // Operators and clients
+    // Operator and client actions
 
-    /** Somebody asks a group's leader to hand over, and waits for nothing. */
+    /** Asks a group's leader to step down, without waiting for the result. */
     record StepDown(GroupRef group) implements Fault {
         @Override
         public String kind() {
@@ -466,7 +475,7 @@ public sealed interface Action {
         }
     }
 
-    /** A command that must succeed unless the entry expects otherwise. */
+    /** Runs a command, which must succeed unless the entry expects it to fail. */
     record Run(NatsCommandLine command) implements Operation {
         @Override
         public String kind() {
@@ -484,7 +493,7 @@ public sealed interface Action {
         }
     }
 
-    /** A command that is only looked at. */
+    /** Runs a command and prints its output, ignoring its exit status. */
     record Show(NatsCommandLine command) implements Operation {
         @Override
         public String kind() {
@@ -502,7 +511,12 @@ public sealed interface Action {
         }
     }
 
-    /** A raw request. {@code body}: JSON, or empty. {@code user}: without one, who runs commands. */
+    /**
+     * Sends a raw API request.
+     *
+     * @param body JSON, or empty
+     * @param user the user to connect as; empty for the scenario's default user
+     */
     record Api(TextTemplate requestSubject, TextTemplate body, Optional<String> user) implements Operation {
         @Override
         public String kind() {
@@ -515,7 +529,7 @@ public sealed interface Action {
         }
     }
 
-    /** A question to the simulator: {@code placement ORDERS}. */
+    /** Runs an {@code explain} query, such as {@code placement ORDERS}. */
     record Explain(TextTemplate line, List<TextTemplate> arguments) implements Operation {
         public Explain {
             arguments = List.copyOf(arguments);
@@ -532,7 +546,7 @@ public sealed interface Action {
         }
     }
 
-    /** {@code name} absent: all of them. */
+    /** Applies to the named workload, or to all workloads if {@code name} is empty. */
     record StartWorkload(Optional<String> name) implements Operation {
         @Override
         public String kind() {
@@ -545,7 +559,7 @@ public sealed interface Action {
         }
     }
 
-    /** {@code name} absent: all of them. */
+    /** Applies to the named workload, or to all workloads if {@code name} is empty. */
     record StopWorkload(Optional<String> name) implements Operation {
         @Override
         public String kind() {

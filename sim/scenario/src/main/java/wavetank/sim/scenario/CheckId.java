@@ -2,7 +2,7 @@ package wavetank.sim.scenario;
 
 import wavetank.sim.scenario.text.Keyword;
 
-/** The checkers by their ids. */
+/** The invariant ids that a scenario can name. */
 public enum CheckId implements Keyword {
     S1("election safety"),
     S2("log matching"),
@@ -46,7 +46,7 @@ public enum CheckId implements Keyword {
         this.title = title;
     }
 
-    /** Its name in words. */
+    /** Returns the invariant's name. */
     public String title() {
         return title;
     }

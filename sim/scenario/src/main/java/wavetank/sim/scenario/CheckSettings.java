@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Which checkers run, and how often.
+ * Settings of the invariant checker.
  *
- * @param every the costly ones only at every so manieth event
- * @param minAcked publishes acked for a conclusive run; absent = 1 with a publish workload
+ * @param skip invariants that are not checked
+ * @param every the expensive invariants are checked once per this many events
+ * @param minAcked acknowledged publishes required for a conclusive run; if empty, 1 when there is a publish workload
  */
 public record CheckSettings(List<CheckId> skip, int every, OptionalLong minAcked) {
     public static final CheckSettings DEFAULT = new CheckSettings(List.of(), 1, OptionalLong.empty());

@@ -2,7 +2,7 @@ package wavetank.sim.scenario;
 
 import java.util.List;
 
-/** Something that is so or not at an instant, seen in the simulator's state. */
+/** A predicate on the state of the simulated cluster at one instant. */
 public sealed interface Condition {
     record And(List<Condition> parts) implements Condition {
         public And {
@@ -12,33 +12,33 @@ public sealed interface Condition {
 
     record HasLeader(GroupRef group) implements Condition {}
 
-    /** No live member announces leadership. */
+    /** No running member claims to be the leader. */
     record HasNoLeader(GroupRef group) implements Condition {}
 
     record LeaderIs(GroupRef group, ServerSelector server) implements Condition {}
 
-    /** Since t0, or since the last such condition that was met. */
+    /** The leader has changed since t0, or since this condition was last met. */
     record LeaderChanged(GroupRef group) implements Condition {}
 
-    /** A leader, and every peer of the assignment current and not catching up, seen by the leader. */
+    /** The group has a leader, which sees every assigned peer as current and not catching up. */
     record IsCurrent(GroupRef group) implements Condition {}
 
-    /** At least so many RAFT entries, as in reports. */
+    /** The replica lags by at least this many Raft entries, as shown in reports. */
     record ReplicaLags(ServerSelector server, GroupRef group, long entries) implements Condition {}
 
-    /** So many peers in the assignment, all of them members of the group. */
+    /** The assignment has exactly this many peers, all of which are members of the group. */
     record HasReplicas(GroupRef group, int count) implements Condition {}
 
-    /** Each of them so many, of streams and consumers. */
+    /** Each selected server hosts exactly this many stream and consumer replicas. */
     record HoldsReplicas(ServerSelector servers, int count) implements Condition {}
 
     record IsOffline(ServerSelector server) implements Condition {}
 
-    /** None of them is called offline. */
+    /** None of the selected servers is reported as offline. */
     record IsOnline(ServerSelector servers) implements Condition {}
 
     record HasMessages(String stream, long atLeast) implements Condition {}
 
-    /** Every workload has ended. */
+    /** All workloads have finished. */
     record WorkloadsDone() implements Condition {}
 }

@@ -4,12 +4,12 @@ import java.util.Optional;
 import wavetank.core.api.consumer.ConsumerConfig;
 
 /**
- * A consumer that exists before t0.
+ * A consumer that is created before t0.
  *
- * @param location where the file says it
- * @param config as it is sent to the server, which fills in what is not set
- * @param leader who leads it at t0
- * @param unprocessed how many of the stream's messages are left for it at t0; empty = all
+ * @param location location of the declaration
+ * @param config the configuration sent to the server, which applies its own defaults
+ * @param leader the leader at t0
+ * @param unprocessed number of stream messages that are still undelivered at t0; empty for all
  */
 public record ConsumerSpec(
         SourceLocation location,

@@ -1,4 +1,4 @@
 package wavetank.sim.scenario;
 
-/** An expectation with the words and the place in which the file has it. */
+/** An expectation together with its source text and location. */
 public record DeclaredExpectation(SourceLocation location, String text, Expectation expectation) {}

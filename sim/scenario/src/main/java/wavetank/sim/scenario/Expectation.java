@@ -3,9 +3,9 @@ package wavetank.sim.scenario;
 import java.util.Optional;
 import wavetank.sim.scenario.text.Keyword;
 
-/** What must come out of a run, or of an entry. */
+/** An assertion about the outcome of a run or of one timeline entry. */
 public sealed interface Expectation {
-    /** What a number counts. */
+    /** A metric that is a count. */
     enum CountMetric implements Keyword {
         LOST("lost"),
         PUBLISH_ERRORS("publish errors"),
@@ -25,7 +25,7 @@ public sealed interface Expectation {
         }
     }
 
-    /** What a length of time measures. */
+    /** A metric that is a duration. */
     enum TimeMetric implements Keyword {
         PUBLISH_LATENCY("publish latency"),
         ELECTION_TIME("election time"),
@@ -43,7 +43,7 @@ public sealed interface Expectation {
         }
     }
 
-    /** Which of many lengths of time. */
+    /** A summary statistic over measured durations. */
     enum Statistic implements Keyword {
         P50("p50"),
         P90("p90"),
@@ -62,40 +62,42 @@ public sealed interface Expectation {
         }
     }
 
-    /** Always present. */
+    /** No invariant is violated. Every scenario expects this implicitly. */
     record NoViolations() implements Expectation {}
 
-    /** A condition that holds at the end, after settling; in an entry, right after its action. */
+    /**
+     * The condition holds at the end of the run, after settling. In a timeline entry, it holds right after the action.
+     */
     record Holds(Condition condition) implements Expectation {}
 
     record Count(CountMetric metric, NumericComparison comparison) implements Expectation {}
 
-    /** Every lost message was acknowledged in this time before the fault. */
+    /** Every lost message was acknowledged within this window before the fault. */
     record LostOnlyBefore(long withinMicros, String fault) implements Expectation {}
 
-    /** New leaders between t0 and settle. */
+    /** Constrains the number of leader changes between t0 and the settle phase. */
     record LeaderChanges(GroupRef group, NumericComparison comparison) implements Expectation {}
 
-    /** After the fault that removed the old one. */
+    /** A new leader is elected within this time after the fault that removed the previous one. */
     record NewLeaderWithin(GroupRef group, long withinMicros) implements Expectation {}
 
-    /** All current replicas hold the same, at the end. */
+    /** All current replicas have identical contents at the end of the run. */
     record ReplicasEqual(String stream) implements Expectation {}
 
-    /** The comparison is in µs. */
+    /** Constrains a duration statistic. The comparison is in µs. */
     record Time(Statistic statistic, TimeMetric metric, NumericComparison comparison) implements Expectation {}
 
-    /** Publish acknowledgements that these servers sent while the fault was in force. */
+    /** Constrains the number of publish acknowledgements that the servers sent while the fault was active. */
     record AckedBy(ServerSelector servers, String fault, NumericComparison comparison) implements Expectation {}
 
     record OutputContains(TextTemplate text) implements Expectation {}
 
-    /** Byte for byte; the path is relative to the scenario file. */
+    /** The last command's output equals a file byte for byte. The path is relative to the scenario file. */
     record OutputEquals(String path) implements Expectation {}
 
-    /** The entry's command exits non-zero and, where a text is given, prints it. */
+    /** The entry's command exits with a non-zero status and prints the text, if one is given. */
     record CommandFails(Optional<TextTemplate> text) implements Expectation {}
 
-    /** Holds in at least so many percent of the seeds. */
+    /** The nested expectation is met in at least this percentage of the seeds. */
     record InSeeds(Expectation expectation, double percent) implements Expectation {}
 }

@@ -2,11 +2,11 @@ package wavetank.sim.scenario;
 
 import wavetank.sim.scenario.text.Keyword;
 
-/** The words that faults are described with. */
+/** Enumerated option values of fault actions. */
 public final class FaultOptions {
     private FaultOptions() {}
 
-    /** Which messages a cut stops, seen from the first group or the target. */
+    /** The direction of traffic that is blocked, relative to the first group or the target. */
     public enum Direction implements Keyword {
         BOTH("both"),
         TO("to"),
@@ -24,11 +24,11 @@ public final class FaultOptions {
         }
     }
 
-    /** How a cut looks to a connection. */
+    /** The effect of a partition on open connections. */
     public enum PartitionMode implements Keyword {
-        /** Nothing arrives, nothing closes. */
+        /** Messages are dropped silently and connections stay open. */
         BLACKHOLE("blackhole"),
-        /** Connections close at once on both ends. */
+        /** Connections are closed immediately at both ends. */
         RESET("reset");
 
         private final String keyword;
@@ -43,16 +43,16 @@ public final class FaultOptions {
         }
     }
 
-    /** Divisions with a name. */
+    /** Predefined partition layouts. */
     public enum PartitionShape implements Keyword {
-        /** One server, by chance, against the others. */
+        /** One random server is separated from the rest. */
         ONE("one"),
-        /** A random majority against the others. */
+        /** A random majority is separated from the rest. */
         MAJORITY("majority"),
         HALVES("halves"),
-        /** Two halves that both reach one server between them. */
+        /** Two halves cannot reach each other, but both reach one bridge server. */
         BRIDGE("bridge"),
-        /** Each server reaches another majority. */
+        /** Each server reaches a different majority. */
         MAJORITIES_RING("majorities-ring");
 
         private final String keyword;
@@ -67,7 +67,7 @@ public final class FaultOptions {
         }
     }
 
-    /** What a {@code drop} can name. */
+    /** The message types that a {@code drop} action can match. */
     public enum MessageKind implements Keyword {
         VOTE_REQUEST("vote-request"),
         VOTE_RESPONSE("vote-response"),
@@ -97,7 +97,7 @@ public final class FaultOptions {
         }
     }
 
-    /** An instant between two storage effects of one step. */
+    /** A point between two disk operations of one simulation step at which a server can crash. */
     public enum CrashPoint implements Keyword {
         BEFORE_WAL_APPEND("before wal append"),
         AFTER_WAL_APPEND("after wal append"),
@@ -120,13 +120,13 @@ public final class FaultOptions {
         }
     }
 
-    /** What a power failure does to writes that were not synced. */
+    /** The effect of a power failure on writes that have not been synced. */
     public enum UnsyncedWrites implements Keyword {
         LOSE("lose"),
         KEEP("keep"),
-        /** Per file a random prefix stays, in order. */
+        /** A random prefix of each file's unsynced writes survives. */
         PREFIX("prefix"),
-        /** As prefix, with the last write cut. */
+        /** Like {@link #PREFIX}, but the last surviving write is partial. */
         TORN("torn");
 
         private final String keyword;
@@ -141,7 +141,7 @@ public final class FaultOptions {
         }
     }
 
-    /** Files of a server. */
+    /** The kinds of file in a server's store. */
     public enum FileKind implements Keyword {
         MESSAGE_BLOCKS("message blocks"),
         RAFT_LOG("raft log"),
@@ -165,7 +165,7 @@ public final class FaultOptions {
         }
     }
 
-    /** Which part of a file is hit. */
+    /** The part of a file that is corrupted. */
     public enum FileRegion implements Keyword {
         RANDOM("random"),
         HEAD("head"),
@@ -184,7 +184,7 @@ public final class FaultOptions {
         }
     }
 
-    /** What a disk is asked to do. */
+    /** A disk operation that can fail. */
     public enum DiskOperation implements Keyword {
         READ("read"),
         WRITE("write"),

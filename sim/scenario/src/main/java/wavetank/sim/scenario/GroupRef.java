@@ -1,8 +1,8 @@
 package wavetank.sim.scenario;
 
-/** A RAFT group by what it serves. */
+/** A reference to a Raft group: the meta group, a stream or a consumer. */
 public sealed interface GroupRef {
-    /** As a file says it. */
+    /** Returns the reference in scenario syntax. */
     String text();
 
     record Meta() implements GroupRef {

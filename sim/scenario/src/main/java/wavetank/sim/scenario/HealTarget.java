@@ -1,6 +1,6 @@
 package wavetank.sim.scenario;
 
-/** What is healed. */
+/** The target of a {@code heal} action. */
 public sealed interface HealTarget {
     String text();
 

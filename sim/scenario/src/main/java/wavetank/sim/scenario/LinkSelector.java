@@ -1,10 +1,10 @@
 package wavetank.sim.scenario;
 
-/** Which links are slow. */
+/** The links that a {@code slow} action affects. */
 public sealed interface LinkSelector {
     String text();
 
-    /** All links of these servers. */
+    /** All links of the selected servers. */
     record OfServers(ServerSelector servers) implements LinkSelector {
         @Override
         public String text() {

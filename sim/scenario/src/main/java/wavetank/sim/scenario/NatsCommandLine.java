@@ -3,17 +3,17 @@ package wavetank.sim.scenario;
 import java.util.List;
 
 /**
- * A command of the {@code nats} tool.
+ * A {@code nats} CLI command in a scenario.
  *
- * @param line all of it, with {@code nats} in front and quotes
- * @param arguments the words after {@code nats}, unquoted
+ * @param line the full command line, including the leading {@code nats} and any quotes
+ * @param arguments the unquoted arguments after {@code nats}
  */
 public record NatsCommandLine(TextTemplate line, List<TextTemplate> arguments) {
     public NatsCommandLine {
         arguments = List.copyOf(arguments);
     }
 
-    /** As the file has it. */
+    /** Returns the command as written in the scenario. */
     public String text() {
         return line.text();
     }

@@ -6,15 +6,15 @@ import java.util.List;
 import wavetank.sim.scenario.text.Keyword;
 
 /**
- * Faults by chance.
+ * Settings for random fault injection.
  *
- * @param location where a file names the faults
- * @param everyMicros mean time between two
- * @param quietMicros no fault before that
- * @param stableMicros how long a subset of a swarm's faults stays in use
- * @param swarm whether each seed takes its own subset and rates
- * @param maxConcurrent servers with a fault in force
- * @param recoverMicros after which a fault is undone
+ * @param location location of the fault list in the scenario file
+ * @param everyMicros mean interval between faults
+ * @param quietMicros initial period without faults
+ * @param stableMicros how long one subset of the fault types stays in use in swarm mode
+ * @param swarm whether each seed uses its own subset of fault types and its own rates
+ * @param maxConcurrent maximum number of servers with an active fault
+ * @param recoverMicros time after which a fault is reverted
  */
 public record NemesisSpec(
         SourceLocation location,
@@ -27,11 +27,11 @@ public record NemesisSpec(
         int maxConcurrent,
         long recoverMicros,
         Until until) {
-    /** What may happen. */
+    /** The fault types that the nemesis can inject. */
     public enum FaultType implements Keyword {
         KILL("kill"),
         POWER_OFF("power off"),
-        /** A kill or a power failure in the middle of what a server does. */
+        /** A kill or power failure between two disk operations. */
         CRASH_POINT("crash point"),
         STOP("stop"),
         RESTART("restart"),
@@ -56,7 +56,7 @@ public record NemesisSpec(
         FILL_DISK("fill disk"),
         IO_ERROR("io error"),
         SLOW_DISK("slow disk"),
-        /** The command-line step-down of a random group, the meta group included. */
+        /** A leader step-down in a random group, including the meta group. */
         STEP_DOWN("step-down");
 
         private final String keyword;
@@ -71,7 +71,7 @@ public record NemesisSpec(
         }
     }
 
-    /** How many servers at a time. */
+    /** The number of servers that one fault affects. */
     public enum TargetScope implements Keyword {
         ONE("one"),
         MINORITY("minority"),
@@ -89,9 +89,9 @@ public record NemesisSpec(
         }
     }
 
-    /** The last instant for a fault: µs after t0, or before the end of {@code run for}. */
+    /** The latest time for a fault, in µs after t0 or before the end of {@code run for}. */
     public record Until(boolean beforeEnd, long micros) {
-        /** µs after t0, for a run that ends at {@code end}. */
+        /** Returns the time in µs after t0 for a run that ends at {@code end}. */
         public long resolve(long end) {
             return beforeEnd ? end - micros : Math.min(end, micros);
         }

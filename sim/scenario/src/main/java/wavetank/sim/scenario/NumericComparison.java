@@ -1,8 +1,8 @@
 package wavetank.sim.scenario;
 
-/** What a measured number must be. Numbers are counts or µs; {@code high} counts only for {@link Operator#BETWEEN}. */
+/** A constraint on a measured count or duration (µs). {@code high} is used only by {@link Operator#BETWEEN}. */
 public record NumericComparison(Operator operator, long low, long high) {
-    /** How to compare with {@code low}. */
+    /** The relation between the measured value and {@code low}. */
     public enum Operator {
         EQUAL,
         AT_MOST,
@@ -27,7 +27,7 @@ public record NumericComparison(Operator operator, long low, long high) {
         };
     }
 
-    /** Whether some number above {@code n} would hold: such an expectation permits what it counts. */
+    /** Returns whether some value greater than {@code n} satisfies this comparison. */
     public boolean allowsMoreThan(long n) {
         return switch (operator) {
             case EQUAL, AT_MOST -> low > n;

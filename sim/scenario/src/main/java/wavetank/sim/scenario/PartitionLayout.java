@@ -2,11 +2,11 @@ package wavetank.sim.scenario;
 
 import java.util.List;
 
-/** How a partition divides the servers. */
+/** The way a partition splits the servers. */
 public sealed interface PartitionLayout {
     String text();
 
-    /** Servers in no group form one more. */
+    /** Explicit groups. Servers that are not listed form an additional group. */
     record Groups(List<ServerSelector> groups) implements PartitionLayout {
         public Groups {
             groups = List.copyOf(groups);
@@ -18,7 +18,7 @@ public sealed interface PartitionLayout {
         }
     }
 
-    /** A division with a name of its own. */
+    /** A predefined layout. */
     record Named(FaultOptions.PartitionShape shape) implements PartitionLayout {
         @Override
         public String text() {
@@ -26,7 +26,7 @@ public sealed interface PartitionLayout {
         }
     }
 
-    /** These servers against the others. */
+    /** The selected servers on one side and all others on the other. */
     record Separated(ServerSelector servers) implements PartitionLayout {
         @Override
         public String text() {

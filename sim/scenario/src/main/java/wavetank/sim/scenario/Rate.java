@@ -2,13 +2,15 @@ package wavetank.sim.scenario;
 
 import wavetank.core.kernel.Micros;
 
-/** {@code events} in each {@code perMicros}, evenly spread. */
+/** A rate of {@code events} evenly spaced events per {@code perMicros}. */
 public record Rate(long events, long perMicros) {
     public static Rate perSecond(long events) {
         return new Rate(events, Micros.SECOND);
     }
 
-    /** When event k (from 0) is due, µs after the first. Exact: no error adds up. */
+    /**
+     * Returns the time of the 0-based event {@code k} in µs after the first event. Rounding errors do not accumulate.
+     */
     public long dueMicros(long k) {
         long periods = k / events;
         return periods * perMicros + k % events * perMicros / events;

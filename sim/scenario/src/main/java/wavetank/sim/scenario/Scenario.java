@@ -17,21 +17,21 @@ import wavetank.sim.scenario.topology.TimingProfile;
 import wavetank.sim.scenario.topology.Topology;
 
 /**
- * A whole scenario, with defaults filled in.
+ * A parsed scenario with all defaults applied. Time t0 is the end of setup, when the timeline starts.
  *
- * @param file its name, as messages and output give it
- * @param title one line
- * @param description why it is interesting; may be empty
- * @param epoch wall clock at virtual time 0
- * @param zone local zone of reports
- * @param metaLeader who leads the meta group at t0
- * @param accounts at least {@code APP}; the first is the default of streams and workloads
- * @param faults at times of their own, in order; the timeline does not wait for them
- * @param runForMicros absent: the last entry + 30 s
- * @param user who runs commands that name nobody
- * @param config options of all servers, as far as a server has none of its own
- * @param show commands whose output is printed after the end of {@code run for}
- * @param warnings on configuration files of servers that it stands on, a line each, with their places
+ * @param file the file name shown in messages and output
+ * @param title a one-line title
+ * @param description a description; may be empty
+ * @param epoch the wall-clock time at virtual time 0
+ * @param zone the time zone of reports
+ * @param metaLeader the meta group's leader at t0
+ * @param accounts includes at least {@code APP}; the first is the default for streams and workloads
+ * @param faults faults at absolute times, in order, scheduled independently of the timeline
+ * @param runForMicros run length; if empty, the run ends 30 s after the last entry
+ * @param user the user for commands that do not specify one
+ * @param config server options that apply unless a server overrides them
+ * @param show commands whose output is printed at the end of {@code run for}
+ * @param warnings one-line warnings, with locations, about the nats-server configuration files that the scenario uses
  */
 public record Scenario(
         String file,
@@ -76,12 +76,12 @@ public record Scenario(
         warnings = List.copyOf(warnings);
     }
 
-    /** A draft with the defaults of the format. */
+    /** Returns a builder initialized with the defaults of the scenario format. */
     public static Builder builder(String title, Topology topology) {
         return new Builder(title, topology);
     }
 
-    /** A scenario of servers alone. */
+    /** Creates a scenario that has only servers and accounts. */
     public static Scenario of(String title, ClusterDefinition definition) {
         Builder builder = builder(title, definition.topology());
         builder.accounts = definition.accounts();
@@ -90,7 +90,7 @@ public record Scenario(
         return builder.build();
     }
 
-    /** {@link #user} with the password. */
+    /** Returns {@link #user} together with its password. */
     public AccountSpec.User defaultCredentials() {
         return accounts.stream()
                 .flatMap(account -> account.users().stream())
@@ -99,19 +99,19 @@ public record Scenario(
                 .orElse(new AccountSpec.User(user, user));
     }
 
-    /** A copy to change. */
+    /** Returns a builder initialized from this scenario. */
     public Builder toBuilder() {
         return new Builder(this);
     }
 
-    /** The same with other seeds. */
+    /** Returns a copy with different seeds. */
     public Scenario withSeeds(Seeds newSeeds) {
         Builder builder = toBuilder();
         builder.seeds = newSeeds;
         return builder.build();
     }
 
-    /** A mutable draft of a {@link Scenario}. */
+    /** A mutable builder for {@link Scenario}. */
     public static final class Builder {
         public String file = "scenario";
         public String title;

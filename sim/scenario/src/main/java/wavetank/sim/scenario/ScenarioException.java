@@ -1,6 +1,6 @@
 package wavetank.sim.scenario;
 
-/** A scenario that cannot be run as written; the message is {@code FILE:LINE:COL: what, and what would be right}. */
+/** Thrown when a scenario is invalid. The message has the form {@code FILE:LINE:COLUMN: problem}. */
 public final class ScenarioException extends RuntimeException {
     private final String file;
     private final SourceLocation location;
@@ -21,7 +21,7 @@ public final class ScenarioException extends RuntimeException {
         return location;
     }
 
-    /** The message without file and place. */
+    /** Returns the message without the file and location. */
     public String problem() {
         return problem;
     }

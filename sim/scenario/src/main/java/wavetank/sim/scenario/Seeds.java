@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** The seeds of a scenario, in the order in which they run. */
+/** The seeds of a scenario, in run order. */
 public record Seeds(List<Range> ranges) {
-    /** Both ends are included. */
+    /** An inclusive range. */
     public record Range(long first, long last) {
         public Range {
             if (first > last) {
@@ -36,7 +36,7 @@ public record Seeds(List<Range> ranges) {
         return ranges.stream().mapToLong(r -> r.last() - r.first() + 1).sum();
     }
 
-    /** Whether there is more than one. */
+    /** Returns whether there is more than one seed. */
     public boolean isMultiple() {
         return ranges.size() > 1 || ranges.get(0).first() != ranges.get(0).last();
     }
@@ -45,7 +45,7 @@ public record Seeds(List<Range> ranges) {
         return ranges.stream().flatMapToLong(r -> LongStream.rangeClosed(r.first(), r.last()));
     }
 
-    /** As a file says it: {@code 1..100}. */
+    /** Returns the seeds in scenario syntax, such as {@code 1..100}. */
     public String text() {
         return ranges.stream().map(Range::text).collect(Collectors.joining(", "));
     }

@@ -3,9 +3,9 @@ package wavetank.sim.scenario;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Chooses servers at the moment when it is needed. */
+/** An expression that selects servers. It is resolved against the cluster state each time it is used. */
 public sealed interface ServerSelector {
-    /** As a file says it. */
+    /** Returns the selector in scenario syntax. */
     String text();
 
     record Server(String name) implements ServerSelector {
@@ -15,7 +15,7 @@ public sealed interface ServerSelector {
         }
     }
 
-    /** The union, in order. */
+    /** The ordered union of several selectors. */
     record Union(List<ServerSelector> members) implements ServerSelector {
         public Union {
             members = List.copyOf(members);
@@ -27,7 +27,7 @@ public sealed interface ServerSelector {
         }
     }
 
-    /** One server, by chance. */
+    /** One random server. */
     record One() implements ServerSelector {
         @Override
         public String text() {
@@ -35,7 +35,7 @@ public sealed interface ServerSelector {
         }
     }
 
-    /** 1 to floor((n−1)/2) servers, by chance. */
+    /** Between 1 and floor((n−1)/2) random servers. */
     record Minority() implements ServerSelector {
         @Override
         public String text() {
@@ -43,7 +43,7 @@ public sealed interface ServerSelector {
         }
     }
 
-    /** floor(n/2)+1 servers, by chance. */
+    /** floor(n/2)+1 random servers. */
     record Majority() implements ServerSelector {
         @Override
         public String text() {
@@ -58,7 +58,7 @@ public sealed interface ServerSelector {
         }
     }
 
-    /** One of these, by chance. */
+    /** A random choice among the members. */
     record AnyOf(List<ServerSelector> members) implements ServerSelector {
         public AnyOf {
             members = List.copyOf(members);
@@ -77,7 +77,7 @@ public sealed interface ServerSelector {
         }
     }
 
-    /** One that follows, by chance. */
+    /** One random follower of the group. */
     record OneFollowerOf(GroupRef group) implements ServerSelector {
         @Override
         public String text() {
@@ -120,7 +120,7 @@ public sealed interface ServerSelector {
         }
     }
 
-    /** Those of the last action. */
+    /** The servers selected by the most recent action. */
     record ThatServer() implements ServerSelector {
         @Override
         public String text() {
@@ -128,7 +128,7 @@ public sealed interface ServerSelector {
         }
     }
 
-    /** Those that an entry with {@code as: name} chose. */
+    /** The servers that an earlier entry labeled with {@code as: name}. */
     record Labeled(String name) implements ServerSelector {
         @Override
         public String text() {

@@ -3,11 +3,11 @@ package wavetank.sim.scenario;
 import java.util.Optional;
 
 /**
- * What happens after the end of {@code run for}.
+ * Settings of the settle phase, which follows {@code run for}.
  *
- * @param enabled whether faults are undone and the liveness bounds run
- * @param core heal and check only these
- * @param leaveDown start all but these
+ * @param enabled whether faults are reverted and liveness is checked
+ * @param core if present, only these servers are healed and checked
+ * @param leaveDown servers that are not restarted
  */
 public record SettleSpec(boolean enabled, Optional<ServerSelector> core, Optional<ServerSelector> leaveDown) {
     public static final SettleSpec DEFAULT = new SettleSpec(true, Optional.empty(), Optional.empty());

@@ -1,8 +1,8 @@
 package wavetank.sim.scenario;
 
-/** Where something stands in a file; line and column count from 1. */
+/** A position in a source file. Line and column are 1-based. */
 public record SourceLocation(int line, int column) implements Comparable<SourceLocation> {
-    /** For what no file says. */
+    /** Placeholder for items that do not come from a file. */
     public static final SourceLocation UNKNOWN = new SourceLocation(1, 1);
 
     @Override

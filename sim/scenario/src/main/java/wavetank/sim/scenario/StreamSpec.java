@@ -5,13 +5,13 @@ import java.util.Optional;
 import wavetank.core.api.stream.StreamConfig;
 
 /**
- * A stream that exists before t0.
+ * A stream that is created before t0.
  *
- * @param location where the file says it
- * @param config as it is sent to the server, which fills in what is not set
- * @param messages stored before t0
- * @param placedOn its servers, in order; empty = as the meta leader places it
- * @param leader who leads it at t0
+ * @param location location of the declaration
+ * @param config the configuration sent to the server, which applies its own defaults
+ * @param messages messages to store before t0
+ * @param placedOn the servers that host the replicas, in order; if empty, the meta leader chooses
+ * @param leader the leader at t0
  */
 public record StreamSpec(
         SourceLocation location,
@@ -21,7 +21,7 @@ public record StreamSpec(
         List<String> placedOn,
         Optional<String> leader,
         List<ConsumerSpec> consumers) {
-    /** So many messages of so many bytes each. */
+    /** The number and payload size of the messages to store. */
     public record Preload(long count, int sizeBytes) {}
 
     public StreamSpec {
@@ -33,7 +33,10 @@ public record StreamSpec(
         return config.name();
     }
 
-    /** What it captures: the subjects, or its own name when it has none and mirrors nothing (NATS checkStreamCfg). */
+    /**
+     * Returns the subjects that the stream captures. A stream without subjects, mirror or sources captures its own name
+     * (NATS {@code checkStreamCfg}).
+     */
     public List<String> effectiveSubjects() {
         return config.subjects().isEmpty()
                         && config.mirror() == null

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A text in which <code>${selector}</code> stands for the name of one server.
+ * A string with <code>${selector}</code> placeholders, each of which expands to the name of one server.
  *
- * @param text as the file has it
+ * @param text the source text
  */
 public record TextTemplate(String text, List<Part> parts) {
     public sealed interface Part {}
@@ -19,12 +19,12 @@ public record TextTemplate(String text, List<Part> parts) {
         parts = List.copyOf(parts);
     }
 
-    /** A text without selectors. */
+    /** Creates a template without placeholders. */
     public static TextTemplate literal(String text) {
         return new TextTemplate(text, List.of(new Literal(text)));
     }
 
-    /** The text with each selector replaced by what {@code resolver} says. */
+    /** Returns the text with each placeholder replaced by the result of {@code resolver}. */
     public String expand(Function<ServerSelector, String> resolver) {
         StringBuilder expanded = new StringBuilder();
         for (Part part : parts) {

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One entry of the timeline.
+ * One entry of a scenario's timeline.
  *
- * @param action absent only after a wait or a condition
- * @param forMicros after which the fault is undone
- * @param via the server that a command goes through
- * @param answers to the prompts of a command, in order
- * @param expect checked right after the action
- * @param as what the chosen servers are called from here on
+ * @param action empty only if the entry just waits for a delay or a condition
+ * @param forMicros time after which the fault is reverted
+ * @param via the server that the command connects to
+ * @param answers replies to the command's prompts, in order
+ * @param expect expectations evaluated right after the action
+ * @param as label by which later entries can refer to the selected servers
  */
 public record TimelineEntry(
         SourceLocation location,
@@ -29,7 +29,10 @@ public record TimelineEntry(
         expect = List.copyOf(expect);
     }
 
-    /** A fault at {@code timeMicros} after t0 that is taken back, if it can be, after {@code durationMicros}; µs. */
+    /**
+     * Creates an entry that injects a fault {@code timeMicros} µs after t0 and, if the fault is reversible, reverts it
+     * {@code durationMicros} µs later.
+     */
     public static TimelineEntry fault(long timeMicros, Action action, long durationMicros) {
         boolean reversible = action instanceof Action.Fault fault && fault.isReversible();
         return new TimelineEntry(
@@ -44,7 +47,10 @@ public record TimelineEntry(
                 Optional.empty());
     }
 
-    /** The same for a timeline that stopped while it was waiting for this, since {@code timeMicros} after t0 (µs). */
+    /**
+     * Returns this entry with a relative delay converted to an absolute time, given that the wait began {@code timeMicros} µs
+     * after t0. Used to resume a timeline that was stopped during the wait.
+     */
     public TimelineEntry withWaitStartedAt(long timeMicros) {
         return trigger instanceof Trigger.After after
                 ? new TimelineEntry(
@@ -60,7 +66,7 @@ public record TimelineEntry(
                 : this;
     }
 
-    /** Whether its command must fail. */
+    /** Returns whether the entry expects its command to fail. */
     public boolean expectsFailure() {
         return expect.stream().anyMatch(e -> e.expectation() instanceof Expectation.CommandFails);
     }

@@ -1,19 +1,22 @@
 package wavetank.sim.scenario;
 
-/** When an entry fires. */
+/** The event that makes a timeline entry run. */
 public sealed interface Trigger {
-    /** Right after the previous entry. */
+    /** Immediately after the previous entry. */
     record Next() implements Trigger {}
 
-    /** µs after t0. */
+    /** At a time in µs after t0. */
     record At(long micros) implements Trigger {}
 
-    /** µs after the end of the previous entry. */
+    /** After a delay in µs from the end of the previous entry. */
     record After(long micros) implements Trigger {}
 
-    /** As soon as it holds; the run fails when that takes longer than {@code withinMicros}. {@code text}: as the file has it. */
+    /**
+     * As soon as the condition holds. The run fails if that takes longer than {@code withinMicros}. {@code text} is the
+     * condition's source text.
+     */
     record OnCondition(Condition condition, String text, long withinMicros) implements Trigger {}
 
-    /** Again and again until the end of {@code run for}; nobody waits for it. */
+    /** Periodically until the end of {@code run for}. Later entries do not wait for it. */
     record Every(long micros) implements Trigger {}
 }

@@ -2,9 +2,9 @@ package wavetank.sim.scenario;
 
 import java.util.OptionalLong;
 
-/** What clients do, from t0 to the end of {@code run for} unless said otherwise. */
+/** Client load in a scenario. By default it runs from t0 until the end of {@code run for}. */
 public sealed interface WorkloadSpec {
-    /** What all workloads have. */
+    /** Returns the settings shared by all workload types. */
     Common common();
 
     default String name() {
@@ -12,29 +12,29 @@ public sealed interface WorkloadSpec {
     }
 
     /**
-     * What all workloads have.
+     * The settings shared by all workload types.
      *
-     * @param name unique in the file; made from the kind when the file gives none
-     * @param fromMicros when it starts
-     * @param toMicros when it ends; absent = with the run
+     * @param name unique within the scenario; derived from the type if not given
+     * @param fromMicros start time after t0
+     * @param toMicros end time after t0; if empty, the workload ends with the run
      */
     record Common(String name, String account, long fromMicros, OptionalLong toMicros) {}
 
     /**
-     * Publishes and waits for acknowledgements.
+     * Publishes messages and waits for their acknowledgements.
      *
-     * @param rate of the whole workload, spread over its publishers
-     * @param sizeBytes of a payload
-     * @param retry how often a message is sent again
+     * @param rate total rate across all publishers
+     * @param sizeBytes payload size
+     * @param retry maximum number of retries per message
      */
     record Publish(Common common, String to, Rate rate, int sizeBytes, int publishers, long ackTimeoutMicros, int retry)
             implements WorkloadSpec {}
 
-    /** Fetches and acknowledges. {@code ackFraction}: the share of messages that it acknowledges, 0 to 1. */
+    /** Fetches messages from a pull consumer and acknowledges the fraction {@code ackFraction} (0 to 1) of them. */
     record Consume(Common common, String stream, String consumer, int batch, double ackFraction)
             implements WorkloadSpec {}
 
-    /** Direct gets. */
+    /** Reads messages with direct gets. */
     record Get(Common common, String stream, Rate rate) implements WorkloadSpec {}
 
     record Purge(Common common, String stream, long everyMicros, long keep) implements WorkloadSpec {}

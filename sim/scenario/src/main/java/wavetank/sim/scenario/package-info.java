@@ -1,12 +1,13 @@
 /**
- * A scenario as data: a cluster, its streams and clients, what happens to it, and what must come out. {@link
- * wavetank.sim.scenario.Scenario} is the whole; {@link wavetank.sim.scenario.Action}, {@link wavetank.sim.scenario.ServerSelector},
- * {@link wavetank.sim.scenario.Condition} and {@link wavetank.sim.scenario.Expectation} are the vocabulary.
+ * The data model of a scenario: a cluster, its streams and workloads, a timeline of actions, and the expected outcome.
+ * {@link wavetank.sim.scenario.Scenario} is the root. {@link wavetank.sim.scenario.Action},
+ * {@link wavetank.sim.scenario.ServerSelector}, {@link wavetank.sim.scenario.Condition} and
+ * {@link wavetank.sim.scenario.Expectation} are the main building blocks.
  *
- * <p>The map: {@code text} has forms of text without meaning of their own, {@code phrase} reads the sentences (selectors,
- * conditions, expectations), {@code yaml} turns YAML into typed values with positions, {@code file} is the table of keys and the
- * reader, {@code output} prints what a run tells. This package knows only {@code text} and the API's records, and none of them
- * knows the simulator.
+ * <p>Sub-packages: {@code topology} models servers, accounts, network and disks; {@code text} formats and parses
+ * durations and sizes; {@code phrase} parses selectors, conditions and expectations; {@code yaml} converts YAML to
+ * typed values with source locations; {@code file} reads and writes scenario files; and {@code conf} reads nats-server
+ * configuration files.
  */
 @NullMarked
 package wavetank.sim.scenario;

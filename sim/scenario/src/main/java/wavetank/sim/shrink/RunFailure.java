@@ -14,11 +14,11 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.TimelineEntry;
 
 /**
- * How a run fails.
+ * The way in which a run fails, without times or servers, so that the failures of different runs can be compared.
  *
- * @param descriptions what does not hold, without when and where, the worst first: {@code VIOLATION S4 leader completeness}
- * @param at when the rule was broken that ended the run, µs after t0; else its end
- * @param injectedFaults what the nemesis had done by then, as faults of a scenario
+ * @param descriptions one description per failure, most severe first, such as {@code VIOLATION S4 leader completeness}
+ * @param at time in µs since t0 of the violation that ended the run, or of the end of the run
+ * @param injectedFaults the faults that the nemesis had injected, as {@code faults} entries
  */
 public record RunFailure(List<String> descriptions, long at, List<TimelineEntry> injectedFaults) {
     public RunFailure {
@@ -26,7 +26,7 @@ public record RunFailure(List<String> descriptions, long at, List<TimelineEntry>
         injectedFaults = List.copyOf(injectedFaults);
     }
 
-    /** Keeps the broken rule. */
+    /** Captures the violation report of a run. */
     private static final class ViolationCollector extends NoOpOutput {
         private Optional<ViolationReport> violation = Optional.empty();
 
@@ -36,7 +36,7 @@ public record RunFailure(List<String> descriptions, long at, List<TimelineEntry>
         }
     }
 
-    /** Runs the scenario with that seed; empty: it does not fail. */
+    /** Runs the scenario with the seed and returns its failure, or empty if it does not fail. */
     public static Optional<RunFailure> find(Scenario scenario, long seed) {
         ViolationCollector collector = new ViolationCollector();
         ScenarioRun run = new ScenarioRun(scenario, seed, CliStyle.MODERN, collector);
@@ -64,12 +64,12 @@ public record RunFailure(List<String> descriptions, long at, List<TimelineEntry>
         return invariant + " " + invariant.title();
     }
 
-    /** The worst of it. */
+    /** Returns the description of the most severe failure. */
     public String summary() {
         return descriptions.get(0);
     }
 
-    /** Whether the worst is the same, and nothing is new. */
+    /** Returns whether this failure has the same most severe description as {@code other} and no additional ones. */
     boolean matches(RunFailure other) {
         return summary().equals(other.summary()) && other.descriptions.containsAll(descriptions);
     }

@@ -8,19 +8,22 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** Smaller and rounder amounts in place of those that a file has. */
+/** Proposes smaller or rounder replacements for the numbers and durations in a scenario. */
 final class ScalarSimplifier {
-    /** A text that begins with a number: {@code 5}, {@code 100/s}, {@code 1385 x 9KiB}. */
+    /** A scalar that starts with a number: {@code 5}, {@code 100/s}, {@code 1385 x 9KiB}. */
     private static final Pattern AMOUNT = Pattern.compile("(\\d{1,9})(\\D.*|)");
 
     private static final Pattern DURATION = Pattern.compile("\\d[\\d.]*(us|ms|s|m|h)([\\d.]+[a-z]+)*");
 
-    /** Up to here each number is worth a try: servers, replicas. */
+    /** Numbers up to this limit, such as server or replica counts, are also decremented by one. */
     private static final int SMALL_NUMBER_LIMIT = 9;
 
     private ScalarSimplifier() {}
 
-    /** What to try in place of a text, the simplest first; nothing for most texts. */
+    /**
+     * Returns the replacements to try, simplest first. The list is empty for a scalar that is not a number or a
+     * duration.
+     */
     static List<String> candidatesFor(String text) {
         if (DURATION.matcher(text).matches()) {
             try {

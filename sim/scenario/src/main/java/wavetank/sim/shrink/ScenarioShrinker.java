@@ -18,16 +18,19 @@ import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;
 import wavetank.sim.scenario.yaml.YamlWriter;
 
-/** Finds the least of a scenario's file that still fails as the whole does, with the same seed. */
+/** Reduces a failing scenario to a smaller one that fails in the same way with the same seed. */
 public final class ScenarioShrinker {
-    /** Asks such questions, several at a time if it likes. */
+    /** Evaluates trials, possibly in parallel. */
     @FunctionalInterface
     public interface TrialRunner {
-        /** The first that says yes, if one does. */
+        /** Returns the index of the first trial that returns true, or empty if none does. */
         OptionalInt firstTrue(List<BooleanSupplier> trials);
     }
 
-    /** What a cluster promises depends on these: with less of it, losses would be no news. */
+    /**
+     * Keys that determine the cluster's durability guarantees. Shrinking them could turn a real failure into an
+     * expected loss.
+     */
     private static final Set<String> GUARANTEE_KEYS = Set.of("server", "config", "replicas");
 
     private final String file;
@@ -39,11 +42,11 @@ public final class ScenarioShrinker {
     private final Set<String> tried = new TreeSet<>();
 
     /**
-     * A search.
+     * Creates a shrinker for one failure.
      *
-     * @param file what the scenario is called
-     * @param failure how it fails with that seed
-     * @param maxTrials after so many runs it ends with what it has
+     * @param file name of the scenario file
+     * @param failure the failure of the original scenario with this seed
+     * @param maxTrials maximum number of candidate scenarios to run
      */
     public ScenarioShrinker(String file, long seed, RunFailure failure, TrialRunner trialRunner, int maxTrials) {
         this.file = file;
@@ -53,12 +56,16 @@ public final class ScenarioShrinker {
         this.maxTrials = maxTrials;
     }
 
-    /** How many texts have been tried. */
+    /** Returns the number of candidate scenarios tried so far. */
     public int trialCount() {
         return tried.size();
     }
 
-    /** The text of the smallest one; {@code text}: that of a scenario that needs no other files. */
+    /**
+     * Returns the YAML of the smallest failing scenario found.
+     *
+     * @param text YAML of a scenario that does not refer to other files
+     */
     public String shrink(String text) {
         YamlNode root = rewrite(YamlReader.read(file, text).orElseThrow(), List.of("seed"), ImmutableMap.of());
         YamlNode explicit =
@@ -68,7 +75,7 @@ public final class ScenarioShrinker {
         return YamlWriter.write(smallest, List.of(), ImmutableMap.of("seed", YamlWriter.parse(Long.toString(seed))));
     }
 
-    /** What the nemesis did by chance, fault by fault. */
+    /** Replaces the nemesis with an explicit list of the faults that it injected. */
     private YamlNode withExplicitFaults(YamlNode root) {
         List<YamlNode> faults =
                 failure.injectedFaults().stream().map(FaultWriter::toNode).toList();
@@ -76,7 +83,7 @@ public final class ScenarioShrinker {
                 root, List.of("nemesis"), ImmutableMap.of("faults", YamlWriter.blockList(faults, root.context())));
     }
 
-    /** Runs that end with the failure, or at least without healing and waiting: all that follow are shorter, too. */
+    /** Returns variants that end at the failure or skip settling, which makes all later trials shorter. */
     private List<YamlNode> earlyEndings(YamlNode root) {
         YamlNode failureTime = YamlWriter.parse(DurationFormat.formatCompact(failure.at() + 1));
         YamlNode no = YamlWriter.parse("no");

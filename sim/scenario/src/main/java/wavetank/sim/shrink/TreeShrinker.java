@@ -11,27 +11,34 @@ import wavetank.sim.scenario.yaml.YamlTreeEditor;
 import wavetank.sim.scenario.yaml.YamlWriter;
 
 /**
- * Leaves out of a tree whatever is not needed for a failure: large pieces first, then smaller ones inside what is left (hierarchical delta debugging), and
- * takes smaller numbers where those will do.
+ * Minimizes a YAML tree while it still fails (hierarchical delta debugging). It removes large parts first, then smaller
+ * parts of what remains, and replaces numbers with smaller ones.
  */
 final class TreeShrinker {
-    /** Tries smaller trees. */
+    /** Tests candidate trees. */
     @FunctionalInterface
     interface CandidateTester {
-        /** The first that still fails in the same way; none when it is time to end. */
+        /**
+         * Returns the index of the first candidate that still fails in the same way, or empty if none does or the trial
+         * limit is reached.
+         */
         OptionalInt firstFailing(List<YamlNode> candidates);
     }
 
     private final CandidateTester tester;
     private final Set<String> protectedKeys;
 
-    /** {@code protectedKeys}: keys that stay as they are where they stand. */
+    /**
+     * Creates a shrinker.
+     *
+     * @param protectedKeys keys that are never changed, and are removed only together with their parent
+     */
     TreeShrinker(CandidateTester tester, Set<String> protectedKeys) {
         this.tester = tester;
         this.protectedKeys = protectedKeys;
     }
 
-    /** The smallest tree that it finds. */
+    /** Returns the smallest failing tree found. */
     YamlNode shrink(YamlNode tree) {
         YamlNode smallest = tree;
         YamlNode before;
@@ -42,7 +49,7 @@ final class TreeShrinker {
         return smallest;
     }
 
-    /** {@code embed}: the whole tree with something else in place of this value. */
+    /** Shrinks one value. {@code embed} builds the complete tree with a replacement in this value's position. */
     private YamlNode shrink(YamlNode value, UnaryOperator<YamlNode> embed) {
         if (value.isScalar()) {
             return shrinkScalar(value, embed);
@@ -58,7 +65,10 @@ final class TreeShrinker {
         return shrinkChildren(shrinkChildren(removeChildren(value, embed), embed, true), embed, false);
     }
 
-    /** Texts come before what has parts of its own: how long a run is, and how many servers there are, is what each further trial costs. */
+    /**
+     * Shrinks either the scalar or the nested children. Scalars go first because run length and server count determine
+     * the cost of every later trial.
+     */
     private YamlNode shrinkChildren(YamlNode value, UnaryOperator<YamlNode> embed, boolean scalars) {
         YamlNode smallest = value;
         for (int i = 0; i < YamlTreeEditor.count(smallest); i++) {

@@ -1,4 +1,4 @@
-/** Makes a scenario that fails smaller, as long as it fails in the same way. */
+/** Reduces a failing scenario to a smaller one that fails in the same way. */
 @NullMarked
 package wavetank.sim.shrink;
 

@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Mistakes above RAFT, each caught by the rule that it breaks. All are in one product, which is compiled and loaded once; a system property says which
- * one is made.
+ * Tests that each JetStream mutant is detected by the invariant that it violates. All mutants are compiled and loaded
+ * once, and a system property selects the active one.
  */
 @Tag("slow")
 class ClusterMutantsTest {
@@ -33,7 +33,7 @@ class ClusterMutantsTest {
             run for: 10s
             """;
 
-    /** n1 is replaced after 4 to 9 s and believes to lead for 10 s. */
+    /** n1 is replaced after 4 to 9 s but considers itself the leader for 10 s. */
     private static final String STALE_LEADER =
             """
             scenario: A leader that has been replaced is asked for messages
@@ -154,7 +154,10 @@ class ClusterMutantsTest {
         assertThat(satisfies("H1", STALE_LEADER)).isFalse();
     }
 
-    /** A hash table of objects without a hash of their own has another order each time: the same seed is another run. */
+    /**
+     * Iterating a map keyed by identity hash codes gives a different order each time, so equal seeds produce different
+     * runs.
+     */
     @Test
     void detectsIdentityHashOrderByRunningTwice() throws ReflectiveOperationException {
         assertThat(isDeterministic(1)).isTrue();

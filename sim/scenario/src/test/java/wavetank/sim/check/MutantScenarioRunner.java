@@ -10,11 +10,13 @@ import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** Runs of a whole cluster. Public names, for it is called by name where the product has a mistake. */
+/**
+ * Runs scenarios for the mutant tests. It is public because it is invoked by reflection in the mutant's class loader.
+ */
 public final class MutantScenarioRunner {
     private MutantScenarioRunner() {}
 
-    /** Whether that scenario keeps that rule, as if there were no other. */
+    /** Returns whether the scenario passes with only the given invariant checked. */
     public static boolean satisfies(String invariant, String scenarioText, long seed) {
         String others = Arrays.stream(Invariant.values())
                 .map(Invariant::name)
@@ -23,7 +25,7 @@ public final class MutantScenarioRunner {
         return !run(scenarioText + "checks: {skip: [" + others + "]}\n", seed).isFailure();
     }
 
-    /** Whether that scenario is the same run again with the same seed. */
+    /** Returns whether two runs with the same seed have the same result. */
     public static boolean isDeterministic(String scenarioText, long seed) {
         return run(scenarioText, seed).equals(run(scenarioText, seed));
     }

@@ -146,7 +146,7 @@ class ExplainerTest {
         assertThat(apiResponse("STREAM.INFO.SCRATCH")).contains("10008");
     }
 
-    /** What clients are said to see of a group. */
+    /** Returns the part of the quorum explanation that describes what clients observe. */
     private String clientImpact(String group) {
         String text = inOneLine(explain("quorum", group));
         return text.substring(text.indexOf("clients see meanwhile: "));

@@ -25,11 +25,14 @@ import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** What {@code explain placement} and {@code explain peer-remove} foretell of random topologies comes true when it is done. */
+/**
+ * Checks, on random topologies, that the predictions of {@code explain placement} and {@code explain peer-remove} match
+ * the actual outcome.
+ */
 class PlacementPredictionTest {
     private static final String NEW = "NEW";
 
-    /** A topology, streams on it, a fault or none, all from one number. */
+    /** A topology with streams and an optional fault, all derived from one seed. */
     private static final class RandomTopology {
         private final java.util.SplittableRandom random;
         final List<String> servers = new ArrayList<>();
@@ -120,7 +123,7 @@ class PlacementPredictionTest {
         }
     }
 
-    /** The servers that are named get it, the leader too; and if nobody does, the client gets the text that is foretold. */
+    /** Checks the predicted peers and leader or, if placement fails, the predicted error message. */
     private static void checkPlacementPrediction(RandomTopology topology, ScenarioRun run) {
         int replicas = topology.upTo(5);
         String tag = topology.oneInThree() ? "ssd" : "";
@@ -171,7 +174,7 @@ class PlacementPredictionTest {
         return names;
     }
 
-    /** Where each stream goes, which shrink, which lose their data, what becomes of consumers and of the meta group. */
+    /** Checks which streams move, shrink or lose data, and the new size of the meta group. */
     private static void checkRemovalPrediction(RandomTopology topology, ScenarioRun run) {
         if (run.inspector().leader(new GroupRef.Meta()).isEmpty()) {
             return;
@@ -249,7 +252,7 @@ class PlacementPredictionTest {
         return peers.stream().map(p -> run.cluster().servers().get(p).name()).toList();
     }
 
-    /** A consumer that dies with its server is named, one that moves is counted. */
+    /** A consumer that is dropped with its server is listed by name; one that moves is only counted. */
     @Example
     void distinguishesDroppedFromMovedConsumers() {
         Scenario scenario = ScenarioReader.read(

@@ -101,7 +101,7 @@ final class HtmlReportExporterTest {
         assertThat(page(7)).isEqualTo(page(7)).isNotEqualTo(page(8));
     }
 
-    /** {@code -Dgolden.rewrite=true} draws it anew. */
+    /** Run with {@code -Dgolden.rewrite=true} to regenerate the picture. */
     @Test
     void readmePictureMatchesItsScenario() throws IOException {
         Path scenario = Path.of("scenarios/first/07-partition.yaml");

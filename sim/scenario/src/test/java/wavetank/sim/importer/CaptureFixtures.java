@@ -14,7 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import wavetank.core.api.common.Payload;
 
-/** Files to import. */
+/** Helpers that load and build capture files for import tests. */
 final class CaptureFixtures {
     private CaptureFixtures() {}
 

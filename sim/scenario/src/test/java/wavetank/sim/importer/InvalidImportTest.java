@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** Files that are no captures, or none any more: one clear sentence, never anything else. */
+/** Checks that invalid or corrupt capture files produce a clear error message and no other exception. */
 final class InvalidImportTest {
     private static void assertRejected(CaptureFile file, String message) {
         assertThatThrownBy(() -> CaptureFixtures.importFiles(file))
@@ -120,7 +120,7 @@ final class InvalidImportTest {
             "\"9999-12-31T23:59:59Z\"",
             "[\"a\", \"a\"]");
 
-    /** Each value of an answer in turn is one that no server would write. */
+    /** Replaces one value in a response by a value that no server would write. */
     @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
     void importsOrRejectsFileWithUnexpectedValue(
             @ForAll @IntRange(max = 1_236) int valueIndex, @ForAll @IntRange(max = 15) int replacementIndex) {

@@ -19,7 +19,7 @@ import wavetank.sim.scenario.file.ScenarioReader;
 import wavetank.sim.scenario.topology.NetworkSpec;
 import wavetank.sim.scenario.topology.Topology;
 
-/** What a scenario says of the cluster that it was made of. */
+/** Checks that an imported scenario reflects the captured cluster. */
 final class ScenarioImporterTest {
     private static Scenario read(ScenarioImporter.Result result) {
         return ScenarioReader.read("imported.yaml", result.text());
@@ -50,7 +50,7 @@ final class ScenarioImporterTest {
         assertThat(orders.messages()).contains(new StreamSpec.Preload(850, 300));
     }
 
-    /** Only its own server tells of a consumer without replicas. */
+    /** An R1 consumer appears only in the report of its own server. */
     @Test
     void findsConsumersReportedByAnyServer() {
         Scenario scenario = read(CaptureFixtures.importFiles("five-servers.zip"));
@@ -68,7 +68,7 @@ final class ScenarioImporterTest {
                 .containsExactly(List.of(1_000_000_000L, 10_667_000_000L, 20_333_000_000L));
     }
 
-    /** Followers say that nothing is left. */
+    /** Followers always report an empty backlog. */
     @Test
     void takesConsumerBacklogFromTheLeader() {
         String capture = new String(CaptureFixtures.bytes("later.ndjson"), StandardCharsets.UTF_8);
@@ -136,7 +136,7 @@ final class ScenarioImporterTest {
                 .containsExactly("SHIPPING", "WORKERS");
     }
 
-    /** Years of messages may be stored as a few large ones; those that come are as large as ever. */
+    /** Old messages may be merged into a few large ones, but the workload publishes messages of the real mean size. */
     @Test
     void usesMeanRateForLongLivedStream() {
         String old = JSZ.replace(
@@ -161,7 +161,7 @@ final class ScenarioImporterTest {
         assertThat(CaptureFixtures.importFiles(earlier, later)).isEqualTo(CaptureFixtures.importFiles(later, earlier));
     }
 
-    /** Its leader knows that it is in the meta group; only streams on it tell of which cluster it is. */
+    /** The meta leader lists the server as a peer, but only the streams placed on it could reveal its cluster. */
     @Test
     void guessesClusterOfServerThatDidNotRespond() {
         String others = new String(CaptureFixtures.bytes("later.ndjson"), StandardCharsets.UTF_8)
@@ -198,7 +198,7 @@ final class ScenarioImporterTest {
                 + "\", \"uptime\": \"1s\", \"idle\": \"0s\"}]}}";
     }
 
-    // ---- other forms of the same
+    // ---- other input formats
 
     private static final String JSZ =
             """
@@ -231,7 +231,7 @@ final class ScenarioImporterTest {
         }
     }
 
-    /** Before 2025 archives had no envelopes and no folders for pages. */
+    /** Archives from before 2025 have no server envelopes and no per-artifact directories. */
     @Test
     void readsOlderArchiveLayout() {
         Map<String, String> entries = new LinkedHashMap<>();
@@ -263,7 +263,7 @@ final class ScenarioImporterTest {
         assertThat(result.notes()).anyMatch(note -> note.startsWith("fewer messages and bytes than in reality"));
     }
 
-    /** Replicas go where most is free, and a terabyte would take long to store. */
+    /** Placement depends on free space, and really storing terabytes would be too slow. */
     @Test
     void preservesFreeStorage() {
         String full = JSZ.replace("\"max_storage\": 2048", "\"max_storage\": 4398046511104")
@@ -275,7 +275,7 @@ final class ScenarioImporterTest {
         assertThat(free).isCloseTo(1L << 40, Offset.offset(1L << 30));
     }
 
-    /** A scenario's streams all have different names. */
+    /** Stream names must be unique within a scenario. */
     @Test
     void renamesStreamsWithSameNameInTwoAccounts() {
         String two = JSZ.replace(
@@ -286,7 +286,7 @@ final class ScenarioImporterTest {
         assertThat(scenario.streams()).extracting(StreamSpec::name).containsExactlyInAnyOrder("A", "A_$G");
     }
 
-    /** Options may be younger than the streams: with them, these could not be made again. */
+    /** Options set after the streams were created could prevent the scenario from creating them. */
     @Test
     void omitsOptionsThatExistingStreamsViolate() {
         String text = new String(CaptureFixtures.bytes("later.ndjson"), StandardCharsets.UTF_8)

@@ -15,15 +15,15 @@ import wavetank.sim.run.command.SimConnection;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** A cluster at t0 to try things in. */
+/** A cluster that is set up to t0 and then driven directly by a test. */
 public final class ClusterFixture {
     public static final GroupRef META = new GroupRef.Meta();
     public static final GroupRef ORDERS = new GroupRef.Stream("ORDERS");
 
-    /** One cluster of five, nothing in it. */
+    /** A scenario with five servers and no streams. */
     public static final String FIVE = "scenario: five servers\nclusters: [{name: C1, servers: 5}]\n";
 
-    /** The same with a stream of three replicas. */
+    /** A scenario with five servers and a three-replica stream that has one consumer. */
     public static final String FIVE_WITH_ORDERS =
             FIVE + "streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, consumers: [{name: NEW}]}]\n";
 
@@ -33,7 +33,7 @@ public final class ClusterFixture {
         this.run = run;
     }
 
-    /** Sets up what a scenario file says; {@code text} is the file. */
+    /** Sets up the cluster of a scenario given as YAML. */
     public static ClusterFixture start(String text, long seed) {
         return start(text, seed, CliStyle.MODERN);
     }
@@ -44,7 +44,7 @@ public final class ClusterFixture {
         return new ClusterFixture(run);
     }
 
-    /** The same without rules held against what happens, as clusters are served. */
+    /** Sets up the cluster without invariant checks, as {@code wavetank serve} does. */
     public static ClusterFixture startUnchecked(String text, long seed) {
         ScenarioRun run = new ScenarioRun(
                 ScenarioReader.read("lab.yaml", text), seed, CliStyle.MODERN, new RecordingOutput(), false);
@@ -64,7 +64,11 @@ public final class ClusterFixture {
         run.cluster().loop().runUntil(now() + micros);
     }
 
-    /** Lets time pass until something holds; how long that took, µs. */
+    /**
+     * Advances time until the condition holds and returns the elapsed time in µs.
+     *
+     * @throws AssertionError on timeout
+     */
     public long await(String description, long timeoutMicros, BooleanSupplier condition) {
         long start = now();
         if (!run.cluster().loop().runUntil(start + timeoutMicros, condition)) {
@@ -88,7 +92,7 @@ public final class ClusterFixture {
         return leader(group).orElseThrow(() -> new AssertionError(group.text() + " has no leader"));
     }
 
-    /** Who holds the group, but for its leader. */
+    /** Returns the group's peers other than its leader. */
     public List<SimServer> followers(GroupRef group) {
         SimServer leader = leaderOf(group);
         return run.inspector().peers(group).stream().filter(s -> s != leader).toList();
@@ -108,12 +112,12 @@ public final class ClusterFixture {
         return run.nats(line, answers);
     }
 
-    /** The answer to a request of the user {@code app} at a server. */
+    /** Sends a request through a server as the user {@code app} and returns the response. */
     public String request(SimServer server, String subject, String body) {
         return request(server, "app", subject, body);
     }
 
-    /** The answer to a request of a user, {@code app} or {@code admin}, at a server. */
+    /** Sends a request through a server as the user {@code app} or {@code admin} and returns the response. */
     public String request(SimServer server, String user, String subject, String body) {
         String account = user.equals("admin") ? "$SYS" : "APP";
         SimConnection connection =

@@ -5,13 +5,13 @@ import java.util.OptionalLong;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** A scenario played to its end: what its commands printed and what did not come as expected. */
+/** A scenario that has been run to its end, with its command output and failures. */
 public final class CompletedRun {
     private final RecordingOutput recorder = new RecordingOutput();
 
     private CompletedRun() {}
 
-    /** {@code text} is a scenario file. */
+    /** Runs a scenario given as YAML with seed 1. */
     public static CompletedRun run(String text) {
         return run(text, 1);
     }
@@ -23,32 +23,32 @@ public final class CompletedRun {
         return completed;
     }
 
-    /** What was expected and did not come, and broken rules. */
+    /** Returns the failed expectations and the lines of any violation report. */
     public List<String> failures() {
         return recorder.failures();
     }
 
-    /** What that command printed when it ran for the first time. */
+    /** Returns the output of the first execution of a command. */
     public String output(String command) {
         return output(1, command);
     }
 
-    /** What the {@code n}-th run of that command printed; counts from 1. */
+    /** Returns the output of the {@code n}-th execution of a command, counting from 1. */
     public String output(int n, String command) {
         return recorder.output(n, command);
     }
 
-    /** What was told of groups: who led them, who joined. */
+    /** Returns the logged elections and peer changes. */
     public List<String> clusterEvents() {
         return recorder.clusterEvents();
     }
 
-    /** What commands printed that went on listening. */
+    /** Returns the output of background commands. */
     public String backgroundOutput() {
         return recorder.backgroundOutput();
     }
 
-    /** The command's printed lines that contain {@code substring}, without blanks around them. */
+    /** Returns the stripped output lines of a command that contain {@code substring}. */
     public List<String> lines(String command, String substring) {
         return output(command)
                 .lines()

@@ -19,12 +19,11 @@ import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.Scenario;
 
-/** The same seed makes the same run, to the byte, wherever it runs; another seed makes another. */
+/** Checks that a seed produces a byte-identical run in any JVM, and that different seeds produce different runs. */
 final class DeterminismTest {
     private static final String FILE = "administration.yaml";
     private static final long SEED = 7;
 
-    /** The run that most tests compare with. */
     private static final String BASELINE = runInThisJvm(FILE, SEED);
 
     private static String runInThisJvm(String file, long seed) {
@@ -32,7 +31,7 @@ final class DeterminismTest {
                 .text();
     }
 
-    /** What the run prints in a JVM of its own, started with these options. */
+    /** Returns the fingerprint of the run in a new JVM started with the given options. */
     private static String runInNewJvm(String file, String... options) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -59,7 +58,7 @@ final class DeterminismTest {
         assertThat(runInThisJvm(FILE, SEED + 1)).isNotEqualTo(BASELINE);
     }
 
-    /** What is found while a run settles is found again by the command that is printed with it. */
+    /** The command printed with a violation must reproduce it even if it was found while settling. */
     @Test
     void stopTimeDuringSettlingIsIgnored() {
         Scenario scenario = RunResources.scenario("jetstream/B48-idempotent-create.yaml");

@@ -13,7 +13,7 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** Scenario files whose steps go wrong, by mistake or on purpose. */
+/** Tests scenarios whose steps fail, either unintentionally or as expected. */
 final class FailingStepsTest {
     private static final String HEAD =
             """
@@ -145,7 +145,7 @@ final class FailingStepsTest {
                 .hasMessage("play.yaml:" + problem);
     }
 
-    /** It begins at sequence 1 again: that is what such a stream does, no broken rule. */
+    /** The stream restarts at sequence 1, which is correct for memory storage and not a violation. */
     @Test
     void memoryStreamIsLostWhenItsServerStops() {
         CompletedRun outcome = CompletedRun.run(

@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import wavetank.sim.natscli.format.CliStyle;
 
-/** A program for {@link DeterminismTest}: prints what a run of a scenario prints. Arguments: file, seed, style. */
+/** A program for {@link DeterminismTest} that prints the fingerprint of a run. Arguments: file, seed, style. */
 final class FingerprintMain {
     private FingerprintMain() {}
 

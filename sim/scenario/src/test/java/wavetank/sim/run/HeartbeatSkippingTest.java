@@ -22,9 +22,9 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** A scenario prints the same, number of steps included, whether heartbeats of groups at rest are skipped or played. */
+/** Checks that skipping the heartbeats of quiesced groups changes nothing in the output, including the step count. */
 final class HeartbeatSkippingTest {
-    /** Of all scenarios, one in so many is played twice. */
+    /** Every n-th scenario is compared. */
     private static final int SAMPLE_INTERVAL = 4;
 
     private static final int MIN_SCENARIOS = 10;
@@ -88,7 +88,7 @@ final class HeartbeatSkippingTest {
         compare(ScenarioReader.read(file.toString(), java.nio.file.Files.readString(file)), 1);
     }
 
-    /** Some of those that are shipped, but for the long ones, and the examples of the documentation as far as they can be played. */
+    /** Returns a sample of the shorter bundled scenarios and of the supported example scenarios. */
     static Stream<Path> scenarios() throws IOException {
         List<Path> all = new ArrayList<>();
         for (Path directory : List.of(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Streams of a scenario that are not in its first account: names mean them, too. */
+/** Checks that a scenario can refer to streams outside its first account by name. */
 final class OtherAccountsTest {
     private static final String SCENARIO =
             """
@@ -32,7 +32,7 @@ final class OtherAccountsTest {
         assertThat(outcome.clusterEvents()).anyMatch(event -> event.startsWith("INVOICES: "));
     }
 
-    /** Chance would take one of the stream's three servers. */
+    /** Without the override, placement would pick any of the stream's three servers. */
     @Test
     void singleReplicaConsumerIsPlacedOnRequestedLeader() {
         for (String server : new String[] {"n1", "n2", "n3"}) {

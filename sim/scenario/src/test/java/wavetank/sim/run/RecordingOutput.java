@@ -7,12 +7,12 @@ import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
 
-/** Keeps what a run prints, command by command. */
+/** A {@link RunOutput} that records a run's events for assertions. */
 public final class RecordingOutput implements RunOutput {
-    /** A command and what it printed, both streams as they came. */
+    /** A command with its interleaved stdout and stderr. */
     public record ExecutedCommand(long time, String line, int exit, String text) {}
 
-    /** A fault that was applied, or undone. */
+    /** The injection or undoing of a fault. */
     public record Fault(String id, String kind, List<String> servers, boolean undone) {}
 
     private final List<Fault> faults = new ArrayList<>();
@@ -27,7 +27,7 @@ public final class RecordingOutput implements RunOutput {
         return commands;
     }
 
-    /** What was expected and did not come, and broken rules. */
+    /** Returns the failed expectations and the lines of any violation report. */
     public List<String> failures() {
         return failures;
     }
@@ -40,7 +40,7 @@ public final class RecordingOutput implements RunOutput {
         return anomalies;
     }
 
-    /** What the {@code n}-th run of that command printed; counts from 1. */
+    /** Returns the output of the {@code n}-th execution of a command, counting from 1. */
     public String output(int n, String line) {
         List<ExecutedCommand> matching =
                 commands.stream().filter(c -> c.line().equals(line)).toList();
@@ -68,12 +68,12 @@ public final class RecordingOutput implements RunOutput {
         backgroundOutput.append(text);
     }
 
-    /** What was told of groups. */
+    /** Returns the logged elections and peer changes. */
     List<String> clusterEvents() {
         return clusterEvents;
     }
 
-    /** What commands printed that went on listening. */
+    /** Returns the output of background commands. */
     String backgroundOutput() {
         return backgroundOutput.toString();
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A scenario says who leads its streams at t0, and need not say where they are. */
+/** Checks that a scenario can choose a stream's initial leader without specifying its placement. */
 final class RequestedLeaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"n1", "n2", "n3", "n4", "n5"})

@@ -9,7 +9,7 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.TextOutput;
 import wavetank.sim.scenario.Scenario;
 
-/** All that a run prints, and a digest of its trace. */
+/** The complete output of a run and a digest of its trace. */
 record RunFingerprint(String output, String trace) {
     static RunFingerprint of(Scenario scenario, long seed, CliStyle style) {
         StringBuilder output = new StringBuilder();
@@ -21,7 +21,7 @@ record RunFingerprint(String output, String trace) {
         return new RunFingerprint(output.toString(), HexFormat.of().formatHex(trace.digest()));
     }
 
-    /** As one text: the digest, then the output. */
+    /** Returns the trace digest followed by the output. */
     String text() {
         return "trace " + trace + "\n" + output;
     }

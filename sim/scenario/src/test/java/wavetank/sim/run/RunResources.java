@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** Texts that the tests use. */
+/** Loads test resources and scenario files. */
 public final class RunResources {
     private static final Path SCENARIOS = Path.of("scenarios");
 
     private RunResources() {}
 
-    /** A file beside the tests of this package. */
+    /** Reads a resource relative to this package. */
     public static String resource(String name) {
         try (InputStream in = RunResources.class.getResourceAsStream(name.startsWith("/") ? name : "/run/" + name)) {
             if (in == null) {
@@ -26,7 +26,7 @@ public final class RunResources {
         }
     }
 
-    /** One of the scenarios that the project ships. */
+    /** Reads a file from the project's {@code scenarios} directory. */
     public static Scenario scenario(String file) {
         try {
             return ScenarioReader.read(

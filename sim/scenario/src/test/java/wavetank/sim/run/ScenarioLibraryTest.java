@@ -14,11 +14,11 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.Scenario;
 
-/** The scenarios that the project ships do what they say, and its index names each of them. */
+/** Checks that every scenario in the {@code scenarios} directory passes and is listed in its index. */
 final class ScenarioLibraryTest {
     private static final Path LIBRARY = Path.of("scenarios");
 
-    /** Played by tests of their own, over more seeds. */
+    /** Scenarios that have their own tests with more seeds. */
     private static final List<String> TESTED_SEPARATELY =
             List.of("administration.yaml", "administration-supercluster.yaml");
 

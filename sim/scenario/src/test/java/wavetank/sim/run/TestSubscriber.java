@@ -9,11 +9,13 @@ import wavetank.sim.cluster.client.ClientSubscription;
 import wavetank.sim.cluster.client.ProtocolClient;
 import wavetank.sim.cluster.client.RoutedMessage;
 
-/** A client that hears what servers tell. */
+/** Subscribes a test callback to a subject in the simulated cluster. */
 public final class TestSubscriber {
     private TestSubscriber() {}
 
-    /** From now on {@code callback} gets subject and body of every message under a subject of an account. Returns the client. */
+    /**
+     * Passes the subject and body of every matching message in the account to {@code callback}, and returns the client.
+     */
     public static ProtocolClient subscribe(
             ClusterFixture fixture, String account, String subject, BiConsumer<String, String> callback) {
         ProtocolClient.Receiver receiver = new ProtocolClient.Receiver() {

@@ -18,7 +18,7 @@ import wavetank.sim.scenario.yaml.YamlWriter;
 final class TreeShrinkerTest {
     private int trials;
 
-    /** What is left of a tree if those texts fail. */
+    /** Shrinks a YAML tree under the given failure predicate and returns the result as text. */
     private String shrink(String text, Predicate<String> fails, String... protectedKeys) {
         TreeShrinker shrinker = new TreeShrinker(trees -> firstFailing(trees, fails), Set.of(protectedKeys));
         return print(shrinker.shrink(YamlReader.read("test", text).orElseThrow()));

@@ -18,7 +18,10 @@ import wavetank.sim.wire.ClientOperation;
 import wavetank.sim.wire.HeaderBlock;
 import wavetank.sim.wire.OutboundBuffer;
 
-/** One connection of the client protocol as its server keeps it (NATS {@code client.go}): greeting, log-in, what is said, what is sent. */
+/**
+ * Server side of one NATS protocol connection (NATS {@code client.go}): INFO, authentication, inbound commands and the
+ * outbound buffer.
+ */
 final class ClientConnection implements ProtocolClient.Receiver {
     private static final String CONTROL = "$WAVETANK.CTL.";
     private static final String SYSTEM_ACCOUNT = "$SYS";
@@ -30,7 +33,10 @@ final class ClientConnection implements ProtocolClient.Receiver {
     private static final String AUTH_TIMEOUT = "Authentication Timeout";
     private static final String STALE = "Stale Connection";
 
-    /** What monitoring says of a connection that ended with an error (NATS {@code ClosedState}); of all others it says that the protocol was violated. */
+    /**
+     * Close reasons that monitoring reports, by protocol error (NATS {@code ClosedState}). All other errors are
+     * reported as a protocol violation.
+     */
     private static final Map<String, String> CLOSE_REASONS = Map.of(
             STALE,
             STALE,
@@ -42,15 +48,20 @@ final class ClientConnection implements ProtocolClient.Receiver {
     /** NATS {@code DEFAULT_PING_MAX_OUT}. */
     private static final int MAX_PINGS_OUT = 2;
 
-    /** What happens to the connection besides the lines that it gets. */
+    /** Receives the connection's events, other than protocol output. */
     interface Owner {
-        /** A control request: its subject's tail, its body; {@code null} when nobody waits for an answer. */
+        /**
+         * Handles a control request.
+         *
+         * @param verb the subject after the control prefix
+         * @param reply the reply subject, or an empty string
+         */
         void onControlRequest(ClientConnection connection, String verb, String body, String reply);
 
-        /** There is something to send to the client. */
+        /** Called when the outbound buffer becomes non-empty. */
         void onOutputPending(ClientConnection connection);
 
-        /** It is over; what has been written is still sent. */
+        /** Called when the connection has closed. Buffered output is still sent. */
         void onClosed(ClientConnection connection, boolean reset);
     }
 
@@ -82,7 +93,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         this.clientId = clientId;
     }
 
-    /** Number of the connection. */
+    /** Returns the connection number assigned by the network frontend. */
     long number() {
         return number;
     }
@@ -95,7 +106,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         owner.onOutputPending(this);
     }
 
-    /** Lines that wait to be sent. */
+    /** Returns the outbound buffer. */
     OutboundBuffer out() {
         return out;
     }
@@ -104,23 +115,26 @@ final class ClientConnection implements ProtocolClient.Receiver {
         return closed;
     }
 
-    // ---- its life
+    // ---- lifecycle
 
-    /** The server has accepted the connection. */
+    /** Sends the initial INFO once the server has accepted the connection. */
     void onAccepted() {
         accepted = true;
         out.info(WireJson.info(infoMessages.create(server, clientId, "")));
         knownAddresses = infoMessages.connectUrls(server);
     }
 
-    /** The time to log in is over (NATS {@code AUTH_TIMEOUT}). */
+    /** Closes the connection if the client has not authenticated (NATS {@code AUTH_TIMEOUT}). */
     void onAuthTimeout() {
         if (client == null && accepted && !closed) {
             closeWithError(AUTH_TIMEOUT);
         }
     }
 
-    /** NATS {@code processPingTimer}: not while the client is active; the third one unanswered ends it. */
+    /**
+     * Sends a PING unless the client was active, or closes the connection if two PINGs are outstanding (NATS
+     * {@code processPingTimer}).
+     */
     void onPingTimer() {
         if (closed || !accepted) {
             return;
@@ -138,13 +152,13 @@ final class ClientConnection implements ProtocolClient.Receiver {
         }
     }
 
-    /** The client has gone. */
+    /** Handles a close by the client. */
     void onClientClosed() {
         closed = true;
         closeClient(CLIENT_CLOSED);
     }
 
-    /** Its server has closed the connection, or has lost it. */
+    /** Handles a connection that the server closed or lost. */
     private void onDroppedByServer() {
         if (!closed) {
             closed = true;
@@ -153,7 +167,9 @@ final class ClientConnection implements ProtocolClient.Receiver {
         }
     }
 
-    /** The server's process has ended: its connections break. They are closed in good order as long as there is a kernel to do it. */
+    /**
+     * Handles the end of the server process. The kernel closes the connection cleanly unless the machine lost power.
+     */
     void onServerExit() {
         if (!closed) {
             closed = true;
@@ -184,9 +200,10 @@ final class ClientConnection implements ProtocolClient.Receiver {
     }
 
     /**
-     * Others of the cluster have come or gone, or the server is about to go: clients that know of such news are told.
+     * Sends an asynchronous INFO, to clients that support it, if the cluster's addresses or the lame-duck state have
+     * changed.
      *
-     * @param addresses where clients of the server may connect now
+     * @param addresses the current connect URLs
      */
     void sendInfoIfChanged(List<String> addresses) {
         boolean lameDuck = InfoMessages.isLameDuck(server);
@@ -200,7 +217,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         }
     }
 
-    // ---- what the client says
+    // ---- inbound commands
 
     void onCommand(ClientOperation command) {
         if (closed) {
@@ -259,7 +276,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         }
     }
 
-    /** The first one is followed by what the server knows of the connection now (NATS {@code processPing}). */
+    /** Sends a PONG. The first one is followed by an INFO with the connection's details (NATS {@code processPing}). */
     private void handlePing() {
         out.pong();
         ProtocolClient authenticated = client;
@@ -300,7 +317,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         }
     }
 
-    /** Publishes an answer in the client's account, from its own server. */
+    /** Publishes a response from the client's server in the client's account. */
     void respond(String reply, byte[] body) {
         ProtocolClient authenticated = client;
         if (authenticated != null && !reply.isEmpty()) {
@@ -326,7 +343,7 @@ final class ClientConnection implements ProtocolClient.Receiver {
         }
     }
 
-    // ---- what the client gets
+    // ---- outbound messages
 
     @Override
     public boolean supportsHeaders() {

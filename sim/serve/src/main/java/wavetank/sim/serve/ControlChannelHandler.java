@@ -8,7 +8,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.nio.charset.StandardCharsets;
 
-/** One order of {@code wavetank ctl}: a line comes in, the answer goes out, and that is all. It needs no server that is up. */
+/**
+ * Handles one {@code wavetank ctl} connection: reads a command line, writes the response and closes. It works even if
+ * all servers are down.
+ */
 final class ControlChannelHandler extends ChannelInboundHandlerAdapter {
     private static final int MAX_LENGTH = 65_536;
 

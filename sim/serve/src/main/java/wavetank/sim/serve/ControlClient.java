@@ -8,9 +8,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import wavetank.sim.json.WireJson;
 
-/** Asks a served cluster to do something. */
+/** Sends control commands to a served cluster. */
 public final class ControlClient {
-    /** The cluster is not there, or does not answer; the message says where. */
+    /** Thrown if the cluster is not running or does not respond. The message contains the URL. */
     public static final class UnreachableException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -26,9 +26,10 @@ public final class ControlClient {
     private ControlClient() {}
 
     /**
-     * Asks and waits for the answer.
+     * Sends a command line and waits for the response.
      *
-     * @param url of any server of the cluster, up or not, such as {@code nats://127.0.0.1:4222}
+     * @param url the URL of any server of the cluster, running or not, such as {@code nats://127.0.0.1:4222}
+     * @throws UnreachableException if no served cluster responds at that URL
      */
     public static ControlResponse send(String url, String line) throws UnreachableException {
         byte[] response;

@@ -8,7 +8,7 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** Operators' lines while the cluster is served: the actions of scenarios, {@code status}, and {@code setSpeed}. */
+/** Executes control commands for a served cluster: scenario actions, {@code status} and {@code setSpeed}. */
 final class ControlInterpreter {
     private static final String SOURCE = "ctl";
     private static final String STATUS = "status";
@@ -20,14 +20,21 @@ final class ControlInterpreter {
     private final TimeScale timeScale;
     private int lineCount;
 
-    /** {@code output}: where the run tells what it does. */
+    /**
+     * Creates an interpreter.
+     *
+     * @param output the output that {@code run} writes to
+     */
     ControlInterpreter(ScenarioRun run, ControlOutput output, TimeScale timeScale) {
         this.run = run;
         this.output = output;
         this.timeScale = timeScale;
     }
 
-    /** The line of a request: {@code $WAVETANK.CTL.LAME.DUCK} with {@code n1} is {@code lame duck n1}; with {@code DO} the body says all. */
+    /**
+     * Converts a control request to a command line: {@code $WAVETANK.CTL.LAME.DUCK} with the body {@code n1} becomes
+     * {@code lame duck n1}. For the verb {@code DO}, the body is the whole line.
+     */
     static String toCommandLine(String verb, String body) {
         if (verb.equals(VERBATIM)) {
             return body;
@@ -62,7 +69,7 @@ final class ControlInterpreter {
                 .orElseGet(() -> ControlResponse.error("speed: '" + text + "' is none; 1x, 10x, max and 0 are"));
     }
 
-    /** The time, and each server's state. */
+    /** Returns the virtual time and the state of each server. */
     private String status() {
         SimCluster cluster = run.cluster();
         return DurationFormat.format(run.time()) + " "

@@ -6,12 +6,12 @@ import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** What an order has led to, as the one who gave it is told. What happens in the cluster besides is nobody's business here. */
+/** Collects the output of control commands for their responses. Other cluster events are ignored. */
 final class ControlOutput extends NoOpOutput {
     private final List<String> results = new ArrayList<>();
     private final List<String> errors = new ArrayList<>();
 
-    /** Gives out the answer to what has happened since it was last asked. */
+    /** Returns the output collected since the previous call, and clears it. */
     ControlResponse drainResponse() {
         ControlResponse response = errors.isEmpty()
                 ? ControlResponse.ok(String.join("\n", results))

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Where a served cluster hears orders, by the port of any of its servers, up or not: a small file for each of them, in a directory of the user's own among
- * the temporary ones.
+ * Maps the client ports of a served cluster to its control port, using one small file per server in a per-user
+ * temporary directory.
  */
 final class ControlPortRegistry {
     private static final Path DIRECTORY =
@@ -16,7 +16,10 @@ final class ControlPortRegistry {
 
     private ControlPortRegistry() {}
 
-    /** From now on orders for a cluster with these ports go to that port. Where nothing can be written, nobody finds it; the cluster is served all the same. */
+    /**
+     * Registers the control port for these client ports. If the files cannot be written, the cluster is still served
+     * but {@code wavetank ctl} cannot find it.
+     */
     static void register(List<Integer> clientPorts, int controlPort) {
         try {
             Files.createDirectories(DIRECTORY);
@@ -24,7 +27,7 @@ final class ControlPortRegistry {
                 Files.writeString(file(clientPort), Integer.toString(controlPort));
             }
         } catch (IOException e) {
-            // as said above
+            // Registration is best effort.
         }
     }
 
@@ -34,7 +37,7 @@ final class ControlPortRegistry {
                 Files.deleteIfExists(file(clientPort));
             }
         } catch (IOException e) {
-            // what stays behind leads to a port where nobody listens
+            // A leftover file is harmless: it points to a closed port.
         }
     }
 

@@ -3,9 +3,10 @@ package wavetank.sim.serve;
 import wavetank.sim.json.WireJson;
 
 /**
- * How a control request ended.
+ * The result of a control command.
  *
- * @param text what was done, or what is wrong
+ * @param isOk whether the command succeeded
+ * @param text the command's output, or the error message
  */
 public record ControlResponse(boolean isOk, String text) {
     static ControlResponse ok(String text) {
@@ -16,7 +17,7 @@ public record ControlResponse(boolean isOk, String text) {
         return new ControlResponse(false, text);
     }
 
-    /** As it is sent to whoever asked. */
+    /** Returns the JSON that is sent to the requester. */
     byte[] toJson() {
         return isOk ? WireJson.ok(text) : WireJson.error(text);
     }

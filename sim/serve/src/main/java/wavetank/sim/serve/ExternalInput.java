@@ -3,28 +3,37 @@ package wavetank.sim.serve;
 import java.util.function.Consumer;
 import wavetank.sim.wire.ClientOperation;
 
-/** What comes from outside; {@code connection} numbers count from 1 over the whole session. */
+/** An input to the simulator from the outside world. Connection numbers start at 1 and are unique within a session. */
 sealed interface ExternalInput {
-    /** Somebody has connected to a server, given by its index. */
+    /** A client has connected to the server with this index. */
     record Connected(long connection, int server) implements ExternalInput {}
 
     record CommandReceived(long connection, ClientOperation command) implements ExternalInput {}
 
-    /** The client has gone, or was too slow. */
+    /** The client has disconnected or was dropped as a slow consumer. */
     record Disconnected(long connection) implements ExternalInput {}
 
-    /** A connection has been open for as long as a client may take to say who it is. */
+    /** The connection's authentication timeout has expired. */
     record AuthTimeout(long connection) implements ExternalInput {}
 
-    /** Time to see whether the client is still there. */
+    /** The connection's ping timer has fired. */
     record PingTimer(long connection) implements ExternalInput {}
 
-    /** A monitoring request to a server, {@code target} its path and query; {@code connection}: where the answer goes. */
+    /**
+     * An HTTP monitoring request.
+     *
+     * @param connection the connection that gets the response
+     * @param target the path and query
+     */
     record MonitoringRequest(long connection, int server, String target) implements ExternalInput {}
 
-    /** A server that has joined listens for clients there, and there (0: nowhere) for those who want to know how it is. */
+    /**
+     * A new server has opened its listeners.
+     *
+     * @param httpPort the monitoring port, or 0 if it has none
+     */
     record ListenerStarted(int server, int port, int httpPort) implements ExternalInput {}
 
-    /** An operator's line; the answer is given to {@code callback}. */
+    /** A control command. The response is passed to {@code callback}. */
     record ControlCommand(String line, Consumer<ControlResponse> callback) implements ExternalInput {}
 }

@@ -9,7 +9,7 @@ import wavetank.sim.cluster.host.ServerState;
 import wavetank.sim.json.InfoMessage;
 import wavetank.sim.wire.ClientOperationParser;
 
-/** What servers say of themselves in {@code INFO}, and at which addresses they and the others are to be found. */
+/** Builds the servers' {@code INFO} messages, including their connect URLs. */
 final class InfoMessages {
     static final String HOST = "127.0.0.1";
 
@@ -18,18 +18,26 @@ final class InfoMessages {
     private final SimCluster cluster;
     private final List<Integer> ports;
 
-    /** {@code ports}: by server. */
+    /**
+     * Creates a builder.
+     *
+     * @param ports client port by server index
+     */
     InfoMessages(SimCluster cluster, List<Integer> ports) {
         this.cluster = cluster;
         this.ports = new ArrayList<>(ports);
     }
 
-    /** The next server that has joined listens there. */
+    /** Adds the client port of the next server that joined. */
     void addPort(int port) {
         ports.add(port);
     }
 
-    /** {@code account}: empty until it is settled whose the connection is. */
+    /**
+     * Returns the INFO for a connection.
+     *
+     * @param account the client's account, or an empty string before authentication
+     */
     InfoMessage create(SimServer server, long clientId, String account) {
         JetStreamServer process = server.serverOrNull();
         return new InfoMessage(
@@ -47,7 +55,10 @@ final class InfoMessages {
                 account.equals(SYSTEM_ACCOUNT));
     }
 
-    /** Its own address first, unless it is about to go; then those of its cluster that it has routes to (NATS {@code updateServerINFOAndSendINFOToClients}). */
+    /**
+     * Returns the server's own address, unless it is in lame-duck mode, followed by those of the connected servers of
+     * its cluster (NATS {@code updateServerINFOAndSendINFOToClients}).
+     */
     List<String> connectUrls(SimServer server) {
         List<String> addresses = new ArrayList<>();
         if (!isLameDuck(server) && hasAddress(server)) {
@@ -65,7 +76,7 @@ final class InfoMessages {
         return server.state() == ServerState.LAME_DUCK;
     }
 
-    /** One that has just joined has none yet. */
+    /** Returns false for a server that has just joined and has no listener yet. */
     private boolean hasAddress(SimServer server) {
         return server.index() < ports.size();
     }

@@ -11,12 +11,12 @@ import wavetank.sim.json.HttpMonitorBody;
 import wavetank.sim.json.RequestReader;
 import wavetank.sim.json.ResponseWriter;
 
-/** Answers the monitoring requests of servers: each page has what the service of the system account tells. */
+/** Serves HTTP monitoring requests with the data of the equivalent system account services. */
 final class MonitoringEndpoint {
     /**
-     * An answer over HTTP.
+     * An HTTP response.
      *
-     * @param status such as 200
+     * @param status the status code, such as 200
      */
     record Response(int status, String contentType, String body) {}
 
@@ -26,7 +26,11 @@ final class MonitoringEndpoint {
 
     private MonitoringEndpoint() {}
 
-    /** Asks a server; {@code target}: path and query. */
+    /**
+     * Handles a request to one server.
+     *
+     * @param target the path and query
+     */
     static Response handle(SimServer server, String target) {
         Optional<MonitoringRequestParser.ServiceRequest> serviceRequest = MonitoringRequestParser.parse(target);
         JetStreamServer process = server.serverOrNull();

@@ -8,25 +8,28 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a monitoring request asks, as the service of the system account that answers the same (wire.md 8). */
+/** Translates an HTTP monitoring request into a request to the equivalent system account service. */
 final class MonitoringRequestParser {
     /**
-     * A question to one server.
+     * A request to one server's monitoring service.
      *
-     * @param service such as {@code JSZ}
-     * @param body of the request to it, JSON
-     * @param error what is wrong with the query; empty: nothing
+     * @param service the service name, such as {@code JSZ}
+     * @param body the JSON request body
+     * @param error the error message for an invalid query, or an empty string
      */
     record ServiceRequest(String service, String body, String error) {}
 
-    /** How a parameter's value is read (NATS {@code decodeBool}, {@code decodeInt}, …); the name is that of the mistake. */
+    /**
+     * Type of a query parameter (NATS {@code decodeBool}, {@code decodeInt}, …), with the names that its error message
+     * uses.
+     */
     private enum Kind {
         TEXT("", "", ""),
         BOOLEAN("boolean", "ParseBool", "1|t|T|true|TRUE|True|0|f|F|false|FALSE|False"),
         INT("int", "Atoi", "[+-]?[0-9]{1,18}"),
         UINT64("uint64", "ParseUint", "[0-9]{1,18}"),
         STATE("state", "", "(?i)open|closed|any|all"),
-        /** A boolean, or the word detail. */
+        /** A boolean or the word {@code detail}. */
         SUBSCRIPTIONS("boolean", "ParseBool", BOOLEAN.pattern + "|(?i:detail)");
 
         private final String typeName;
@@ -50,7 +53,7 @@ final class MonitoringRequestParser {
                             + quote(value) + ": invalid syntax";
         }
 
-        /** The value as JSON. */
+        /** Returns the value as a JSON literal. */
         String toJson(String value) {
             return switch (this) {
                 case TEXT -> quote(value);
@@ -66,7 +69,11 @@ final class MonitoringRequestParser {
         }
     }
 
-    /** A parameter of a page; {@code option}: what the service calls it. */
+    /**
+     * A query parameter.
+     *
+     * @param option the corresponding field of the service request
+     */
     private record Parameter(String name, Kind kind, String option) {}
 
     private static final Parameter SUBS = new Parameter("subs", Kind.SUBSCRIPTIONS, "subscriptions");
@@ -74,7 +81,7 @@ final class MonitoringRequestParser {
     private static final Parameter LIMIT = parameter("limit", Kind.INT);
     private static final Parameter ACCOUNT = new Parameter("acc", Kind.TEXT, "account");
 
-    /** The services that have a page, and their parameters in the order in which they are looked at. */
+    /** The services that have an HTTP endpoint, with their parameters in validation order. */
     private static final Map<String, List<Parameter>> SERVICES = services();
 
     private MonitoringRequestParser() {}
@@ -142,7 +149,7 @@ final class MonitoringRequestParser {
         return new Parameter(name, kind, name);
     }
 
-    /** A page with a link to each. */
+    /** Returns an HTML page that links to every endpoint. */
     static String indexPage() {
         StringBuilder links = new StringBuilder("<html><body>\n");
         for (String service : SERVICES.keySet()) {
@@ -152,7 +159,7 @@ final class MonitoringRequestParser {
         return links.append("</body></html>\n").toString();
     }
 
-    /** The question of a path with its query, or nothing for one that a server does not have. */
+    /** Parses a path and query. Returns empty if there is no such endpoint. */
     static Optional<ServiceRequest> parse(String target) {
         int queryStart = target.indexOf('?');
         String path = queryStart < 0 ? target : target.substring(0, queryStart);
@@ -166,7 +173,10 @@ final class MonitoringRequestParser {
                         service, parameters, parseQuery(queryStart < 0 ? "" : target.substring(queryStart + 1))));
     }
 
-    /** What a query says; of a name that comes twice the first counts, and what cannot be decoded does not (Go {@code URL.Query}). */
+    /**
+     * Parses a query string. The first of several values for a name wins, and undecodable values are ignored (Go
+     * {@code URL.Query}).
+     */
     private static Map<String, String> parseQuery(String query) {
         Map<String, String> values = new LinkedHashMap<>();
         for (String part : query.split("&")) {
@@ -187,7 +197,7 @@ final class MonitoringRequestParser {
         }
     }
 
-    /** What no parameter is called is passed over, and so is an empty value. */
+    /** Builds the service request, ignoring unknown parameters and empty values. */
     private static ServiceRequest toServiceRequest(
             String service, List<Parameter> parameters, Map<String, String> values) {
         StringBuilder json = new StringBuilder();

@@ -1,25 +1,25 @@
 package wavetank.sim.serve;
 
-/** The outside as the simulator sees it. */
+/** The simulator's output interface to the sockets. Servers are identified by index. */
 interface NetworkFrontend {
-    /** Bytes for a client. */
+    /** Sends bytes to a client. */
     void send(long connection, byte[] bytes);
 
-    /** Ends a connection, after what has been sent or ({@code reset}) at once. */
+    /** Closes a connection after its pending output, or immediately if {@code reset} is true. */
     void close(long connection, boolean reset);
 
-    /** The answer to a monitoring request. */
+    /** Sends the response to a monitoring request. */
     void sendHttpResponse(long connection, MonitoringEndpoint.Response response);
 
-    /** A server has joined; an {@link ExternalInput.ListenerStarted} tells where clients find it. */
+    /** Opens the listeners of a new server. An {@link ExternalInput.ListenerStarted} input later reports the ports. */
     void addServer(int server);
 
-    /** Whether a server, given by its index, takes connections. */
+    /** Sets whether the server accepts client connections. */
     void setAccepting(int server, boolean accepting);
 
-    /** Whether a server can be asked how it is; one that is about to go can be. */
+    /** Sets whether the server accepts monitoring requests. A server that is shutting down still does. */
     void setMonitoringEnabled(int server, boolean enabled);
 
-    /** Whether a server reads what its clients say; what they say meanwhile waits in their sockets. */
+    /** Sets whether the server reads from its clients. Unread data waits in the sockets. */
     void setReading(int server, boolean reading);
 }

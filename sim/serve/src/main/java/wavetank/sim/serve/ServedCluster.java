@@ -24,13 +24,15 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.wire.ClientOperation;
 
 /**
- * A simulated cluster that real clients connect to: a port on loopback for each server. A thread of its own owns the simulator; what clients send reaches it
- * through one queue. Virtual time goes with the wall clock, times the speed.
+ * A simulated cluster that real clients connect to, with one loopback port per server.
+ *
+ * <p>A dedicated thread owns the simulator and receives all client input through one queue. Virtual time follows the
+ * wall clock, multiplied by the speed. The public methods are thread-safe.
  */
 public final class ServedCluster implements AutoCloseable {
     public static final int LAST_PORT = 65_535;
 
-    /** A port that it should listen on is not to be had; the message says which. */
+    /** Thrown if a port cannot be bound. The message contains the port. */
     public static final class PortInUseException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -43,30 +45,32 @@ public final class ServedCluster implements AutoCloseable {
 
     private static final int QUEUE_CAPACITY = 65_536;
 
-    /** When clients are not read any more: an operator's order waits behind so many of their commands. */
+    /**
+     * Queue length above which reading from clients pauses. It bounds how many client commands a control command waits
+     * behind.
+     */
     private static final int HIGH_WATERMARK = 8_192;
 
     private static final int LOW_WATERMARK = HIGH_WATERMARK / 4;
 
-    /** The same for the bytes of their messages. */
+    /** Queued payload bytes above which reading from clients pauses. */
     private static final long MAX_QUEUED_BYTES = 64 << 20;
 
-    /** How far virtual time goes between two flushes, µs. */
+    /** Maximum virtual µs between two flushes. */
     private static final long FLUSH_INTERVAL = 500;
 
-    /** How many inputs are taken between two flushes. */
     private static final int MAX_INPUTS_PER_FLUSH = 1_024;
 
-    /** When virtual time is so far behind, it slips, ns. */
+    /** Wall-clock time that one iteration may spend catching up. After that, virtual time falls behind. */
     private static final long MAX_CATCH_UP_NANOS = 100_000_000;
 
     /**
-     * How far it goes at least, though the answers to what has come in take longer, µs: they are due within a few ms, and without those that follow
-     * a crowd of clients would keep time, elections and acknowledgments from going on.
+     * Virtual µs that an iteration advances even after its wall-clock budget is spent. Responses are due within a few
+     * ms, so without this minimum, heavy client load would stall elections and acknowledgments.
      */
     private static final long MIN_ADVANCE = 10_000;
 
-    /** What takes longer when all is to end is an order that lets much time pass: nobody waits for it. */
+    /** Time that {@link #stop} waits before it cancels a long-running control command. */
     private static final long STOP_GRACE_MILLIS = 2_000;
 
     private static final long BUSY_NANOS = 50_000_000;
@@ -75,7 +79,7 @@ public final class ServedCluster implements AutoCloseable {
 
     private final MpscArrayQueue<ExternalInput> queue = new MpscArrayQueue<>(QUEUE_CAPACITY);
 
-    /** Of the messages in the queue, bytes. */
+    /** Total size of the messages in the queue. */
     private final AtomicLong queuedBytes = new AtomicLong();
 
     private final List<Integer> ports = new CopyOnWriteArrayList<>();
@@ -95,18 +99,18 @@ public final class ServedCluster implements AutoCloseable {
     private volatile boolean stopping;
     private volatile boolean terminated;
 
-    /** Whether the simulator's thread has to be woken up for what comes in. */
+    /** Whether the simulator thread must be unparked for new input. */
     private volatile boolean parked;
 
     private volatile @Nullable Throwable failure;
 
-    /** Hears of servers that join. */
+    /** Notified when a server joins. */
     private volatile IntConsumer joinListener = server -> {};
 
     /**
-     * Serves a run that stands at t0. From now on nobody else may touch it.
+     * Serves a run that is at t0, and takes exclusive ownership of it.
      *
-     * @param output what the run tells
+     * @param output the output that {@code run} writes to
      */
     private ServedCluster(ScenarioRun run, ControlOutput output, Settings settings, double speed) {
         this.run = run;
@@ -157,13 +161,13 @@ public final class ServedCluster implements AutoCloseable {
     }
 
     /**
-     * How to serve.
+     * Settings of a served cluster.
      *
-     * @param ports of the servers in topology order; a free one for 0 and beyond the list
-     * @param httpPorts of their monitoring, likewise
-     * @param speed such as {@code 1x} or {@code max}
-     * @param record gets the lines of a {@link SessionRecording}, without line ends
-     * @param trace gets the trace of what happens, whole lines; see {@link ScenarioRun#trace}
+     * @param ports client ports in topology order; 0 or a missing entry selects a free port
+     * @param httpPorts monitoring ports, with the same rules
+     * @param speed a speed such as {@code 1x} or {@code max}
+     * @param record receives the lines of a {@link SessionRecording}, without line terminators
+     * @param trace receives the trace as complete lines; see {@link ScenarioRun#trace}
      */
     public record Settings(
             SessionRecording.Source source,
@@ -173,7 +177,7 @@ public final class ServedCluster implements AutoCloseable {
             String speed,
             Optional<Consumer<String>> record,
             Optional<Consumer<String>> trace) {
-        /** A topology such as {@code C1:3} at free ports, nothing recorded. */
+        /** Returns settings for a topology such as {@code C1:3}, with free ports and no recording. */
         public static Settings of(String topology, long seed, String speed) {
             return new Settings(
                     new SessionRecording.Source(topology, ""),
@@ -187,10 +191,10 @@ public final class ServedCluster implements AutoCloseable {
     }
 
     /**
-     * Serves a cluster: sets it up, opens the ports, and lets time go. No rules are held against what happens.
+     * Sets up a cluster, opens its ports and starts virtual time. Invariants are not checked.
      *
-     * @throws IllegalArgumentException when the speed is none
-     * @throws PortInUseException when a port is not to be had
+     * @throws IllegalArgumentException if the speed is invalid
+     * @throws PortInUseException if a port cannot be bound
      */
     public static ServedCluster start(Settings settings) {
         double factor = TimeScale.parseSpeed(settings.speed())
@@ -206,39 +210,39 @@ public final class ServedCluster implements AutoCloseable {
         return served;
     }
 
-    /** Whether a text is a speed. */
+    /** Returns whether the string is a valid speed. */
     public static boolean isValidSpeed(String text) {
         return TimeScale.parseSpeed(text).isPresent();
     }
 
-    // ---- for its owner
+    // ---- public API
 
-    /** From now on that one is told the number of each server that has joined and can be reached. */
+    /** Sets a listener that receives the index of each new server once its ports are open. */
     public void onServerJoined(IntConsumer listener) {
         joinListener = listener;
     }
 
-    /** Servers' names, in topology order; those that have joined since come last. */
+    /** Returns the server names in topology order, followed by the servers added since. */
     public List<String> servers() {
         return names;
     }
 
-    /** Where that server's clients connect: {@code nats://127.0.0.1:4222}. */
+    /** Returns the server's client URL, such as {@code nats://127.0.0.1:4222}. */
     public String url(int server) {
         return "nats://" + InfoMessages.HOST + ":" + ports.get(server);
     }
 
-    /** Where the clients of the server of that name connect. */
+    /** Returns the client URL of the server with this name. */
     public String url(String server) {
         return url(names.indexOf(server));
     }
 
-    /** Where that server is monitored: {@code http://127.0.0.1:8222}. */
+    /** Returns the server's monitoring URL, such as {@code http://127.0.0.1:8222}. */
     public String httpUrl(int server) {
         return "http://" + InfoMessages.HOST + ":" + httpPorts.get(server);
     }
 
-    /** All servers' URLs, with commas between. */
+    /** Returns the client URLs of all servers, separated by commas. */
     public String urls() {
         List<String> urls = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
@@ -247,7 +251,10 @@ public final class ServedCluster implements AutoCloseable {
         return String.join(",", urls);
     }
 
-    /** Does what a line says, such as {@code kill n1}, and waits until it is done; the actions are those of scenarios. */
+    /**
+     * Executes a control command, such as {@code kill n1}, and waits for its result. Any scenario action is a valid
+     * command.
+     */
     public ControlResponse execute(String line) {
         CompletableFuture<ControlResponse> response = new CompletableFuture<>();
         long number = commandCount.incrementAndGet();
@@ -263,17 +270,17 @@ public final class ServedCluster implements AutoCloseable {
         }
     }
 
-    /** How many clients are connected. */
+    /** Returns the number of open client connections. */
     int connectionCount() {
         return sockets.connectionCount();
     }
 
-    /** Waits until it is closed. */
+    /** Blocks until the cluster has stopped. */
     public void await() throws InterruptedException {
         stopped.await();
     }
 
-    /** What ended it, if it was not {@link #close}. */
+    /** Returns the exception that stopped the cluster, or null if there was none. */
     public @Nullable Throwable failure() {
         return failure;
     }
@@ -283,7 +290,7 @@ public final class ServedCluster implements AutoCloseable {
         stop();
     }
 
-    /** Closes connections and ports, and ends the recording; when it returns, all that has been done. */
+    /** Closes all connections and ports and finishes the recording. Blocks until that is complete. */
     public void stop() {
         stopping = true;
         LockSupport.unpark(thread);
@@ -316,7 +323,7 @@ public final class ServedCluster implements AutoCloseable {
                 : 0;
     }
 
-    // ---- the simulator's thread
+    // ---- simulator thread
 
     private void runLoop() {
         try {
@@ -334,7 +341,7 @@ public final class ServedCluster implements AutoCloseable {
                 }
             }
         } catch (CancellationException e) {
-            // it was left in the middle of an order
+            // stop() cancelled a running control command.
         } catch (RuntimeException | Error e) {
             failure = e;
         } finally {
@@ -349,7 +356,7 @@ public final class ServedCluster implements AutoCloseable {
         }
     }
 
-    /** Waits so long, or until something comes in. */
+    /** Parks for up to {@code nanos}, or until input arrives. */
     private void park(long nanos) {
         parked = true;
         if (queue.isEmpty()) {
@@ -358,7 +365,10 @@ public final class ServedCluster implements AutoCloseable {
         parked = false;
     }
 
-    /** Lets time pass up to the wall clock's, takes what has come in, sends what goes out. Whether there was anything. */
+    /**
+     * Advances virtual time to match the wall clock, handles queued inputs and flushes output. Returns whether there
+     * was any input.
+     */
     private boolean runIteration() {
         long wall = System.nanoTime();
         long target = timeScale.virtualTimeAt(wall, driver.now());

@@ -20,11 +20,11 @@ import wavetank.sim.wire.ClientOperationParser;
 import wavetank.sim.wire.ClientOperationWriter;
 
 /**
- * A served session as lines: where the cluster came from, each input with its virtual time, and the digest at the end. Played again, the same happens, with
- * nobody connected.
+ * Line-based recording of a served session: the cluster's source, every input with its virtual time, and the final
+ * digest. Replaying it reproduces the session without any clients.
  */
 public final class SessionRecording {
-    /** Lines that are no recording, or one of another version. */
+    /** Thrown if the lines are not a complete recording of the supported version. */
     public static final class InvalidRecordingException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -34,26 +34,33 @@ public final class SessionRecording {
     }
 
     /**
-     * Where a served cluster comes from.
+     * The definition of a served cluster.
      *
-     * @param name of the scenario's file, or the topology
-     * @param formatFields of the scenario's file, empty for a bare topology
-     * @param epoch wall clock at virtual time 0, in place of the scenario's; a served cluster begins when its clocks show the machine's time
+     * @param name the scenario file name, or a topology
+     * @param formatFields the scenario file's content; empty for a topology
+     * @param epoch wall-clock time at virtual time 0, overriding the scenario's; if present, serving starts when
+     *     the simulated clocks reach the real time
      */
     public record Source(String name, String formatFields, Optional<Instant> epoch) {
-        /** By then a cluster has come into being and its streams are there: so long before the machine's time, its clocks begin. */
+        /**
+         * Virtual time allowed for the cluster to form and create its streams. The simulated clocks start this long
+         * before the real time.
+         */
         public static final Duration STARTUP_TIME = Duration.ofMinutes(1);
 
         public Source(String name, String text) {
             this(name, text, Optional.empty());
         }
 
-        /** Brings a run of the scenario to t0: with an epoch, that is when its clocks show the time at which the machine was asked to serve it. */
+        /**
+         * Advances a run to t0. With an epoch, t0 is when the simulated clocks reach the real time at which serving was
+         * requested.
+         */
         void begin(ScenarioRun run) {
             run.startInteractive(epoch.isPresent() ? STARTUP_TIME.toNanos() / Micros.NANOS_PER_MICRO : 0);
         }
 
-        /** The scenario. */
+        /** Returns the scenario that this source defines. */
         public Scenario scenario() {
             Scenario.Builder builder = formatFields.isEmpty()
                     ? Scenario.builder(name, TopologySpecParser.parse(name))
@@ -64,9 +71,10 @@ public final class SessionRecording {
     }
 
     /**
-     * What playing has led to.
+     * The result of a replay.
      *
-     * @param time virtual µs at the end
+     * @param inputs number of replayed inputs
+     * @param time virtual time at the end, in µs
      */
     public record ReplayResult(int inputs, long time, long recordedDigest, long replayedDigest) {
         public boolean matches() {
@@ -122,18 +130,18 @@ public final class SessionRecording {
         return time + " end " + Long.toHexString(digest);
     }
 
-    /** Never empty. */
+    /** Encodes a string as a token that is never empty. */
     private static String encode(String text) {
         return "=" + Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    // ---- playing
+    // ---- replaying
 
     /**
-     * Plays a session again.
+     * Replays a session.
      *
-     * @param trace gets the trace of what happens, whole lines; see {@link ScenarioRun#trace}
-     * @throws InvalidRecordingException when the lines are none
+     * @param trace receives the trace as complete lines; see {@link ScenarioRun#trace}
+     * @throws InvalidRecordingException if the lines are not a valid recording
      */
     public static ReplayResult replay(List<String> lines, Optional<Consumer<String>> trace)
             throws InvalidRecordingException {
@@ -212,7 +220,7 @@ public final class SessionRecording {
         return new String(Base64.getDecoder().decode(text.substring(1)), StandardCharsets.UTF_8);
     }
 
-    /** The outside of a session that is over. */
+    /** Frontend for replays, which discards all output. */
     private static final class NoOpFrontend implements NetworkFrontend {
         @Override
         public void send(long connection, byte[] bytes) {}

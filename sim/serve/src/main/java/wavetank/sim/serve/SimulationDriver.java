@@ -16,14 +16,15 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.host.ServerState;
 
 /**
- * The simulated cluster and its clients' connections, moved by inputs at virtual times. Two stages with the same seed, times and inputs send the same bytes:
- * {@link #digest} is over all of them.
+ * Deterministic core of a served cluster: applies inputs to the cluster and its client connections at virtual times.
+ *
+ * <p>The same seed, times and inputs produce the same output bytes, which {@link #digest} covers.
  */
 final class SimulationDriver implements ClientConnection.Owner {
     private static final long PRIME = 0x100000001b3L;
     private static final long BASIS = 0xcbf29ce484222325L;
 
-    /** How often servers look whether there is news for their clients, µs. */
+    /** Interval in µs at which server state changes are propagated to listeners and clients. */
     private static final long POLL_INTERVAL = 10 * MILLISECOND;
 
     private final SimCluster cluster;
@@ -33,20 +34,19 @@ final class SimulationDriver implements ClientConnection.Owner {
     private final SortedMap<Long, ClientConnection> connections = new TreeMap<>();
     private final List<ListenerState> listeners = new ArrayList<>();
 
-    /** Orders of clients, obeyed when nothing else happens: they may let time pass. */
+    /** Control commands from clients. They run between events, because they may advance time. */
     private final Deque<Runnable> pendingCommands = new ArrayDeque<>();
 
-    /** Those with something to send. */
+    /** Connections with unsent output. */
     private final List<ClientConnection> pendingOutput = new ArrayList<>();
 
     private volatile boolean cancelled;
 
-    /** Over what those that are gone have been sent. */
+    /** Digest of the output to closed connections and of the monitoring responses. */
     private long digest = BASIS;
 
-    /** What the outside knows of a server. */
+    /** A server's state as last reported to the network frontend. */
     private static final class ListenerState {
-        /** Which run of its process. */
         int incarnation;
 
         boolean accepting = true;
@@ -75,12 +75,15 @@ final class SimulationDriver implements ClientConnection.Owner {
         cluster.loop().at(now() + POLL_INTERVAL, this::poll);
     }
 
-    /** Any thread may end it: {@link #advanceTo} and {@link #handle} throw a {@link CancellationException}, if they have still far to go. */
+    /**
+     * Makes a long-running {@link #advanceTo} or {@link #handle} throw {@link CancellationException}. May be called from
+     * any thread.
+     */
     void cancel() {
         cancelled = true;
     }
 
-    /** The present, virtual µs. */
+    /** Returns the current virtual time in µs. */
     long now() {
         return cluster.now();
     }
@@ -89,7 +92,7 @@ final class SimulationDriver implements ClientConnection.Owner {
         return connections.size();
     }
 
-    /** Over all that clients have been sent, and what has happened in the cluster. */
+    /** Returns a digest of all output to clients and of the cluster's state changes. */
     long digest() {
         long total = digest;
         for (ClientConnection client : connections.values()) {
@@ -102,7 +105,7 @@ final class SimulationDriver implements ClientConnection.Owner {
         return (client.out().digest() ^ client.number()) * PRIME;
     }
 
-    /** Lets time pass. An order that a client gives meanwhile is obeyed at that moment, however far the way to {@code time} is. */
+    /** Advances virtual time to {@code time}. A control command from a client runs at the moment it is received. */
     void advanceTo(long time) {
         while (time > now() && cluster.loop().runUntilHandled(time, () -> !pendingCommands.isEmpty())) {
             runPendingCommands();
@@ -116,7 +119,7 @@ final class SimulationDriver implements ClientConnection.Owner {
         }
     }
 
-    /** Takes an input, now. */
+    /** Handles an input at the current virtual time. */
     void handle(ExternalInput input) {
         if (input instanceof ExternalInput.Connected connected) {
             open(connected);
@@ -164,7 +167,7 @@ final class SimulationDriver implements ClientConnection.Owner {
         cluster.clientLinks().fromServer(server.index(), () -> network.sendHttpResponse(connection, response));
     }
 
-    /** A server's own clock says that something is due. */
+    /** Runs a connection timer in the server's process. */
     private void fireTimer(long connection, Consumer<ClientConnection> action) {
         ClientConnection client = connections.get(connection);
         if (client != null) {
@@ -172,7 +175,7 @@ final class SimulationDriver implements ClientConnection.Owner {
         }
     }
 
-    /** Something comes from outside. It waits until the way to the server is free, and until that is awake. */
+    /** Runs an action for an input once the client link is open and the server is not paused. */
     private void runOnServer(SimServer server, Runnable action) {
         cluster.clientLinks().toServer(server.index(), () -> cluster.whenAwake(server, action));
     }
@@ -189,9 +192,9 @@ final class SimulationDriver implements ClientConnection.Owner {
         runOnServer(server, client::onAccepted);
     }
 
-    // ---- what follows
+    // ---- output
 
-    /** Servers that have ended break their connections; clients are told who has come and gone. */
+    /** Closes the connections of servers that have ended, and sends INFO updates to clients. */
     private void syncServerStates() {
         for (SimServer server : cluster.servers()) {
             syncServerState(server);
@@ -231,7 +234,7 @@ final class SimulationDriver implements ClientConnection.Owner {
         }
     }
 
-    /** Sends what clients shall get. */
+    /** Sends all pending output to the clients. */
     void flush() {
         pendingOutput.forEach(this::send);
         pendingOutput.clear();
@@ -257,12 +260,12 @@ final class SimulationDriver implements ClientConnection.Owner {
         }
     }
 
-    /** Something goes out to a client; it waits until the way is free. */
+    /** Runs an output action once the link from the server to its clients is open. */
     private void sendWhenUnblocked(ClientConnection client, Runnable action) {
         cluster.clientLinks().fromServer(client.server().index(), action);
     }
 
-    /** What it was sent counts, what it is sent from now on does not. */
+    /** Adds the connection's output so far to the digest. Later output is not included. */
     private void addToDigest(ClientConnection client) {
         digest += digest(client);
     }
@@ -287,7 +290,8 @@ final class SimulationDriver implements ClientConnection.Owner {
                     control.execute(ControlInterpreter.toCommandLine(verb, body))
                             .toJson());
             if (!client.out().isEmpty()) {
-                network.send(client.number(), client.out().drain()); // past what the order may have cut
+                // Bypasses the client link, which the command may have cut.
+                network.send(client.number(), client.out().drain());
             }
         });
     }

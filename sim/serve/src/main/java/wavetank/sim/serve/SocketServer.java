@@ -36,8 +36,10 @@ import org.jspecify.annotations.Nullable;
 import wavetank.sim.wire.ClientOperationParser;
 
 /**
- * The sockets: a listener for each server, on loopback, and the connections. One thread turns bytes into commands and hands them over; it decides nothing but
- * what only the wall clock knows: who is too late, and who is too slow.
+ * Netty frontend of a served cluster: one loopback listener per server, and the client connections.
+ *
+ * <p>A single I/O thread parses commands and passes them to the simulator. It makes only the decisions that depend on
+ * the wall clock: timeouts and slow consumers.
  */
 final class SocketServer implements NetworkFrontend {
     /** NATS {@code AUTH_TIMEOUT}. */
@@ -55,33 +57,35 @@ final class SocketServer implements NetworkFrontend {
     /** NATS {@code DEFAULT_MAX_CONNECTIONS}. */
     private static final int MAX_CONNECTIONS = 65_536;
 
-    /** No client may have more waiting than is left of this. */
+    /**
+     * Limit in bytes for the pending output of all clients. No client may have more pending than the unused part of it.
+     */
     private static final long MAX_TOTAL_PENDING = Runtime.getRuntime().maxMemory() / 4;
 
     private static final int BACKLOG = 512;
 
-    /** For how long a port that was open before may be taken, and how often it is tried, ns. */
+    /** How long to retry binding a port that was recently closed, and the pause between attempts. */
     private static final long REBIND_TIMEOUT_NANOS = 2_000_000_000L;
 
     private static final long REBIND_INTERVAL_NANOS = 5_000_000;
 
-    /** Where inputs go. */
+    /** Destination of the inputs. */
     interface InputSink {
-        /** Hands an input over; it waits while there is no room. */
+        /** Queues an input, blocking while the queue is full. */
         void put(ExternalInput input);
 
-        /** Whether more is waiting than should: readers rest. */
+        /** Returns whether so much input is queued that reading should pause. */
         boolean isOverloaded();
     }
 
-    /** One client's connection. */
+    /** Handler of one client connection. */
     private final class ClientHandler extends ChannelInboundHandlerAdapter {
         private final int server;
         private final long number;
         private final ClientOperationParser reader = new ClientOperationParser();
         private final AtomicLong pending = new AtomicLong();
 
-        /** When something was last taken, or nothing was waiting, ns. */
+        /** Last time a write completed or nothing was pending. */
         private volatile long lastProgressNanos = System.nanoTime();
 
         private final Channel channel;
@@ -164,12 +168,12 @@ final class SocketServer implements NetworkFrontend {
             totalPending.addAndGet(-length);
         }
 
-        /** Whether it has taken nothing of what waits for it for too long. */
+        /** Returns whether pending output has made no progress within the write deadline. */
         boolean isPastWriteDeadline(long now) {
             return pending.get() > 0 && now - lastProgressNanos > TimeUnit.SECONDS.toNanos(WRITE_DEADLINE_SECONDS);
         }
 
-        /** The client may go at the same moment: only the sockets' own thread knows whether there is still a connection. */
+        /** Closes the connection on the I/O thread, because the client may be closing it concurrently. */
         void close(boolean reset) {
             clientHandlers.remove(number);
             channel.eventLoop().execute(() -> {
@@ -191,10 +195,10 @@ final class SocketServer implements NetworkFrontend {
     private final long maxPending;
     private final EventLoopGroup ioGroup;
 
-    /** Opens and closes the listeners: never busy, so that nobody waits for it. */
+    /** Opens and closes the listeners. It never blocks, so callers can wait for it. */
     private final EventLoopGroup acceptGroup;
 
-    /** By server; null = it does not listen. */
+    /** Listener by server; null while the server is not listening. */
     private final List<@Nullable Channel> listeners;
 
     private final List<@Nullable Channel> httpListeners;
@@ -203,14 +207,18 @@ final class SocketServer implements NetworkFrontend {
     private final Map<Long, ClientHandler> clientHandlers = new ConcurrentHashMap<>();
     private final Map<Long, ClientHandler> throttled = new ConcurrentHashMap<>();
 
-    /** Servers that read nothing of what their clients say. */
+    /** Servers that do not read from their clients. */
     private final Set<Integer> readPausedServers = ConcurrentHashMap.newKeySet();
 
     private final AtomicLong totalPending = new AtomicLong();
     private final AtomicLong lastConnectionId = new AtomicLong();
     private final AtomicInteger connectionCount = new AtomicInteger();
 
-    /** {@code maxPending}: bytes that may wait for a client before it is dropped as too slow. */
+    /**
+     * Creates a server without open listeners.
+     *
+     * @param maxPending pending bytes above which a client is disconnected as a slow consumer
+     */
     SocketServer(InputSink inputs, List<Integer> ports, long maxPending) {
         this.inputs = inputs;
         this.maxPending = maxPending;
@@ -242,9 +250,9 @@ final class SocketServer implements NetworkFrontend {
     }
 
     /**
-     * Listens for a server's clients.
+     * Opens a server's client listener.
      *
-     * @return the port, a free one when 0 was asked for
+     * @return the port; a free one if 0 was configured
      */
     int listen(int server) {
         Channel listener = bind(ports.get(server), new ChannelInitializer<SocketChannel>() {
@@ -259,7 +267,7 @@ final class SocketServer implements NetworkFrontend {
         return port;
     }
 
-    /** How many there are. */
+    /** Returns the number of open client connections. */
     int connectionCount() {
         return connectionCount.get();
     }
@@ -273,7 +281,7 @@ final class SocketServer implements NetworkFrontend {
         channel.pipeline().addLast(new ClientHandler(server, lastConnectionId.incrementAndGet(), channel));
     }
 
-    /** Listens for a server's monitoring requests; the port, a free one when 0 was asked for. */
+    /** Opens a server's monitoring listener and returns its port; a free one if {@code port} is 0. */
     int listenHttp(int server, int port) {
         Channel listener = bind(port, new ChannelInitializer<SocketChannel>() {
             @Override
@@ -286,7 +294,7 @@ final class SocketServer implements NetworkFrontend {
         return httpPorts.get(server);
     }
 
-    /** Listens for orders, whatever becomes of the servers; the port, a free one. */
+    /** Opens the control listener, which is independent of the servers, on a free port and returns the port. */
     int listenForControl() {
         Channel listener = bind(0, new ChannelInitializer<SocketChannel>() {
             @Override
@@ -314,7 +322,7 @@ final class SocketServer implements NetworkFrontend {
         return bound.channel();
     }
 
-    /** One monitoring request: read up to its empty line, answered, closed. */
+    /** Handler of one monitoring connection: reads a request, writes the response and closes. */
     private final class HttpHandler extends ChannelInboundHandlerAdapter {
         private static final int MAX_REQUEST = 8_192;
         private static final int SECONDS = 10;
@@ -404,7 +412,7 @@ final class SocketServer implements NetworkFrontend {
         channel.close().addListener(done -> {});
     }
 
-    /** There is room again: who rested goes on, but for clients of a server that reads nothing. */
+    /** Resumes reading from throttled clients, except those of servers that do not read. */
     void resumeReading() {
         if (!throttled.isEmpty()) {
             for (ClientHandler handler : new ArrayList<>(throttled.values())) {
@@ -440,7 +448,7 @@ final class SocketServer implements NetworkFrontend {
         }
     }
 
-    /** It listens behind the port of the one before it, if that is free. */
+    /** Opens the listeners of a new server, on the ports after the previous server's if they are free. */
     @Override
     public void addServer(int server) {
         ports.add(nextPort(ports));
@@ -459,7 +467,7 @@ final class SocketServer implements NetworkFrontend {
         return last == 0 || last == ServedCluster.LAST_PORT ? 0 : last + 1;
     }
 
-    /** Any port, if the one it is to have is taken. */
+    /** Binds the preferred port, or any free port if it is in use. */
     private static int listenOnPreferredOrFreePort(List<Integer> portList, int server, IntSupplier bind) {
         try {
             return bind.getAsInt();
@@ -491,7 +499,10 @@ final class SocketServer implements NetworkFrontend {
         }
     }
 
-    /** The port was closed a moment ago; the selector, or a program that was being started then, may hold it a little longer. */
+    /**
+     * Retries a bind. The selector, or a child process forked at that moment, may briefly hold a port that was just
+     * closed.
+     */
     private static void retryBind(Runnable bind) {
         long deadline = System.nanoTime() + REBIND_TIMEOUT_NANOS;
         while (true) {

@@ -3,17 +3,17 @@ package wavetank.sim.serve;
 import java.util.Optional;
 
 /**
- * How fast virtual time goes: so many times as fast as the wall clock, as fast as it can, or not at all. When the simulator cannot keep up, virtual time slips; it never
- * jumps to catch up.
+ * Speed of virtual time relative to the wall clock: a factor, unlimited, or stopped. If the simulator cannot keep up,
+ * virtual time falls behind and never jumps to catch up.
  */
 final class TimeScale {
-    /** As fast as the machine can. */
+    /** Unlimited speed. */
     static final double MAX = Double.POSITIVE_INFINITY;
 
     private static final double MAX_FACTOR = 10_000;
     private static final long NANOS = 1_000;
 
-    /** How far {@link #MAX} goes between two looks at what has come in, µs. */
+    /** Virtual µs to advance between two polls for input at {@link #MAX} speed. */
     private static final long MAX_SPEED_STEP = 2_000;
 
     private double speed;
@@ -24,7 +24,10 @@ final class TimeScale {
         this.speed = speed;
     }
 
-    /** {@code 1x}, {@code 2.5x}, {@code max}; {@code 0}: time stands still. */
+    /**
+     * Parses a speed such as {@code 1x}, {@code 2.5x} or {@code max}; {@code 0} stops time. Returns empty if the text
+     * is invalid.
+     */
     static Optional<Double> parseSpeed(String text) {
         if (text.equals("max")) {
             return Optional.of(MAX);
@@ -44,13 +47,17 @@ final class TimeScale {
         return speed == MAX;
     }
 
-    /** From now on. */
+    /** Sets the pair of wall-clock and virtual times from which later times are computed. */
     void anchor(long wallNanos, long virtualMicros) {
         wallStart = wallNanos;
         virtualStart = virtualMicros;
     }
 
-    /** The virtual time at that time of the wall clock, µs; {@code now} is the present. */
+    /**
+     * Returns the virtual time in µs that corresponds to a wall-clock time.
+     *
+     * @param now the current virtual time
+     */
     long virtualTimeAt(long wallNanos, long now) {
         if (isMax()) {
             return now + MAX_SPEED_STEP;
@@ -58,7 +65,7 @@ final class TimeScale {
         return virtualStart + (long) ((double) (wallNanos - wallStart) / NANOS * speed);
     }
 
-    /** How long the wall clock takes for so many virtual µs, ns. */
+    /** Returns the wall-clock duration in ns of a virtual duration. */
     long wallNanos(long virtualMicros) {
         return isMax() || speed == 0 ? 0 : (long) (virtualMicros * NANOS / speed);
     }

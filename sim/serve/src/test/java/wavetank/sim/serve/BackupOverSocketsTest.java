@@ -18,8 +18,11 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A backup over the connection of a real client, which has no calls for that: it says and hears what the {@code nats} tool does. */
-@SuppressWarnings("try") // closing a connection may be interrupted
+/**
+ * Tests stream backup and restore over a real client connection. The Java client has no API for it, so the test sends
+ * the same requests as the {@code nats} CLI.
+ */
+@SuppressWarnings("try") // Connection.close() may throw InterruptedException
 final class BackupOverSocketsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MESSAGES = 50;

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that have asked a replicated consumer for messages, and go before they get them (NATS {@code didNotDeliver}, {@code loopAndGatherMsgs}). */
+/**
+ * Tests clients that send pull requests to a replicated consumer and disconnect before delivery (NATS
+ * {@code didNotDeliver}, {@code loopAndGatherMsgs}).
+ */
 final class DisconnectedPullClientTest {
     private static final Pattern ACK = Pattern.compile("\\$JS\\.ACK\\.O\\.C\\.\\d+\\.(\\d+)\\.[0-9.]+");
 
@@ -24,7 +27,7 @@ final class DisconnectedPullClientTest {
         return pub("$JS.API.CONSUMER.MSG.NEXT.O.C", reply, request);
     }
 
-    /** A stream O and its consumer C, both of three replicas. */
+    /** Returns a cluster with the R3 stream O and its R3 consumer C. */
     private static ProtocolHarness harnessWithConsumer(String settings) {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 1);
         long client = harness.login(0, ProtocolHarness.APP);
@@ -47,7 +50,7 @@ final class DisconnectedPullClientTest {
         return harness;
     }
 
-    /** The stream sequences of what a client has got. */
+    /** Returns the stream sequences of the messages that a client received. */
     private static List<Integer> deliveredSequences(String received) {
         List<Integer> sequences = new ArrayList<>();
         Matcher matcher = ACK.matcher(received);
@@ -118,7 +121,7 @@ final class DisconnectedPullClientTest {
                 .index();
     }
 
-    /** The consumer has put the message back, and still knows of it. */
+    /** The consumer must still track a message that it has put back. */
     @Test
     void messageExceedingMaxBytesIsDeliveredToNextRequest() {
         ProtocolHarness harness =

@@ -43,14 +43,17 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the Java client builds upon consumers, at a served cluster of three in ten-fold time whose leaders die and step down. */
-@SuppressWarnings("try") // closing a connection may be interrupted
+/**
+ * Tests the Java client's key-value store, object store, and push and ordered consumers while leaders are killed or
+ * step down. The cluster has three servers and runs at 10x speed.
+ */
+@SuppressWarnings("try") // Connection.close() may throw InterruptedException
 final class JavaClientStoresTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration HEARTBEAT = Duration.ofMillis(200);
     private static final int MESSAGES = 40;
 
-    @SuppressWarnings("NullAway.Init") // made before all tests
+    @SuppressWarnings("NullAway.Init") // set in @BeforeAll
     private static ServedCluster cluster;
 
     @BeforeAll
@@ -86,7 +89,7 @@ final class JavaClientStoresTest {
         }
     }
 
-    /** As an application would: again until it works. */
+    /** Retries until the call succeeds, as an application would. */
     private static <T> T retry(Callable<T> call) throws Exception {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
@@ -108,7 +111,10 @@ final class JavaClientStoresTest {
         }
     }
 
-    /** Until then, a consumer that is placed there tells what was, as in the real server. */
+    /**
+     * Returns whether all replicas are current. As on real servers, a consumer placed on a lagging replica returns
+     * stale data.
+     */
     private static boolean isCurrent(Connection connection, String stream) {
         try {
             return connection.jetStreamManagement().getStreamInfo(stream).getClusterInfo().getReplicas().stream()

@@ -31,12 +31,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The real Java client at a served cluster of three, in ten-fold time. */
-@SuppressWarnings("try") // closing a connection may be interrupted
+/** Tests the NATS Java client against a served three-server cluster at 10x speed. */
+@SuppressWarnings("try") // Connection.close() may throw InterruptedException
 final class JavaClientTest {
     private static final int MESSAGES = 60;
 
-    @SuppressWarnings("NullAway.Init") // made before all tests
+    @SuppressWarnings("NullAway.Init") // set in @BeforeAll
     private static ServedCluster cluster;
 
     @BeforeAll
@@ -108,7 +108,7 @@ final class JavaClientTest {
         assertThatThrownBy(() -> Nats.connect(options(cluster.url(0), "no")
                         .maxReconnects(0)
                         .ignoreDiscoveredServers()
-                        .connectionTimeout(Duration.ofSeconds(2)) // the client waits for all of it
+                        .connectionTimeout(Duration.ofSeconds(2)) // the client waits for the full timeout
                         .build()))
                 .hasMessageContaining("Authentication");
     }
@@ -197,7 +197,7 @@ final class JavaClientTest {
         throw new AssertionError(status);
     }
 
-    /** As an application would: again until it is stored, under one id. */
+    /** Retries with the same message id until the publish is acknowledged, as an application would. */
     private static void publishUntilAcknowledged(JetStream stream, String body, SortedSet<String> acknowledged)
             throws InterruptedException {
         PublishOptions options = PublishOptions.builder()

@@ -52,7 +52,10 @@ final class MessageTraceTest {
                 .containsExactly("  api ok", "  stored {\"stream\":\"S\",\"seq\":1}");
     }
 
-    /** What is heard after each line, sorted; but not whether another one could be made leader, for it may lead already. */
+    /**
+     * Sorts the messages received after each action. Step-down responses are dropped, because the preferred server may
+     * already be the leader.
+     */
     private static List<String> normalize(List<String> transcript) {
         List<String> all = new ArrayList<>();
         List<String> received = new ArrayList<>();
@@ -77,7 +80,7 @@ final class MessageTraceTest {
                 .toList();
     }
 
-    /** Hops are numbered by chance: the names of the servers that they lead to stand for the numbers. */
+    /** Replaces hop ids, which are assigned in random order, with the names of their target servers. */
     private static String withNamedHops(String received) {
         String named = received;
         Matcher hop = HOP.matcher(received);

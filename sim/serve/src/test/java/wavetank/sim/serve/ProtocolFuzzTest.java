@@ -10,7 +10,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
 
-/** Clients whose words are protocol and whose sentences are none: they harm nobody else. */
+/** Tests that random sequences of valid and invalid protocol commands do not affect other clients. */
 final class ProtocolFuzzTest {
     private static final ProtocolHarness HARNESS = ProtocolHarness.of("C1:3", 9);
 

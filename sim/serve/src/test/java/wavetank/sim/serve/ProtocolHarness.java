@@ -18,7 +18,7 @@ import wavetank.sim.scenario.phrase.TopologySpecParser;
 import wavetank.sim.scenario.topology.Topology;
 import wavetank.sim.wire.ClientOperationParser;
 
-/** A stage with clients that are texts: what they say is written here, what they hear is kept. */
+/** Drives a {@link SimulationDriver} without sockets. Tests send protocol text for each client and read back what it received. */
 final class ProtocolHarness implements NetworkFrontend {
     static final String APP = "CONNECT"
             + " {\"verbose\":false,\"pedantic\":false,\"user\":\"app\",\"pass\":\"app\",\"protocol\":1,\"headers\":true,\"no_responders\":true}\r\n";
@@ -28,7 +28,6 @@ final class ProtocolHarness implements NetworkFrontend {
     private static final int FIRST_PORT = 25_001;
     private static final long TIMEOUT = 30_000_000;
 
-    /** One client. */
     private static final class TestClient {
         final ClientOperationParser reader = new ClientOperationParser();
         final StringBuilder received = new StringBuilder();
@@ -94,12 +93,12 @@ final class ProtocolHarness implements NetworkFrontend {
         return driver;
     }
 
-    /** What has become of the servers' doors, such as {@code n1 opens}. */
+    /** Returns the listener state changes so far, such as {@code n1 opens}. */
     List<String> listenerEvents() {
         return listenerEvents;
     }
 
-    /** Somebody connects, and has been greeted. */
+    /** Opens a connection, which receives INFO, and returns its number. */
     long connect(int server) {
         long number = ++lastConnectionId;
         clients.put(number, new TestClient());
@@ -107,7 +106,7 @@ final class ProtocolHarness implements NetworkFrontend {
         return number;
     }
 
-    /** A client closes its connection. */
+    /** Closes a connection from the client side. */
     void disconnect(long number) {
         if (!isClosed(number)) {
             client(number).closed = true;
@@ -115,7 +114,7 @@ final class ProtocolHarness implements NetworkFrontend {
         }
     }
 
-    /** Connects, logs in, and forgets what was said to that. */
+    /** Connects and authenticates a client, and discards the handshake output. */
     long login(int server, String connect) {
         long number = connect(server);
         send(number, connect + "PING\r\n");
@@ -143,14 +142,14 @@ final class ProtocolHarness implements NetworkFrontend {
         next.forEach(this::handle);
     }
 
-    /** The session so far, as if it were over. */
+    /** Returns the recording of the session as if it ended now. */
     List<String> recording() {
         List<String> all = new ArrayList<>(lines);
         all.add(SessionRecording.formatEnd(driver.now(), driver.digest()));
         return all;
     }
 
-    /** What has been said to a client since it was last asked. */
+    /** Returns the client's output since the previous call. */
     String receive(long number) {
         StringBuilder received = client(number).received;
         String text = received.toString();
@@ -167,7 +166,7 @@ final class ProtocolHarness implements NetworkFrontend {
         driver.flush();
     }
 
-    /** Lets time pass until something holds, in steps of a millisecond. */
+    /** Advances time in 1 ms steps until the condition is true. */
     void await(String description, BooleanSupplier condition) {
         long end = driver.now() + TIMEOUT;
         while (!condition.getAsBoolean()) {
@@ -178,7 +177,7 @@ final class ProtocolHarness implements NetworkFrontend {
         }
     }
 
-    /** Lets time pass until a client hears something with that text in it, and gives it out. */
+    /** Advances time until the client's output contains {@code text}, and returns that output. */
     String waitFor(long number, String text) {
         await(text, () -> client(number).received.indexOf(text) >= 0);
         return receive(number);
@@ -200,7 +199,7 @@ final class ProtocolHarness implements NetworkFrontend {
         client(connection).closed = true;
     }
 
-    /** What a server's monitoring port says. */
+    /** Returns the server's response to a monitoring request. */
     MonitoringEndpoint.Response httpGet(int server, String target) {
         handle(new ExternalInput.MonitoringRequest(++lastConnectionId, server, target));
         await("a page", () -> httpResponses.size() == 1);
@@ -229,6 +228,6 @@ final class ProtocolHarness implements NetworkFrontend {
 
     @Override
     public void setReading(int server, boolean reading) {
-        // What is said here is said anyway.
+        // The harness has no socket buffers, so there is nothing to pause.
     }
 }

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Lines that were typed into a real server, and what it said: a served one says the same. */
+/** Replays raw protocol lines captured from a real server and compares the responses. */
 final class RawProtocolTest {
-    /** A conversation; what the server said first, its greeting, is left out. */
+    /** One captured exchange, without the server's initial INFO. */
     private record Exchange(String name, List<String> client, List<String> server) {
         @Override
         public String toString() {
@@ -23,7 +23,7 @@ final class RawProtocolTest {
 
     private static final ProtocolHarness HARNESS = ProtocolHarness.of("C1:3", 1);
 
-    /** From there on the talks are about streams, which lived in the real server before. */
+    /** The exchanges after this one depend on streams that already existed on the real server. */
     private static final String LAST_EXCHANGE = "js sub $JS.API";
 
     private static final String SECOND_INFO = "INFO {...} (with \"connect_info\":true)";
@@ -76,13 +76,15 @@ final class RawProtocolTest {
         assertThat(normalize(received.toString(), HARNESS.isClosed(client))).isEqualTo(untilClosed(exchange.server()));
     }
 
-    /** A client that went on talking was told each time that the connection is closed. */
+    /**
+     * Truncates after the first close marker. The capture repeats it for every line that the client sent afterwards.
+     */
     private static List<String> untilClosed(List<String> lines) {
         int end = lines.indexOf(CLOSED);
         return end < 0 ? lines : lines.subList(0, end + 1);
     }
 
-    /** As the captures have them: second greetings without their content, no empty lines. */
+    /** Converts output to the capture format, which abbreviates the second INFO and has no empty lines. */
     private static List<String> normalize(String received, boolean closed) {
         List<String> lines = new ArrayList<>();
         received.lines()

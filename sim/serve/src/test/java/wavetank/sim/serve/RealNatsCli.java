@@ -7,12 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The {@code nats} tool itself, where it is installed: as {@code nats} on the path, or where {@code WAVETANK_NATS_TOOL} says. */
+/** The real {@code nats} CLI, located through {@code WAVETANK_NATS_TOOL} or the PATH. */
 public record RealNatsCli(Path program, Path home) {
-    /** What a command has printed, both streams. */
+    /** A command's exit status and its combined stdout and stderr. */
     public record Result(int exit, String text) {}
 
-    /** Says so when there is none. {@code home}: where it may keep what it likes. */
+    /**
+     * Returns the CLI, or prints a notice and returns empty if it is not installed.
+     *
+     * @param home the home directory for the CLI
+     */
     public static Optional<RealNatsCli> find(Path home, String testName) {
         Optional<RealNatsCli> found = find().map(program -> new RealNatsCli(program, home));
         if (found.isEmpty()) {
@@ -37,7 +41,11 @@ public record RealNatsCli(Path program, Path home) {
         return Optional.empty();
     }
 
-    /** A process that says everything to its stdout. {@code user}: {@code app}, {@code admin}, or another one, whose password is its name. */
+    /**
+     * Returns a command with stderr redirected to stdout.
+     *
+     * @param user {@code admin}, or a user such as {@code app} whose password equals its name
+     */
     public ProcessBuilder command(String url, String user, List<String> arguments) {
         String password = user.equals("admin") ? "s3cr3t!" : user;
         List<String> line =

@@ -18,19 +18,19 @@ import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.serve.RealNatsCli.Result;
 
 /**
- * The real tool at a served cluster. Where it is not installed, as {@code nats} on the path or where {@code WAVETANK_NATS_TOOL} says, a line says so and nothing is
- * tested; {@code .ci/run} installs it.
+ * Tests the real {@code nats} CLI against a served cluster. The tests are skipped unless it is on the PATH or
+ * {@code WAVETANK_NATS_TOOL} points to it; {@code .ci/run} installs it.
  */
 final class RealNatsCliTest {
     private static final long TIMEOUT_SECONDS = 30;
 
     @TempDir
-    @SuppressWarnings("NullAway.Init") // made before all tests
+    @SuppressWarnings("NullAway.Init") // injected by JUnit
     static Path home;
 
     private static @Nullable ServedCluster cluster;
 
-    @SuppressWarnings("NullAway.Init") // found before all tests
+    @SuppressWarnings("NullAway.Init") // set in @BeforeAll
     private static RealNatsCli cli;
 
     @BeforeAll
@@ -75,14 +75,14 @@ final class RealNatsCliTest {
         return new Result(process.exitValue(), text);
     }
 
-    /** The real tool prints of the served cluster what wavetank's own prints of it. */
+    /** Asserts that the real CLI prints the same output as wavetank's built-in one. */
     private static void assertSameAsBuiltInCli(Result real, String command) {
         ControlResponse builtIn = cluster().execute("nats " + command);
         String builtInOutput = builtIn.text().substring(builtIn.text().indexOf('\n') + 1);
         assertThat(masked(real.text())).isEqualTo(masked(builtInOutput));
     }
 
-    /** Without what passes or is counted on the way: times, durations, numbers of requests; no frames, whose width hangs on these. */
+    /** Masks timestamps and durations, and removes table borders because their width depends on those values. */
     private static String masked(String text) {
         return text.replaceAll("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d(\\.\\d+ \\+0000 UTC)?", "<time>")
                 .replaceAll("\\b(\\d+(\\.\\d+)?(µs|ms|s|m|h|d|y))+\\b", "<duration>")

@@ -14,11 +14,16 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.Size;
 
-/** Sessions of several clients, with faults, slow and fast: played again from their recording, the same happens to the byte. */
+/** Tests that sessions with several clients and faults replay byte for byte from their recording. */
 final class RecordedSessionTest {
     private static final int SERVERS = 3;
 
-    /** What somebody does (nothing: it leaves), and how long nothing comes after it, µs; 0: the next thing comes at the same time. */
+    /**
+     * One step of a session.
+     *
+     * @param input the input; empty to disconnect
+     * @param pause virtual µs until the next step
+     */
     private record SessionStep(String actor, String input, long pause) {}
 
     @Property(tries = 40, shrinking = ShrinkingMode.BOUNDED)
@@ -43,7 +48,7 @@ final class RecordedSessionTest {
         assertThat(outcome.matches()).isTrue();
     }
 
-    /** A trace is long: the line that differs will do. */
+    /** Returns the first differing line, because a full trace is too long to print. */
     private static String firstDifference(String original, String replayed) {
         List<String> before = original.lines().toList();
         List<String> after = replayed.lines().toList();
@@ -73,7 +78,7 @@ final class RecordedSessionTest {
             }
             harness.send(clients.get(clientIndex), step.input());
         }
-        // as a served cluster does: in slices
+        // Advance in small steps, as a served cluster does.
         long end = harness.driver().now() + step.pause();
         while (harness.driver().now() < end) {
             harness.runFor(Math.min(500, end - harness.driver().now()));

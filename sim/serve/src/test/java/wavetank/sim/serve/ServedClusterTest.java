@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 
-/** What clients of several servers see of each other, of faults, and of a session that is played again. */
+/** Tests routing between clients of different servers, faults, monitoring, control commands and replay. */
 final class ServedClusterTest {
     private static final String LOGIN = ProtocolHarness.APP;
 
@@ -43,7 +43,7 @@ final class ServedClusterTest {
         assertThat(harness.receive(other)).as("another account").isEmpty();
     }
 
-    /** On real servers, 13 of 30 messages went to the other server. */
+    /** On real servers, 13 of 30 messages went to the remote member. */
     @Test
     void balancesQueueGroupAcrossServers() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 1);
@@ -116,7 +116,7 @@ final class ServedClusterTest {
                 .containsExactly("n2-c1 closes", "n2-c1 is silent", "n2-c1 opens", "n2-c1 answers");
     }
 
-    /** Another server than the client's may answer: it has heard of the new inbox by then. */
+    /** The response may come from another server, which must already know of the new inbox subscription. */
     @Test
     void requestImmediatelyAfterSubscribeGetsResponse() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 1);
@@ -330,7 +330,7 @@ final class ServedClusterTest {
                 .containsSubsequence(account, "\"account_tag\": \"APP\",", "\"subject\": \"news\"");
     }
 
-    /** As counted by a real server for the same words. */
+    /** The expected counts come from a real server given the same commands. */
     @Test
     void headerBytesAreCountedInBothDirections() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 12);
@@ -407,7 +407,7 @@ final class ServedClusterTest {
                 .contains("\"cid\": " + first + ",", "\"num_connections\": 1");
     }
 
-    /** {@code nats audit gather} gives up without a list. */
+    /** {@code nats audit gather} fails without this list. */
     @Test
     void subszListsClientAndInternalSubscriptions() {
         ProtocolHarness harness = ProtocolHarness.of("C1:3", 14);
@@ -426,7 +426,7 @@ final class ServedClusterTest {
         return info.replaceFirst("(?s).*?\"client_id\":(\\d+).*", "$1");
     }
 
-    /** Its clocks were right: the session began when virtual time had come to the machine's. */
+    /** The session uses real time: serving starts when the simulated clocks reach the wall clock. */
     @Test
     void recordedSessionReplaysWithSameTrace()
             throws SessionRecording.InvalidRecordingException, IOException, InterruptedException {
@@ -469,7 +469,7 @@ final class ServedClusterTest {
         assertThat(replayed.toString()).isEqualTo(original.toString());
     }
 
-    /** Its workloads have done nothing yet when the first client can come. */
+    /** The scenario's workloads must not have started when the first client can connect. */
     @Test
     void scenarioStartsAtWallClockTimeOfServing() {
         String text =
@@ -504,7 +504,7 @@ final class ServedClusterTest {
         }
     }
 
-    /** A real server that is killed leaves a kernel behind, which closes its connections. */
+    /** When a real server is killed, the kernel closes its connections cleanly. */
     @Test
     void clientsOfKilledServerReadEndOfStream() throws IOException {
         try (ServedCluster cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 13, "max"));
@@ -527,7 +527,7 @@ final class ServedClusterTest {
         }
     }
 
-    /** As when a terminal is left with Ctrl-C. */
+    /** This is what Ctrl-C in a terminal does. */
     @Test
     @Timeout(30)
     void closeInterruptsLongControlCommand() throws InterruptedException {
@@ -548,7 +548,7 @@ final class ServedClusterTest {
                 .isEqualTo(new ControlResponse(false, "the cluster is not served any more"));
     }
 
-    /** Says something as a client and hears, after its greeting, up to {@code end}. */
+    /** Sends commands as a client and returns the output after the INFO line, up to {@code end}. */
     private static String exchange(String url, String commands, String end) throws IOException {
         try (Socket client =
                 new Socket(InetAddress.getLoopbackAddress(), URI.create(url).getPort())) {

@@ -21,39 +21,40 @@ import java.util.stream.Stream;
 import wavetank.sim.run.ScenarioRun;
 
 /**
- * Sockets before a run that a test moves itself: real programs connect to its servers. Time stands still but while one of them is connected; then it
- * goes with the wall clock, so that a machine that is busy does not make the cluster older.
+ * Socket frontend for a run that the test advances itself, so that real programs can connect to its servers.
+ *
+ * <p>Virtual time follows the wall clock only while a program is connected, so a busy machine does not age the cluster.
  */
 public final class ServedRun implements AutoCloseable {
     private static final long NANOS = 1_000;
 
-    /** How far time goes at once, µs; when it is later than that, it slips. */
+    /** Maximum virtual µs per iteration. Beyond that, virtual time falls behind. */
     private static final long MAX_STEP = 5_000;
 
     private static final int TRIES = 5;
     private static final long TIMEOUT = 40_000_000_000L;
 
-    /** Each process has its own range: a server that is down for a while leaves its port free. */
+    /** Each JVM uses its own port range, so that no other test takes the port of a stopped server. */
     private static final AtomicInteger PORTS =
             new AtomicInteger(12_000 + (int) (ProcessHandle.current().pid() % 60) * 300);
 
-    /** Seconds after which somebody who is interrupted and goes on is ended otherwise. */
+    /** Time after which a process that ignores SIGINT is terminated. */
     private static final long INTERRUPT_TIMEOUT_SECONDS = 5;
 
     private static final long PARK = 300_000;
 
-    /** For those who have come, to say what they want, µs. */
+    /** Virtual µs for a newly connected program to send its commands. */
     private static final long CONNECT_GRACE = 500_000;
 
-    /** For those who have gone, to be known as gone, µs. */
+    /** Virtual µs for the cluster to notice a disconnect. */
     private static final long DISCONNECT_GRACE = 2_000;
 
-    /** For those who run beside others, to print what they have been sent, µs. */
+    /** Virtual µs for background programs to print the messages they received. */
     private static final long OUTPUT_GRACE = 5_000_000;
 
     private final LinkedBlockingQueue<ExternalInput> queue = new LinkedBlockingQueue<>();
 
-    /** What somebody says to a program, and hears of it until it has ended. */
+    /** Writes to a process and returns its output once it has exited. */
     public interface Interaction {
         String interact(Process process) throws IOException;
     }
@@ -90,8 +91,8 @@ public final class ServedRun implements AutoCloseable {
     }
 
     /**
-     * Not those that are given to anybody who asks for one: a server that is down for a while must find its own again. A program that is being started
-     * just then may hold one a moment longer than this does: who opens it must be patient.
+     * Returns free ports outside the ephemeral range, so that a restarted server gets its port back. A child process
+     * forked during the probe may briefly hold a port, so binding must retry.
      */
     private static List<Integer> freePorts(int count) {
         List<Integer> free = new ArrayList<>();
@@ -100,7 +101,7 @@ public final class ServedRun implements AutoCloseable {
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 free.add(socket.getLocalPort());
             } catch (BindException e) {
-                // Somebody else's: the next one will do.
+                // In use; try the next port.
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -108,15 +109,15 @@ public final class ServedRun implements AutoCloseable {
         return free;
     }
 
-    /** Where clients of the server with that index connect. */
+    /** Returns the client URL of the server with this index. */
     public String url(int server) {
         return "nats://" + InfoMessages.HOST + ":" + ports.get(server);
     }
 
-    /** Runs a program that stays connected beside the others until {@link #stopBackgroundProcesses}, or until all is over. */
+    /** Starts a program that stays connected until {@link #stopBackgroundProcesses} or {@link #close}. */
     public void startInBackground(ProcessBuilder program) {
         try {
-            Path output = Files.createTempFile("beside", ".txt"); // a pipe would be full one day
+            Path output = Files.createTempFile("beside", ".txt"); // A pipe would eventually fill up.
             background.add(new BackgroundProcess(
                     program.redirectOutput(output.toFile()).start(), output));
         } catch (IOException e) {
@@ -136,10 +137,10 @@ public final class ServedRun implements AutoCloseable {
     }
 
     /**
-     * Interrupts those that run beside the others, all at one moment.
+     * Interrupts all background programs at the same virtual time.
      *
-     * @param lines how many each will have printed, in the order of their beginnings; they are not waited for forever
-     * @return what each has printed
+     * @param lines the number of output lines to wait for from each program, in start order; the wait is bounded
+     * @return the result of each program
      */
     public List<RealNatsCli.Result> stopBackgroundProcesses(List<Long> lines) {
         long deadline = driver.now() + OUTPUT_GRACE;
@@ -154,7 +155,7 @@ public final class ServedRun implements AutoCloseable {
                         .start()
                         .waitFor();
                 if (!started.process.waitFor(INTERRUPT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                    started.process.destroy(); // what a shell runs in the background is deaf to interrupts
+                    started.process.destroy(); // Background processes of a shell ignore SIGINT.
                 }
                 result.add(new RealNatsCli.Result(started.process.waitFor(), Files.readString(started.output)));
                 Files.delete(started.output);
@@ -181,7 +182,7 @@ public final class ServedRun implements AutoCloseable {
         return true;
     }
 
-    /** Runs a program to its end. {@code input}: its stdin. */
+    /** Runs a program to completion with {@code input} as its stdin. */
     public RealNatsCli.Result run(ProcessBuilder program, String input) {
         return run(program, process -> {
             try (OutputStream stdin = process.getOutputStream()) {
@@ -191,7 +192,7 @@ public final class ServedRun implements AutoCloseable {
         });
     }
 
-    /** Runs a program to its end, again when it did not even get its greeting in time, as happens on a busy machine. */
+    /** Runs a program to completion. Retries if it timed out waiting for INFO, which happens on a busy machine. */
     public RealNatsCli.Result run(ProcessBuilder program, Interaction interaction) {
         RealNatsCli.Result result = runOnce(program, interaction);
         for (int i = 0; i < TRIES && result.text().contains("i/o timeout"); i++) {
@@ -200,7 +201,7 @@ public final class ServedRun implements AutoCloseable {
         return result;
     }
 
-    /** For as long as anybody may wait. */
+    /** Runs a program once, and kills it after the timeout. */
     private RealNatsCli.Result runOnce(ProcessBuilder program, Interaction interaction) {
         try {
             Process process = program.start();
@@ -211,7 +212,8 @@ public final class ServedRun implements AutoCloseable {
             while (!text.isDone() || driver.connectionCount() > others) {
                 before = runIteration(before);
                 if (before - startedAt > TIMEOUT) {
-                    process.toHandle().destroyForcibly(); // which leaves its output to be read
+                    // Unlike Process.destroyForcibly(), this keeps the output readable.
+                    process.toHandle().destroyForcibly();
                 }
             }
             driver.advanceTo(driver.now() + DISCONNECT_GRACE);
@@ -231,7 +233,7 @@ public final class ServedRun implements AutoCloseable {
         }
     }
 
-    /** Returns the wall clock's time. */
+    /** Advances time, handles queued inputs and returns the wall-clock time in ns. */
     private long runIteration(long before) {
         long wall = System.nanoTime();
         if (driver.connectionCount() > 0) {

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** A talk with simulated servers. */
+/** Runs wire transcripts against simulated servers. */
 final class SimulatedTranscriptTransport implements WireTranscript.Transport {
     private static final long MILLISECOND = 1_000;
 

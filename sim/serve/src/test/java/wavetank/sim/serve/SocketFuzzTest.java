@@ -26,8 +26,9 @@ import net.jqwik.api.lifecycle.BeforeContainer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Real connections that send random bytes, half and oversized frames, and read nothing or leave at any moment: after each crowd of them a client that
- * behaves is served, and when all have gone nothing of them is left. {@code -Dfuzz.connections=10000} makes that many.
+ * Tests real connections that send random bytes or truncated and oversized frames, never read, or disconnect at any
+ * point. A valid client must be served after each batch, and no connection may leak. {@code -Dfuzz.connections=10000}
+ * sets the number of connections.
  */
 final class SocketFuzzTest {
     private static final int TRIES = 20;
@@ -36,7 +37,7 @@ final class SocketFuzzTest {
 
     private static @Nullable ServedCluster cluster;
 
-    /** How a connection ends. */
+    /** The way a client ends its connection. */
     private enum Ending {
         CLOSE,
         RESET,
@@ -47,9 +48,9 @@ final class SocketFuzzTest {
     /**
      * One client.
      *
-     * @param reads whether it takes what it is sent
+     * @param reads whether it reads the server's output
      */
-    @SuppressWarnings("ArrayRecordComponent") // compared by nobody
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record FuzzClient(int server, boolean login, byte[] bytes, boolean reads, Ending end) {
         @Override
         public String toString() {
@@ -142,7 +143,7 @@ final class SocketFuzzTest {
         }
     }
 
-    // ---- what they say
+    // ---- generators
 
     @Provide
     Arbitrary<List<FuzzClient>> clientBatches() {
@@ -161,7 +162,7 @@ final class SocketFuzzTest {
                 .ofSize(CLIENTS_PER_TRY);
     }
 
-    /** Ends anywhere. */
+    /** Truncates the bytes at a random position. */
     private static Arbitrary<byte[]> truncated(Arbitrary<byte[]> whole) {
         return Combinators.combine(whole, Arbitraries.doubles().between(0, 1))
                 .as((bytes, fraction) -> Arrays.copyOf(bytes, (int) (bytes.length * fraction)));

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Sockets whose other end does what it likes. */
+/** Tests the socket layer against misbehaving clients. */
 final class SocketServerTest {
     private static final int TIMEOUT_SECONDS = 10;
 
@@ -31,7 +31,7 @@ final class SocketServerTest {
             new SocketServer.InputSink() {
                 @Override
                 public void put(ExternalInput input) {
-                    boolean blocks = full; // asked first: who takes the input may change it at once
+                    boolean blocks = full; // Read first: the test may change the flag as soon as it gets the input.
                     inputs.add(input);
                     if (blocks) {
                         waitFor(capacityAvailable);
@@ -92,7 +92,7 @@ final class SocketServerTest {
         }
     }
 
-    /** The moment between a connection's end and the word of it is short: many tries meet it. */
+    /** The window between a connection closing and its notification is short, so the test repeats to hit it. */
     @Test
     void toleratesClientResetRacingWithServerClose() throws IOException, InterruptedException {
         for (int number = 1; number <= 1_000; number++) {
@@ -123,7 +123,7 @@ final class SocketServerTest {
         }
     }
 
-    /** Takes the port as soon as it is free. */
+    /** Binds the port as soon as it is free. */
     private ServerSocket occupyPort() throws IOException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (true) {
@@ -138,7 +138,7 @@ final class SocketServerTest {
         }
     }
 
-    /** Closed sockets live on in programs that were being started just then. */
+    /** A child process forked at the wrong moment briefly keeps a closed socket open. */
     @Test
     void reopensListenerWhenPortIsBrieflyInUse() throws Exception {
         sockets.setAccepting(0, false);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Whatever a client or a browser asks, the cluster goes on. */
+/** Tests that the cluster handles unusual client and HTTP requests. */
 final class UnusualRequestsTest {
     private static final String STREAM =
             "{\"name\":\"S\",\"subjects\":[\"s\"],\"retention\":\"limits\",\"storage\":\"file\","
@@ -33,7 +33,7 @@ final class UnusualRequestsTest {
                 .contains("\"offset\":2147483647");
     }
 
-    /** Go's durations end after 292 years. */
+    /** A Go duration is limited to about 292 years. */
     @Test
     void pauseRemainingSaturatesAtMaximumDuration() {
         long client = harness.login(0, ProtocolHarness.APP);

@@ -21,14 +21,14 @@ import tools.jackson.databind.json.JsonMapper;
 import wavetank.sim.run.captured.JsonDiff;
 
 /**
- * What the real tool said to real servers is said again, line by line and in the same order, and what they answered is compared: protocol lines as they are, JSON field by
- * field. Sizes and what is masked in the captures are left out.
+ * Replays captured sessions between the real {@code nats} CLI and real servers, and compares the responses: protocol
+ * lines literally and JSON field by field. Sizes and masked values are ignored.
  */
 final class WireCapturesTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String CLOSED = "(connection closed)";
 
-    /** One protocol line with the headers and the body that go with it. */
+    /** One protocol line with its headers and body. */
     private record Frame(boolean fromClient, String line, String headers, String body) {
         String verb() {
             return line.split(" ")[0];
@@ -38,7 +38,7 @@ final class WireCapturesTest {
     private final ProtocolHarness harness = ProtocolHarness.of("C1:3", 1);
     private final JsonDiff differences = new JsonDiff();
 
-    /** Where a message wants its acknowledgment: as captured → here. */
+    /** Maps captured reply subjects to the simulated ones. */
     private final Map<String, String> replies = new HashMap<>();
 
     @Test
@@ -116,7 +116,7 @@ final class WireCapturesTest {
         return text.append("\r\n") + frame.headers + frame.body + "\r\n";
     }
 
-    /** The next line that the client hears, within seconds. */
+    /** Returns the next frame that the client receives within six seconds. */
     private Frame next(long client, Deque<Frame> received) {
         for (int i = 0; received.isEmpty() && i < 600; i++) {
             parseFrames(harness.receive(client), received);
@@ -170,7 +170,7 @@ final class WireCapturesTest {
         return frame.verb().endsWith("MSG") ? line.replaceAll("( \\d+)? \\d+$", "") : line;
     }
 
-    /** Without what chance decides: who leads, who answers first, who is called what. */
+    /** Masks the values that vary between runs: the leader, the first responder and generated names. */
     private static String mask(String json) {
         return json.replaceAll("([:\\[,])(<\\w+>)", "$1\"$2\"")
                 .replaceAll("\"n\\d(-c1)?\"", "\"n\"")

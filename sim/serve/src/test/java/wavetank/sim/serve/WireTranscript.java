@@ -8,28 +8,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A conversation of clients with servers, as a text: what clients do, and indented below what they hear. Client {@code a} is connected to the first server, {@code b} to the
- * second … A line is one of
+ * Runs a wire transcript: lines of client actions, each followed by the indented messages that the clients receive.
  *
+ * <p>Client {@code a} connects to the first server, {@code b} to the second, and so on. An action is one of:
  * <pre>
- * a sub SID SUBJECT [QUEUE]     a unsub SID
- * a pub SUBJECT [BODY]          BODY may begin with headers: [Name: value|Name: value]
- * a ask SID SUBJECT [BODY]      the same as a request; answers come under SID
- * a api SUBJECT [BODY]          a request to the API; only what matters of its answer is shown
+ * a sub SID SUBJECT [QUEUE]
+ * a unsub SID
+ * a pub SUBJECT [BODY] BODY may start with headers: [Name: value|Name: value]
+ * a ask SID SUBJECT [BODY] like pub, but a request; responses arrive on SID
+ * a api SUBJECT [BODY] a JetStream API request; its response is summarized
  * wait 100ms
  * </pre>
  *
- * SUBJECT may be {@code =SID#2}: where the second message that was heard under SID wants to be answered. What differs from run to run is masked.
+ * <p>SUBJECT may be {@code =SID#2}: the reply subject of the second message received on SID. Values that vary between
+ * runs are masked.
  */
 final class WireTranscript {
-    /** Whom the clients talk to. */
+    /** Connections to real or simulated servers. */
     interface Transport {
-        /** A new client logs in at that server. */
+        /** Connects and authenticates a new client. */
         void connect(String client, int server);
 
         void send(String client, String text);
 
-        /** All that came since it was last asked. */
+        /** Returns everything received since the previous call. */
         String receive(String client);
 
         void runFor(long millis);
@@ -37,7 +39,6 @@ final class WireTranscript {
 
     private static final long STEP_MILLIS = 100;
 
-    /** So many moments an answer of the API may take. */
     private static final int MAX_API_WAIT_STEPS = 50;
 
     private static final String API = "api";
@@ -51,7 +52,7 @@ final class WireTranscript {
         this.transport = transport;
     }
 
-    /** Plays the lines of a talk; what was heard in them before is replaced by what is heard now. */
+    /** Runs the actions of a transcript and returns it with the messages received in this run. */
     static List<String> run(List<String> lines, Transport transport) {
         WireTranscript session = new WireTranscript(transport);
         for (String line : lines) {
@@ -134,7 +135,7 @@ final class WireTranscript {
                 + "\r\n";
     }
 
-    // ---- what is heard
+    // ---- received messages
 
     private void parseReceived(String client, String text) {
         int at = 0;
@@ -198,7 +199,7 @@ final class WireTranscript {
                 .replaceAll("\"(ack_time|pause_remaining)\":\\d+", "\"$1\":0");
     }
 
-    /** Of an answer of the API: the error, or where a consumer is. */
+    /** Reduces an API response to its error, or to the consumer's position and counters. */
     private static String summarize(String json) {
         Matcher error = Pattern.compile("\"error\":\\{\"code\":(\\d+),\"err_code\":(\\d+),\"description\":\"(.*?)\"\\}")
                 .matcher(json);

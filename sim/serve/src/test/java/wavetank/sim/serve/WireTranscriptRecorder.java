@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Has talks with real servers, and writes down what these say. Servers listen on the port given and those behind it, with the users of every topology.
- *
- * <pre>WireTranscriptRecorder 4222 talk.txt …</pre>
+ * Runs wire transcripts against real servers and rewrites the files with the received messages. The servers must listen
+ * on consecutive ports and have the default users.
+ * <pre>WireTranscriptRecorder 4222 transcript.txt …</pre>
  */
 final class WireTranscriptRecorder implements WireTranscript.Transport {
     private final int port;

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Talks that a real cluster of three has had with its clients ({@link WireTranscriptRecorder}), had again: clients hear the same. What reaches one subscription is compared in order;
- * which of two subscriptions is first is chance there.
+ * Replays wire transcripts recorded from a real three-server cluster ({@link WireTranscriptRecorder}) and compares the received
+ * messages. Order is compared within each subscription; across subscriptions it varies on real servers.
  */
 final class WireTranscriptTest {
     private static final ProtocolHarness HARNESS = ProtocolHarness.of("C1:3", 1);

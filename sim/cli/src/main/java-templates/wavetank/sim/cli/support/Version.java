@@ -1,6 +1,6 @@
 package wavetank.sim.cli.support;
 
-/** The version of this program, which the build writes here. */
+/** The wavetank version, which the build substitutes into this template. */
 public final class Version {
     private Version() {}
 

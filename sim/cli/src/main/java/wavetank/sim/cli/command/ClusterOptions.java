@@ -14,7 +14,7 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.TopologyWriter;
 import wavetank.sim.scenario.topology.ClusterDefinition;
 
-/** Where a cluster comes from: the flags that several commands share, beside the file of a scenario. */
+/** Options that select the cluster to simulate, shared by several commands. */
 final class ClusterOptions {
     private static final String DEFAULT_TOPOLOGY = "C1:5";
 
@@ -27,7 +27,10 @@ final class ClusterOptions {
     @Mixin
     private ConfigOption config = new ConfigOption();
 
-    /** The scenario of the file, with other servers if they are given, or, without a file, one of servers alone. */
+    /**
+     * Loads the scenario file, applying {@code --config} if given. Without a file, returns a scenario that has only
+     * servers.
+     */
     Scenario loadScenario(String file, CliConsole console) {
         if (!topology.isEmpty() && (!file.isEmpty() || config.isPresent())) {
             throw new UsageException((file.isEmpty() ? "--config" : "FILE")
@@ -47,21 +50,24 @@ final class ClusterOptions {
         return builder.build();
     }
 
-    /** The scenario's text, which needs no other file. */
+    /** Returns the scenario's source text in self-contained form. */
     String scenarioText(String file, Scenario scenario) {
         return file.isEmpty()
                 ? TopologyWriter.format(scenario)
                 : TopologyWriter.inlineTopology(ScenarioFiles.reread(file), scenario, config.isPresent());
     }
 
-    /** One seed: the one asked for, else the scenario's first. */
+    /** Returns the requested seed, or the scenario's first seed if none was requested. */
     static long resolveSeed(String flag, CliConsole console, Scenario scenario) {
         return OptionValues.seed(flag, console).orElse(scenario.seeds()).stream()
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** A run that has been played to that time, its end for {@link Micros#NEVER}, and can be asked about it. */
+    /**
+     * Runs a scenario to the given time, or to its end for {@link Micros#NEVER}, recording the elections that
+     * {@code explain} needs.
+     */
     static ScenarioRun runUntil(Scenario scenario, long resolveSeed, CliStyle style, RunOutput output, long time) {
         ScenarioRun run = new ScenarioRun(scenario, resolveSeed, style, output);
         run.recordElections();

@@ -9,6 +9,7 @@ import picocli.CommandLine.Spec;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 
+/** The {@code completion} command, which prints a shell completion script. */
 @Command(
         description = "Print a script that completes commands and flags in a shell.",
         footer = {"", "To have it in this shell: source <(./wavetank completion bash)"})
@@ -30,7 +31,7 @@ public final class CompletionCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** One script serves both: in zsh it switches the completion of bash on first. */
+    /** Prints the bash script. It also works in zsh, where it enables bash compatibility first. */
     @Override
     public Integer call() {
         String script = AutoComplete.bash("wavetank", spec.commandLine().getParent());

@@ -12,7 +12,10 @@ import wavetank.sim.scenario.conf.ConfEnvironment;
 import wavetank.sim.scenario.text.SyntaxException;
 import wavetank.sim.scenario.topology.ClusterDefinition;
 
-/** Servers as the configuration files of real ones describe them: a flag that several commands share. */
+/**
+ * The {@code --config} option, which takes the servers from nats-server configuration files. Shared by several
+ * commands.
+ */
 final class ConfigOption {
     @Option(
             names = "--config",
@@ -25,12 +28,12 @@ final class ConfigOption {
         return !files.isEmpty();
     }
 
-    /** As it is typed, with a space before it, or empty. */
+    /** Returns the option as command-line arguments with a leading space, or an empty string if it was not given. */
     String toArguments() {
         return files.stream().map(file -> " --config '" + file + "'").collect(Collectors.joining());
     }
 
-    /** What the files say, if any are given; what in them is not simulated is told. */
+    /** Reads the files and prints their warnings. Returns empty if the option was not given. */
     Optional<ClusterDefinition> read(CliConsole console) {
         if (files.isEmpty()) {
             return Optional.empty();

@@ -19,6 +19,7 @@ import wavetank.sim.conformance.TimingComparison;
 import wavetank.sim.conformance.TimingMeasurement;
 import wavetank.sim.scenario.text.SpellingSuggester;
 
+/** The {@code conformance} command, which compares simulated timings with those of a real cluster. */
 @Command(
         description = "Time the simulated cluster and compare with a real one.",
         sortOptions = false,
@@ -70,7 +71,10 @@ public final class ConformanceCommand implements Callable<Integer> {
         return status;
     }
 
-    /** A run knows nothing of the others, and each time goes to its seed's place: the threads do not show. */
+    /**
+     * Runs the seeds in parallel. The runs are independent and the results stay in seed order, so the output is
+     * deterministic.
+     */
     private double[] sample(TimingMeasurement measure) {
         return LongStream.rangeClosed(1, measure.runCount(seeds))
                 .parallel()

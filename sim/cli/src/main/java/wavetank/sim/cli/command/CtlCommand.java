@@ -12,6 +12,7 @@ import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.serve.ControlClient;
 import wavetank.sim.serve.ControlResponse;
 
+/** The {@code ctl} command, which sends a control command to a running {@code serve} process. */
 @Command(
         description = "Do something to a cluster that serve serves: faults, time, status.",
         sortOptions = false,

@@ -24,12 +24,13 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.scenario.Scenario;
 
+/** The {@code determinism} command, which runs scenarios in two differently configured JVMs and compares the traces. */
 @Command(
         description =
                 "Play scenarios twice, the second time in a Java machine with other habits, and compare every message.",
         sortOptions = false)
 public final class DeterminismCommand implements Callable<Integer> {
-    /** Other hash codes, another language, another time zone. */
+    /** Options that give the second JVM different identity hash codes, locale, time zone and garbage collector. */
     private static final List<String> ALTERNATE_JVM_OPTIONS = List.of(
             "-XX:+UnlockExperimentalVMOptions",
             "-XX:hashCode=2",
@@ -97,7 +98,7 @@ public final class DeterminismCommand implements Callable<Integer> {
         }
     }
 
-    /** In a process of its own. */
+    /** Replays a recording in a child JVM and writes its trace. */
     private static void replayInChildJvm(Path record, Path trace) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -114,7 +115,7 @@ public final class DeterminismCommand implements Callable<Integer> {
         }
     }
 
-    /** The first lines that differ; empty when none do. */
+    /** Describes the first differing lines, or returns an empty string if the files are equal. */
     static String firstDifference(Path first, Path second) throws IOException {
         try (BufferedReader firstReader = Files.newBufferedReader(first);
                 BufferedReader secondReader = Files.newBufferedReader(second)) {

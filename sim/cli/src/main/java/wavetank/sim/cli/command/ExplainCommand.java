@@ -19,6 +19,7 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.NoOpOutput;
 import wavetank.sim.scenario.Scenario;
 
+/** The {@code explain} command, which reports the reasons behind placements, elections, lag and quorum. */
 @Command(
         description = "Say why: placement, leader, lag, quorum, peer-remove.",
         sortOptions = false,

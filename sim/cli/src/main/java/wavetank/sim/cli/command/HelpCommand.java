@@ -14,6 +14,7 @@ import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.scenario.text.SpellingSuggester;
 
+/** The {@code help} command. */
 @Command(description = "Show help: of all, of a command, or of the exit codes.")
 public final class HelpCommand implements Callable<Integer> {
     private static final String EXIT_CODES = "exit-codes";

@@ -20,6 +20,7 @@ import wavetank.sim.importer.CaptureException;
 import wavetank.sim.importer.CaptureFile;
 import wavetank.sim.importer.ScenarioImporter;
 
+/** The {@code import} command, which generates a scenario from captures of a live cluster. */
 @Command(
         description = "Make a scenario of captures of a live cluster.",
         footer = {

@@ -25,6 +25,7 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.SettleSpec;
 import wavetank.sim.scenario.topology.AccountSpec;
 
+/** The {@code nats} command, which runs one {@code nats} CLI command against a simulated cluster. */
 @Command(
         description = "Run one command of the nats tool against a settled cluster.",
         sortOptions = false,
@@ -96,7 +97,7 @@ public final class NatsCommand implements Callable<Integer> {
         }
     }
 
-    /** The run as it is at that time; its own output is nobody's. */
+    /** Runs the scenario up to the given time, discarding its output. */
     private static ScenarioRun runUntil(Scenario scenario, long seed, CliStyle style, long time) {
         if (time == Micros.NEVER) {
             ScenarioRun run = new ScenarioRun(withoutSettling(scenario), seed, style, new NoOpOutput());
@@ -109,7 +110,10 @@ public final class NatsCommand implements Callable<Integer> {
         return run;
     }
 
-    /** Up to the end of {@code run for}, with the faults in force then. */
+    /**
+     * Returns a copy without the settle phase and expectations, so that faults are still active at the end of
+     * {@code run for}.
+     */
     private static Scenario withoutSettling(Scenario scenario) {
         Scenario.Builder builder = scenario.toBuilder();
         builder.settle = new SettleSpec(

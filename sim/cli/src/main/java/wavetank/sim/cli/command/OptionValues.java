@@ -15,7 +15,10 @@ import wavetank.sim.scenario.text.SpellingSuggester;
 import wavetank.sim.scenario.text.SyntaxException;
 import wavetank.sim.scenario.topology.Topology;
 
-/** Values of flags, or of the variables that stand for them; flags win. An empty text is a flag not given. */
+/**
+ * Parsing of option values, with environment variables as fallbacks. An empty string means that the option was not
+ * given. Invalid values throw {@link UsageException}.
+ */
 final class OptionValues {
     private static final String END = "end";
 
@@ -41,7 +44,7 @@ final class OptionValues {
         };
     }
 
-    /** The seeds asked for, if any are. */
+    /** Returns the seeds from the option or {@code WAVETANK_SEED}, or empty if neither is set. */
     static Optional<Seeds> seeds(String flag, CliConsole console) {
         String text = flag.isEmpty() ? console.getenv("WAVETANK_SEED") : flag;
         if (text.isEmpty()) {
@@ -54,7 +57,7 @@ final class OptionValues {
         }
     }
 
-    /** One seed, if one is asked for. */
+    /** Like {@link #seeds}, but rejects more than one seed. */
     static Optional<Seeds> seed(String flag, CliConsole console) {
         Optional<Seeds> seeds = seeds(flag, console);
         if (seeds.isPresent() && seeds.get().isMultiple()) {
@@ -71,7 +74,7 @@ final class OptionValues {
         }
     }
 
-    /** The topology, unless it has more servers than can be simulated. */
+    /** Returns the topology after checking that it does not exceed the server limit. */
     static Topology checkSize(Topology topology) {
         TopologySpecParser.checkSize(topology).ifPresent(problem -> {
             throw new UsageException(problem);
@@ -79,7 +82,7 @@ final class OptionValues {
         return topology;
     }
 
-    /** A point in virtual time, µs after t0; {@code end} is {@link Micros#NEVER}. */
+    /** Parses a virtual time in µs after t0. The word {@code end} yields {@link Micros#NEVER}. */
     static long parseTime(String text) {
         if (text.equals(END)) {
             return Micros.NEVER;

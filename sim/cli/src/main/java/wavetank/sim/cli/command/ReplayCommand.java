@@ -19,6 +19,7 @@ import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.serve.SessionRecording;
 
+/** The {@code replay} command, which reruns a recording and compares the outcome with it. */
 @Command(
         description = "Play again what serve or run has recorded, and compare.",
         sortOptions = false,
@@ -66,7 +67,7 @@ public final class ReplayCommand implements Callable<Integer> {
         return status;
     }
 
-    /** Plays a run and compares line by line. */
+    /** Replays one run and compares its events with the recorded ones, line by line. */
     private int replayRun(List<String> recorded, Optional<Consumer<String>> traceSink) {
         RunRecord run = RunRecord.parse(recorded.get(0));
         traceSink.ifPresent(trace -> trace.accept(run.traceHeader()));

@@ -37,9 +37,10 @@ import wavetank.sim.run.output.TextOutput;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.Seeds;
 
+/** The {@code run} command, which runs scenario files. */
 @Command(description = "Run scenarios.", sortOptions = false)
 public final class RunCommand implements Callable<Integer> {
-    /** One seed or several, by two names. */
+    /** The mutually exclusive options {@code --seed} and {@code --seeds}. */
     static final class SeedOptions {
         @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
         private String seed = "";
@@ -111,7 +112,10 @@ public final class RunCommand implements Callable<Integer> {
             description = "Also tell GitHub Actions what does not hold: as annotations, and on the page of the job.")
     private String report = "";
 
-    /** Follows the runs if that is wanted. Neither a field of that type nor lambdas that hold one: each start would wait for the class. */
+    /**
+     * Present with {@code --report github}. Wrapped in an {@code Optional} and never captured by a lambda, so that
+     * other runs do not pay for loading the class.
+     */
     private Optional<GithubReport> github = Optional.empty();
 
     @Option(
@@ -133,13 +137,13 @@ public final class RunCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** Runs these, all else by default. */
+    /** Runs the files with default options. */
     public int run(List<String> files) throws Exception {
         paths = files;
         return call();
     }
 
-    /** A scenario's runs, one for each seed, in order; each is waited for when it is called. */
+    /** A scenario's runs, one per seed, in order. Calling one waits for its result. */
     private record ScheduledRuns(Scenario scenario, List<Callable<RunExecutor.CompletedRun>> runs) {}
 
     @Override
@@ -178,7 +182,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         JUnitReport junitReport = new JUnitReport();
         if (!junit.isEmpty()) {
-            junitReport.write(junit); // what cannot be written shall be known before the runs, not after them
+            junitReport.write(junit); // fail before the runs if the report is not writable
         }
         ScenarioTally scenarioTally =
                 !json && paths.stream().anyMatch(ScenarioFiles::isDirectory) ? new ScenarioTally() : null;
@@ -217,7 +221,10 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** A run alone prints while it goes on, and so do runs that write to one file: each begins when it is waited for. */
+    /**
+     * Schedules one run per seed. A single run, or runs that share an output file, execute on the calling thread when
+     * awaited and print as they go.
+     */
     private List<Callable<RunExecutor.CompletedRun>> scheduleRuns(
             Scenario scenario,
             CliStyle outputStyle,

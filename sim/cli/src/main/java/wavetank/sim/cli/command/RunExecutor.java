@@ -16,9 +16,12 @@ import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.ScenarioException;
 
-/** Runs that know nothing of each other, several at a time. What each prints is kept until its turn has come, so that all is printed as if one came after the other. */
+/**
+ * Executor for independent runs. Each run's output is buffered and printed in submission order, so it does not depend
+ * on the number of threads.
+ */
 final class RunExecutor implements AutoCloseable {
-    /** What one run printed, and how it ended. */
+    /** The buffered output and the result of one run. */
     record CompletedRun(String text, RunResult result) {}
 
     private final ExecutorService workers;
@@ -30,7 +33,7 @@ final class RunExecutor implements AutoCloseable {
         this.workers = Executors.newFixedThreadPool(jobs);
     }
 
-    /** Begins as soon as a worker is free; {@code run} is given where to print. */
+    /** Submits a run, which receives the sink for its output. Calling the returned handle waits for the run. */
     Callable<CompletedRun> submitRun(Function<Consumer<String>, RunResult> run) {
         return submit(() -> {
             StringBuilder text = new StringBuilder();
@@ -39,7 +42,7 @@ final class RunExecutor implements AutoCloseable {
         });
     }
 
-    /** Does something as soon as a worker is free; what it comes to is waited for when it is called. */
+    /** Submits a task. Calling the returned handle waits for its result. */
     <T> Callable<T> submit(Callable<T> work) {
         Future<T> future = workers.submit(work);
         return () -> join(future);
@@ -56,7 +59,7 @@ final class RunExecutor implements AutoCloseable {
         }
     }
 
-    /** Waits for runs in their order, and counts them; {@code listener} sees one after the other. */
+    /** Waits for the runs in order, passing each one to the listener and adding it to the tally. */
     static List<RunResult> awaitAll(List<Callable<CompletedRun>> runs, SeedTally tally, Consumer<CompletedRun> listener)
             throws Exception {
         List<RunResult> results = new ArrayList<>();
@@ -69,7 +72,10 @@ final class RunExecutor implements AutoCloseable {
         return results;
     }
 
-    /** The status of one scenario's runs; one that turns out not to be playable as written does not end the others. */
+    /**
+     * Returns the exit status of one scenario's runs. A scenario error is printed instead of thrown, so that other
+     * scenarios continue.
+     */
     static int statusOf(Callable<Integer> scenarioRuns, CliConsole console) throws Exception {
         try {
             return scenarioRuns.call();

@@ -6,6 +6,7 @@ import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.scenario.file.SchemaWriter;
 
+/** The {@code schema} command, which prints the JSON schema of scenario files. */
 @Command(
         description = "Print the JSON schema of scenario files, for editors.",
         footer = {"", "First line of a scenario: # yaml-language-server: $$schema=wavetank.schema.json"})

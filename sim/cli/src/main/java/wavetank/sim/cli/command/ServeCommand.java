@@ -25,6 +25,7 @@ import wavetank.sim.scenario.topology.Topology;
 import wavetank.sim.serve.ServedCluster;
 import wavetank.sim.serve.SessionRecording;
 
+/** The {@code serve} command, which exposes a simulated cluster to real NATS clients. */
 @Command(
         description = "Put a simulated cluster behind the NATS protocol on loopback.",
         sortOptions = false,
@@ -116,7 +117,10 @@ public final class ServeCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** Clients ask for what has come since an hour ago, by their own clocks: servers' clocks are right unless the scenario says what they show. */
+    /**
+     * Returns an epoch that aligns the servers' clocks with real time, unless the scenario sets its own. Real clients
+     * compute start times, such as one hour ago, from their own clocks.
+     */
     private static Optional<Instant> epoch(Scenario scenario) {
         return scenario.epoch().equals(Scenario.DEFAULT_EPOCH)
                 ? Optional.of(Instant.now()
@@ -125,7 +129,10 @@ public final class ServeCommand implements Callable<Integer> {
                 : Optional.empty();
     }
 
-    /** From the first one asked for on, else those that the servers have themselves, else from the usual one on. */
+    /**
+     * Assigns a port to each server: consecutive ports from the requested one if given, otherwise the server's
+     * configured port, otherwise consecutive ports from the default.
+     */
     private static List<Integer> ports(
             Scenario scenario,
             @Nullable Integer requested,

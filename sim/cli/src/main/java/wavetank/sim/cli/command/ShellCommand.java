@@ -42,6 +42,7 @@ import wavetank.sim.shell.LinePrompter;
 import wavetank.sim.shell.ShellSession;
 import wavetank.sim.shell.TerminalPrompter;
 
+/** The {@code shell} command, which drives a cluster interactively or from stdin. */
 @Command(
         description = "Lead a cluster by hand: commands of the tool, faults, time.",
         sortOptions = false,
@@ -103,7 +104,7 @@ public final class ShellCommand implements Callable<Integer> {
         }
     }
 
-    // ---- without a terminal
+    // Scripted mode
 
     private int runScripted(ShellSession session) {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8))) {
@@ -137,7 +138,7 @@ public final class ShellCommand implements Callable<Integer> {
         }
     }
 
-    // ---- at a terminal
+    // Interactive mode
 
     private int runInteractive(ShellSession session) {
         try (Terminal terminal = TerminalBuilder.builder().system(true).build()) {
@@ -152,7 +153,7 @@ public final class ShellCommand implements Callable<Integer> {
                     .build();
             console.out().accept("Type help for what there is, Tab to complete, quit to end.\n");
             while (readAndExecute(session, reader)) {
-                // the next one
+                // keep reading
             }
             return session.status() == ShellSession.Status.FAILED ? ExitCodes.FAILED : ExitCodes.OK;
         } catch (IOException e) {

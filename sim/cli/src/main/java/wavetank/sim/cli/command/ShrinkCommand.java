@@ -22,6 +22,7 @@ import wavetank.sim.scenario.text.ShellWords;
 import wavetank.sim.shrink.RunFailure;
 import wavetank.sim.shrink.ScenarioShrinker;
 
+/** The {@code shrink} command, which reduces a failing scenario to a smaller one that fails in the same way. */
 @Command(
         description = "Make a scenario that fails smaller, as long as it fails in the same way.",
         sortOptions = false,
@@ -60,7 +61,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** A failure and the seed it comes with. */
+    /** A failure and the seed that produces it. */
     private record FailingSeed(long seed, RunFailure failure) {}
 
     @Override
@@ -77,7 +78,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                 OptionValues.seed(seed, console).orElse(scenario.seeds()));
     }
 
-    /** The first run of a record that fails, with the seed asked for if one is. */
+    /** Returns the first failing run in a recording, restricted to {@code --seed} if that is given. */
     private RunRecord findFailingRun(String record) {
         Optional<Seeds> requestedSeed = OptionValues.seed(seed, console);
         return record.lines()
@@ -124,7 +125,10 @@ public final class ShrinkCommand implements Callable<Integer> {
         return text.lines().filter(line -> !line.isBlank()).count();
     }
 
-    /** Some at a time, in order, so that the answer does not depend on how many that are. */
+    /**
+     * Returns the index of the first test that returns true. Tests run in parallel batches, and the result does not
+     * depend on the batch size.
+     */
     private OptionalInt findFirstPassing(List<BooleanSupplier> tests, RunExecutor workers) {
         for (int from = 0; from < tests.size(); from += jobs) {
             attempts += Math.min(jobs, tests.size() - from);

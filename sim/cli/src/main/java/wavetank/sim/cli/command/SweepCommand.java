@@ -31,6 +31,7 @@ import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.TextOutput;
 import wavetank.sim.scenario.Scenario;
 
+/** The {@code sweep} command, which runs scenarios with many seeds in parallel. */
 @Command(
         description = "Run a scenario with many seeds, several at a time.",
         sortOptions = false,
@@ -91,7 +92,7 @@ public final class SweepCommand implements Callable<Integer> {
         }
     }
 
-    /** Every N-th seed, so that each part has as much to do. */
+    /** Selects every N-th seed, which balances the work across shards. */
     private List<Long> selectShard(List<Long> all) {
         Matcher matcher = SHARD.matcher(shard);
         int index = matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
@@ -122,7 +123,10 @@ public final class SweepCommand implements Callable<Integer> {
         return result;
     }
 
-    /** Few runs fail: they are played again for their files, and the others write none. */
+    /**
+     * Repeats a failed run to write its artifacts. Failures are rare, so this is cheaper than writing artifacts for
+     * every run.
+     */
     private void saveArtifacts(Scenario scenario, long seed) {
         String text = ScenarioFiles.selfContainedText(scenario, false);
         try (RunArtifacts files = new RunArtifacts("", "", "", "", outDirectory)) {
@@ -133,7 +137,7 @@ public final class SweepCommand implements Callable<Integer> {
         }
     }
 
-    /** A run is over, and so are all before it. */
+    /** Handles a completed run. Must be called in run order. */
     private void onRunCompleted(Scenario scenario, RunResult result) {
         if (outDirectory.isEmpty()) {
             console.checkStdoutOpen();
@@ -164,7 +168,7 @@ public final class SweepCommand implements Callable<Integer> {
         return tally.status();
     }
 
-    /** What does not hold comes after the table. */
+    /** Prints the summary table, followed by the failures. */
     private int printTable(List<Scenario> scenarios, List<List<Callable<RunExecutor.CompletedRun>>> all)
             throws Exception {
         SweepTable table = new SweepTable(scenarios);

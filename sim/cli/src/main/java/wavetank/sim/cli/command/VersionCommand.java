@@ -8,6 +8,7 @@ import wavetank.sim.cli.support.Version;
 import wavetank.sim.natscli.NatsCli;
 import wavetank.sim.scenario.topology.ServerProfile;
 
+/** The {@code version} command. */
 @Command(description = "Show the versions of wavetank and of what it simulates.")
 public final class VersionCommand implements Callable<Integer> {
     private final CliConsole console;

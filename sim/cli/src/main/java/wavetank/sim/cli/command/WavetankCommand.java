@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 import wavetank.sim.cli.support.CliConsole;
 import wavetank.sim.cli.support.ExitCodes;
 
-/** {@code wavetank} alone: shows the commands. */
+/** The top-level command. Without a subcommand it prints the usage help. */
 @Command(
         name = "wavetank",
         header = "A deterministic simulator of a NATS JetStream cluster.",
@@ -33,7 +33,7 @@ public final class WavetankCommand implements Callable<Integer> {
             usageHelp = true,
             scope = ScopeType.INHERIT,
             description = "Show help and do nothing.")
-    @SuppressWarnings("UnusedVariable") // picocli looks at it
+    @SuppressWarnings("UnusedVariable") // read by picocli
     private boolean help;
 
     public WavetankCommand(CliConsole console) {

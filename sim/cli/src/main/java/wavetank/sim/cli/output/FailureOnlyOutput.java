@@ -10,7 +10,7 @@ import wavetank.sim.run.output.TextOutput;
 import wavetank.sim.run.output.ViolationReport;
 import wavetank.sim.scenario.Scenario;
 
-/** A run among many: what does not hold, and nothing else. */
+/** Output that prints only violations, anomalies and unmet expectations. Used when many scenarios run together. */
 public final class FailureOnlyOutput extends NoOpOutput {
     private final TextOutput text;
 

@@ -27,24 +27,24 @@ import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.text.ShellWords;
 
 /**
- * What GitHub Actions shows of runs: annotations, which it makes of lines that begin with {@code ::error}, and a page in the file that {@code GITHUB_STEP_SUMMARY}
- * names.
+ * Reporter for GitHub Actions. It prints {@code ::error} annotations and appends a job summary to the file named by
+ * {@code GITHUB_STEP_SUMMARY}.
  */
 public final class GithubReport {
     private static final String NAME = "github";
 
-    /** GitHub shows no more errors of a step. */
+    /** GitHub shows at most this many error annotations per step. */
     private static final int MAX_ANNOTATIONS = 10;
 
-    /** GitHub's runner cuts messages at 4,096 characters. */
+    /** The GitHub runner truncates messages at 4,096 characters. */
     private static final int MAX_MESSAGE_LENGTH = 4_000;
 
     private static final int MAX_TITLE_LENGTH = 200;
     private static final int MAX_LISTED_SEEDS = 10;
 
-    /** The same finding of one or more runs. */
+    /** A finding together with the other seeds that produced it. */
     record Problem(Finding first, List<Long> otherSeeds) {
-        /** All that is to be said of it. */
+        /** Returns the annotation message. */
         String text() {
             String seeds = otherSeeds.stream()
                     .limit(MAX_LISTED_SEEDS)
@@ -65,11 +65,11 @@ public final class GithubReport {
     private final List<Finding> scenarioFindings = new ArrayList<>();
 
     /**
-     * A report of runs to come.
+     * Creates an empty report.
      *
-     * @param name of the report: there is one
-     * @param flags that a run needs beside its scenario, its seed and its own
-     * @param out where the runner looks for annotations: stdout or stderr
+     * @param name the value of {@code --report}; only {@code github} is supported
+     * @param flags extra arguments needed to reproduce a run
+     * @param out the stream that receives the annotations
      */
     public GithubReport(String name, CliConsole console, String flags, Consumer<String> out) {
         if (!name.equals(NAME)) {
@@ -79,17 +79,17 @@ public final class GithubReport {
         this.out = out;
         this.workspace = console.getenv("GITHUB_WORKSPACE");
         this.summary = console.getenv("GITHUB_STEP_SUMMARY");
-        append(""); // what cannot be written shall be known before the runs
+        append(""); // fail before the runs if the summary is not writable
     }
 
-    /** Follows a run that has not begun. */
+    /** Returns the output that collects a run's findings. Must be called before the run starts. */
     public RunFindings track(Scenario scenario, RunRecord run) {
         RunFindings findings = new RunFindings(scenario, run, run.reproduceCommand() + flags);
         runs.add(findings);
         return findings;
     }
 
-    /** Does something, and notes the mistake in a file that ends it. */
+    /** Runs a task. If it throws a scenario error, records the error as a finding and rethrows it. */
     public int recordingErrors(Callable<Integer> work) throws Exception {
         try {
             return work.call();
@@ -99,7 +99,7 @@ public final class GithubReport {
         }
     }
 
-    /** Something is met in too few of a scenario's runs. */
+    /** Records an expectation that was met in too few seeds. */
     public void addUnmet(Scenario scenario, SeedTally.UnmetQuota unmet) {
         String text = "actual: " + unmet.actual() + "\nrepeat: ./wavetank run " + ShellWords.quote(scenario.file())
                 + " --seeds " + scenario.seeds().text() + flags;
@@ -107,7 +107,7 @@ public final class GithubReport {
                 new Finding(Kind.UNMET, scenario.file(), unmet.location(), "UNMET " + unmet.expectation(), text));
     }
 
-    /** Tells what has come together. */
+    /** Prints the annotations and writes the job summary. */
     public void write() {
         List<Problem> problems = problems();
         problems.stream().limit(MAX_ANNOTATIONS).forEach(problem -> out.accept(annotation(problem)));
@@ -116,7 +116,7 @@ public final class GithubReport {
         }
     }
 
-    /** The worst of each file, then the next of each: a file with many does not hide the others. */
+    /** Returns the problems by severity, interleaved across files so that one file cannot use up all annotations. */
     private List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
         scenarioFindings.forEach(finding -> problems.add(new Problem(finding, new ArrayList<>())));
@@ -143,7 +143,7 @@ public final class GithubReport {
         problems.add(new Problem(finding, new ArrayList<>()));
     }
 
-    // ---- annotations
+    // Annotations
 
     private String annotation(Problem problem) {
         Finding finding = problem.first();
@@ -155,7 +155,9 @@ public final class GithubReport {
                 + escapeProperty(title) + "::" + escapeData(problem.text()) + "\n";
     }
 
-    /** GitHub knows files by their paths from the root of the repository, wherever a step runs. */
+    /**
+     * Returns the path relative to the repository root, as GitHub requires regardless of the step's working directory.
+     */
     private String repositoryPath(String file) {
         Path root = Path.of(workspace).toAbsolutePath().normalize();
         Path path = Path.of(file).toAbsolutePath().normalize();
@@ -172,9 +174,9 @@ public final class GithubReport {
         return escapeData(text).replace(":", "%3A").replace(",", "%2C");
     }
 
-    // ---- the page
+    // Job summary
 
-    /** What steps have written to it before: they share the room. */
+    /** Returns the current size of the summary file, which counts toward the size limit. */
     private long summarySize() {
         try {
             return Files.size(Path.of(summary));

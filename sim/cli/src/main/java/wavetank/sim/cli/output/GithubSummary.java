@@ -12,12 +12,12 @@ import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
-/** Runs as a page in Markdown: what does not hold, and a table of all. It is cut where GitHub would not take it any more. */
+/** The Markdown job summary: the findings followed by a table of all runs, truncated to GitHub's size limit. */
 final class GithubSummary {
-    /** GitHub refuses the page of a step that is larger. */
+    /** GitHub rejects a step summary larger than this. */
     static final int MAX_BYTES = 1 << 20;
 
-    /** Room for the line that says how much is missing. */
+    /** Space reserved for the line that counts the omitted items. */
     private static final int TRUNCATION_NOTE_BYTES = 200;
 
     private static final Pattern MARKDOWN_SPECIALS = Pattern.compile("[\\\\`*_\\[\\]<>|~#&]");
@@ -25,7 +25,7 @@ final class GithubSummary {
     private final StringBuilder text = new StringBuilder();
     private long remainingBytes;
 
-    /** {@code usedBytes}: bytes that others have used. */
+    /** Creates a summary for a file that already holds {@code usedBytes} bytes. */
     GithubSummary(long usedBytes) {
         this.remainingBytes = MAX_BYTES - usedBytes - 2 * TRUNCATION_NOTE_BYTES;
     }
@@ -54,7 +54,7 @@ final class GithubSummary {
                 results.stream().filter(result -> result.verdict() == verdict).count());
     }
 
-    /** Adds them in order, {@code maxBytes} bytes at most, and says how many are missing. */
+    /** Appends parts in order, up to {@code maxBytes} bytes, and then notes how many were omitted. */
     private void addAll(List<String> parts, long maxBytes, String noun) {
         long reserve = remainingBytes - maxBytes;
         for (int i = 0; i < parts.size(); i++) {
@@ -109,7 +109,7 @@ final class GithubSummary {
                 result.lost());
     }
 
-    /** Text that has no marks for Markdown. */
+    /** Escapes Markdown syntax and replaces newlines with spaces. */
     static String escapeMarkdown(String text) {
         return MARKDOWN_SPECIALS.matcher(text.replace('\n', ' ')).replaceAll("\\\\$0");
     }

@@ -20,8 +20,8 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.text.ShellWords;
 
 /**
- * Results as JUnit XML, which continuous-integration servers read: a suite per run, a case per expectation and one for the
- * run as a whole. Times are virtual seconds, so that the same run gives the same bytes.
+ * A JUnit XML report with one test suite per run, one test case per expectation, and one test case for the run itself.
+ * Times are virtual seconds, so the report is deterministic.
  */
 public final class JUnitReport {
     private record Suite(Scenario scenario, RunResult result) {}
@@ -104,7 +104,7 @@ public final class JUnitReport {
         xml.writeAttribute("name", name);
     }
 
-    /** The text tells how to see it again. */
+    /** Writes a failure whose body is the command that reproduces it. */
     private static void writeFailure(XMLStreamWriter xml, Suite suite, String message) throws XMLStreamException {
         xml.writeStartElement("failure");
         xml.writeAttribute("message", message);

@@ -6,7 +6,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** One JSON object on a line. */
+/** Formatter for a JSON object on a single, newline-terminated line. */
 public final class JsonLine {
     private static final JsonFactory FACTORY = new JsonFactory();
 

@@ -13,7 +13,9 @@ import wavetank.sim.run.output.RunResult;
 import wavetank.sim.run.output.ViolationReport;
 import wavetank.sim.scenario.Scenario;
 
-/** A run as lines of JSON (section 6.3 of the format). Members are only ever added within a schema number. */
+/**
+ * Run output as newline-delimited JSON. Within one schema version, fields may be added but never removed or changed.
+ */
 public final class JsonRunOutput implements RunOutput {
     private static final int SCHEMA = 1;
 
@@ -55,7 +57,7 @@ public final class JsonRunOutput implements RunOutput {
         });
     }
 
-    /** What is printed comes with its command. */
+    /** Does nothing: the text is included in the {@code onCommandFinished} event. */
     @Override
     public void onCommandOutput(String text) {}
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JsonGenerator;
 
-/** Writes trees of maps, lists, texts, numbers and booleans. */
+/** JSON writer for trees of maps, lists, strings, numbers and booleans. */
 public final class JsonTreeWriter {
     private JsonTreeWriter() {}
 

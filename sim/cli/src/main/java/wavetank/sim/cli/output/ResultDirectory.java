@@ -24,8 +24,9 @@ import wavetank.sim.run.output.TextOutput;
 import wavetank.sim.scenario.Scenario;
 
 /**
- * All there is to know of a run, in {@code DIR/<scenario>-<seed>}: {@code scenario.yaml}, {@code result.txt} (what it prints), {@code result.json} (its last line
- * of JSON), {@code record.ndjson}, {@code trace.txt}, {@code trace.json} (for Perfetto), {@code junit.xml} and {@code run.html}. No name has the time of the day in it: two folders can be compared.
+ * The directory {@code DIR/<scenario>-<seed>} with all artifacts of one run: {@code scenario.yaml}, {@code result.txt}
+ * (the text output), {@code result.json}, {@code record.ndjson}, {@code trace.txt}, {@code trace.json} (for Perfetto),
+ * {@code junit.xml} and {@code run.html}. Names contain no timestamps, so two directories can be diffed.
  */
 public final class ResultDirectory implements AutoCloseable {
     public static final String RECORD = "record.ndjson";
@@ -65,7 +66,7 @@ public final class ResultDirectory implements AutoCloseable {
         return Path.of(scenario.file()).getFileName().toString().replaceFirst("\\.ya?ml$", "") + "-" + seed;
     }
 
-    /** Refuses scenarios whose files have the same name: only the last one's folder would remain. */
+    /** Rejects scenarios with the same file name, whose result directories would overwrite each other. */
     public static void checkDistinctNames(String directory, List<Scenario> scenarios) {
         Map<String, String> files = new HashMap<>();
         for (Scenario scenario : scenarios) {
@@ -77,7 +78,7 @@ public final class ResultDirectory implements AutoCloseable {
         }
     }
 
-    /** Lets the link {@code latest} lead to that run's folder. Where there are no links, there is none. */
+    /** Points the {@code latest} symlink at a run's directory, if the file system supports symlinks. */
     public static void linkLatest(String directory, Scenario scenario, long seed) {
         Path link = Path.of(directory).resolve("latest");
         try {
@@ -86,7 +87,7 @@ public final class ResultDirectory implements AutoCloseable {
             }
             Files.createSymbolicLink(link, Path.of(directoryName(scenario, seed)));
         } catch (IOException | UnsupportedOperationException e) {
-            return; // Windows wants a privilege for it; all that counts is in the folder
+            return; // Symlinks need a privilege on Windows. The link is only a convenience.
         }
     }
 
@@ -98,7 +99,7 @@ public final class ResultDirectory implements AutoCloseable {
         return trace::append;
     }
 
-    /** Who draws the run. */
+    /** Returns the exporters for {@code run.html} and {@code trace.json}. */
     List<RunExporter> exporters() {
         HtmlReportExporter report = new HtmlReportExporter(page -> write("run.html", page));
         return List.of(report, new PerfettoExporter(report, tracks -> write("trace.json", tracks)));

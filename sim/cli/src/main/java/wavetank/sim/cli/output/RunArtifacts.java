@@ -16,7 +16,10 @@ import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.Scenario;
 
-/** The files that runs leave behind, as {@code --trace}, {@code --record}, {@code --html}, {@code --metrics} and {@code --out} want it. */
+/**
+ * The output files requested with {@code --trace}, {@code --record}, {@code --html}, {@code --metrics} and
+ * {@code --out}.
+ */
 public final class RunArtifacts implements AutoCloseable {
     private final @Nullable TextFileWriter trace;
     private final @Nullable TextFileWriter record;
@@ -24,7 +27,7 @@ public final class RunArtifacts implements AutoCloseable {
     private final @Nullable TextFileWriter metrics;
     private final String out;
 
-    /** Names of files and a directory, empty for none. */
+    /** Opens the files. An empty name disables that output. */
     public RunArtifacts(String trace, String record, String html, String metrics, String out) {
         this.trace = trace.isEmpty() ? null : new TextFileWriter(trace);
         this.record = record.isEmpty() ? null : new TextFileWriter(record);
@@ -33,17 +36,17 @@ public final class RunArtifacts implements AutoCloseable {
         this.out = out;
     }
 
-    /** Whether several runs write to one file, so that each must wait for the last. */
+    /** Returns whether all runs write to a common file and must therefore run sequentially. */
     public boolean hasSharedFile() {
         return trace != null || record != null || html != null || metrics != null;
     }
 
-    /** Whether a run must tell what it is made of. */
+    /** Returns whether any output embeds the scenario's source text. */
     public boolean needsScenarioText() {
         return record != null || !out.isEmpty();
     }
 
-    /** Plays a run; {@code consoleOutput} gets what it tells, beside the files. */
+    /** Runs a scenario, sending its events to {@code consoleOutput} and to the requested files. */
     public RunResult run(Scenario scenario, RunRecord run, RunOutput consoleOutput) {
         List<RunOutput> outputs = new ArrayList<>(List.of(consoleOutput));
         List<Consumer<String>> traces = new ArrayList<>();
@@ -82,7 +85,7 @@ public final class RunArtifacts implements AutoCloseable {
         }
     }
 
-    /** A run is over, and so are all before it. */
+    /** Updates the {@code latest} link. Must be called in run order. */
     public void onRunCompleted(Scenario scenario, long seed) {
         if (!out.isEmpty()) {
             ResultDirectory.linkLatest(out, scenario, seed);

@@ -14,9 +14,9 @@ import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
-/** What does not hold in one run, with its places in the scenario. */
+/** Output that collects the failures of one run, with their locations in the scenario file. */
 final class RunFindings extends NoOpOutput {
-    /** The worst first. */
+    /** The kinds of finding, most severe first. */
     enum Kind {
         MISTAKE,
         VIOLATION,
@@ -26,11 +26,11 @@ final class RunFindings extends NoOpOutput {
     }
 
     /**
-     * Something that does not hold.
+     * One failure.
      *
-     * @param location in the file; {@link SourceLocation#UNKNOWN} = no line says it
-     * @param title one line, which is the same in all runs where the same is wrong
-     * @param text when, what there was instead, and how to see it again
+     * @param location location in the file, or {@link SourceLocation#UNKNOWN}
+     * @param title a single line that is identical for all runs with the same failure
+     * @param text the time, the actual value and the command that reproduces the run
      */
     record Finding(Kind kind, String file, SourceLocation location, String title, String text) {
         boolean isSameProblem(Finding other) {
@@ -44,7 +44,7 @@ final class RunFindings extends NoOpOutput {
     private final List<Finding> findings = new ArrayList<>();
     private @Nullable RunResult result;
 
-    /** {@code reproduceCommand}: the command that plays it again. */
+    /** Creates a collector. {@code reproduceCommand} is the command that reproduces the run. */
     RunFindings(Scenario scenario, RunRecord run, String reproduceCommand) {
         this.scenario = scenario;
         this.run = run;
@@ -63,7 +63,7 @@ final class RunFindings extends NoOpOutput {
         return findings;
     }
 
-    /** How the run ended, or null: it has not. */
+    /** Returns the result, or null if the run has not finished. */
     @Nullable
     RunResult result() {
         return result;
@@ -79,7 +79,7 @@ final class RunFindings extends NoOpOutput {
                 prefix + "\n" + details + "\nrepeat: " + reproduceCommand));
     }
 
-    /** Its report names the commands itself. */
+    /** Adds a violation. Its report already includes the commands to reproduce it. */
     @Override
     public void onViolation(ViolationReport report) {
         String title = Kind.VIOLATION + " " + report.invariant() + " "

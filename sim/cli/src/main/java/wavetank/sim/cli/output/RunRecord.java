@@ -22,28 +22,29 @@ import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.ShellWords;
 
 /**
- * What a run is made of; with what {@code --json} prints after it, a record of the run that needs no other file.
+ * The inputs of a run. A recording consists of these inputs as a header line, followed by the run's {@code --json}
+ * events, and is self-contained.
  *
- * @param file what the scenario is called
- * @param text of the scenario
- * @param until where it was to stop, µs after t0
+ * @param file the scenario's file name
+ * @param text the scenario's source text
+ * @param until the stop time in µs after t0, if any
  */
 public record RunRecord(String file, String text, long seed, CliStyle style, boolean checks, OptionalLong until) {
     private static final String TYPE = "run";
     private static final JsonFactory FACTORY = new JsonFactory();
 
-    /** The line that begins its trace. */
+    /** Returns the first line of the run's trace. */
     public String traceHeader() {
         return "# " + file + " seed " + seed + "\n";
     }
 
-    /** The command that plays it again. */
+    /** Returns the command line that reproduces the run. */
     String reproduceCommand() {
         return "./wavetank run " + ShellWords.quote(file) + " --seed " + seed + (checks ? "" : " --checks off")
                 + (until.isPresent() ? " --until " + DurationFormat.format(until.getAsLong()) : "");
     }
 
-    /** Writes the record of a run that has not begun: lines without their ends. */
+    /** Writes the header and returns the output that records the events. Lines are passed without terminators. */
     RunOutput recorder(Scenario scenario, Consumer<String> lines) {
         lines.accept(header());
         return new JsonRunOutput(scenario, style, line -> lines.accept(line.stripTrailing()));
@@ -64,12 +65,16 @@ public record RunRecord(String file, String text, long seed, CliStyle style, boo
         return header.stripTrailing();
     }
 
-    /** Whether a record begins with that line. */
+    /** Returns whether the line is a recording header. */
     public static boolean isHeader(String line) {
         return line.startsWith("{\"type\":\"" + TYPE + "\",");
     }
 
-    /** Reads such a line. */
+    /**
+     * Parses a recording header.
+     *
+     * @throws UsageException if the header is corrupt
+     */
     public static RunRecord parse(String line) {
         Map<String, String> fields = parseFields(line);
         return new RunRecord(
@@ -115,7 +120,10 @@ public record RunRecord(String file, String text, long seed, CliStyle style, boo
         return ScenarioReader.read(file, text);
     }
 
-    /** Plays it again; {@code lines} takes the record that it makes, {@code trace} whole lines with their ends. */
+    /**
+     * Repeats the run. {@code lines} receives the new recording, and {@code trace} receives newline-terminated trace
+     * lines.
+     */
     public void replay(Consumer<String> lines, Optional<Consumer<String>> trace) {
         Scenario scenario = scenario();
         ScenarioRun run = new ScenarioRun(scenario, seed, style, recorder(scenario, lines), checks);

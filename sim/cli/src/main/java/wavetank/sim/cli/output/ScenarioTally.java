@@ -7,13 +7,13 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
-/** How the scenarios of a collection ended: a line each, and the sum. */
+/** The pass and fail counts of the scenarios in a directory. */
 public final class ScenarioTally {
     private int passed;
     private int failed;
     private int inconclusive;
 
-    /** {@code last}: the run of the only seed, or of the last of several. */
+    /** Counts a scenario and returns its result line. {@code last} is the result of its last seed. */
     public String add(Scenario scenario, SeedTally seeds, RunResult last) {
         String verdict =
                 switch (seeds.status()) {

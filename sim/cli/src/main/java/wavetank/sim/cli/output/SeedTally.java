@@ -8,9 +8,9 @@ import wavetank.sim.cli.support.ExitCodes;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.SourceLocation;
 
-/** How the runs of several seeds ended. */
+/** The aggregated results of one scenario over several seeds. */
 public final class SeedTally {
-    /** An expectation of a share of the seeds: in how many of them it was met. */
+    /** The counts for an expectation that must be met in a percentage of the seeds. */
     private static final class SeedQuota {
         final SourceLocation location;
         final double percent;
@@ -27,7 +27,7 @@ public final class SeedTally {
         }
     }
 
-    /** Such an expectation that was met in too few. */
+    /** An expectation that was met in too few seeds. */
     public record UnmetQuota(SourceLocation location, String expectation, String actual) {
         public String text() {
             return "UNMET " + expectation + ": " + actual + "\n";
@@ -55,7 +55,7 @@ public final class SeedTally {
         }
     }
 
-    /** What was met in too few of the seeds. */
+    /** Returns the expectations that were met in too few seeds. */
     public List<UnmetQuota> unmet() {
         List<UnmetQuota> unmet = new ArrayList<>();
         quotas.forEach((text, quota) -> {
@@ -66,7 +66,7 @@ public final class SeedTally {
         return unmet;
     }
 
-    /** The highest status of the runs. */
+    /** Returns the highest exit status of the runs. */
     public int status() {
         if (inconclusive > 0) {
             return ExitCodes.INCONCLUSIVE;

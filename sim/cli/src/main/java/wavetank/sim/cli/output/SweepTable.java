@@ -8,9 +8,12 @@ import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.text.Numbers;
 
-/** What became of acknowledged messages and of replicas in many runs of each of several scenarios: a line for each. */
+/**
+ * The summary table of a sweep over several scenarios, with one row per scenario that counts lost messages and replica
+ * divergence.
+ */
 public final class SweepTable {
-    /** Servers differ in what they hold, or in what there is. */
+    /** The invariants that indicate that servers disagree on stream contents or assignments. */
     private static final Set<Invariant> DIVERGENCE_INVARIANTS = Set.of(Invariant.D5, Invariant.M1);
 
     private final int width;

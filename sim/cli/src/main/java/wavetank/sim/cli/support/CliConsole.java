@@ -13,16 +13,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * What surrounds the program: where its text goes and what the environment says.
+ * The standard streams, environment and terminal properties of the process.
  *
  * @param out stdout
  * @param err stderr
- * @param environment the environment
- * @param terminal which of stdin, stdout and stderr are a terminal: letters {@code i}, {@code o}, {@code e}
- * @param columns of the terminal on stdout, as the launcher saw it; 0 when it is none or does not tell
- * @param rows of that terminal, 0 when it does not tell
+ * @param environment the environment variables
+ * @param terminal contains {@code i}, {@code o} and {@code e} if stdin, stdout and stderr, respectively, are
+ *     terminals
+ * @param columns terminal width reported by the start script; 0 if unknown
+ * @param rows terminal height; 0 if unknown
  * @param in stdin
- * @param stdoutClosed whether whoever read stdout has gone
+ * @param stdoutClosed reports whether the reader of stdout has closed the pipe
  */
 public record CliConsole(
         Consumer<String> out,
@@ -39,39 +40,43 @@ public record CliConsole(
         environment = new TreeMap<>(environment);
     }
 
-    /** Without a terminal. */
+    /** Creates a console without a terminal and with empty stdin. */
     public static CliConsole piped(Consumer<String> out, Consumer<String> err, SortedMap<String, String> environment) {
         return new CliConsole(out, err, environment, "", 0, 0, InputStream.nullInputStream(), () -> false);
     }
 
-    /** The same with that on stdin. */
+    /** Returns a copy with a different stdin. */
     public CliConsole withStdin(InputStream stdin) {
         return new CliConsole(out, err, environment, terminal, columns, rows, stdin, stdoutClosed);
     }
 
-    /** For those who only print, and have still much to do: ends that when nobody reads it any more. */
+    /**
+     * Aborts a long-running command whose output can no longer be read.
+     *
+     * @throws CancellationException if stdout is closed
+     */
     public void checkStdoutOpen() {
         if (stdoutClosed.getAsBoolean()) {
             throw new CancellationException("nobody reads stdout");
         }
     }
 
-    /** Whether text for people may be coloured. */
+    /** Returns whether output may use ANSI colors. */
     public boolean hasColour() {
         return terminal.contains("o") && !environment.containsKey("NO_COLOR");
     }
 
-    /** Whether somebody sits there to be asked: stdin and stdout are a terminal. */
+    /** Returns whether both stdin and stdout are terminals. */
     public boolean isInteractive() {
         return terminal.contains("i") && terminal.contains("o");
     }
 
-    /** Whether somebody watches stderr, and wants to see that something goes on. */
+    /** Returns whether to show progress, which requires stderr to be a terminal outside CI. */
     public boolean showsProgress() {
         return terminal.contains("e") && !getenv("CI").equals("true");
     }
 
-    /** Columns of the terminal, 0 when stdout is none; of one that does not tell, what {@code COLUMNS} says. */
+    /** Returns the terminal width, falling back to {@code COLUMNS}, or 0 if stdout is not a terminal. */
     public int width() {
         if (!terminal.contains("o")) {
             return 0;
@@ -79,12 +84,12 @@ public record CliConsole(
         return columns > 0 ? columns : parseDimension(getenv("COLUMNS"));
     }
 
-    /** A variable's value, empty when unset. */
+    /** Returns an environment variable, or an empty string if it is not set. */
     public String getenv(String name) {
         return environment.getOrDefault(name, "");
     }
 
-    /** The next line of stdin with its end; empty when there is none. */
+    /** Reads a line from stdin, including its terminator. Returns an empty string at end of input. */
     public String readLine() {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
@@ -103,7 +108,7 @@ public record CliConsole(
         err.accept("wavetank: " + text + "\n");
     }
 
-    /** 0 for what is no number of columns. */
+    /** Parses a terminal width or height. Returns 0 if the text is invalid. */
     public static int parseDimension(String text) {
         Integer number = Ints.tryParse(text);
         return number != null && number > 0 && number <= MAX_DIMENSION ? number : 0;

@@ -1,17 +1,17 @@
 package wavetank.sim.cli.support;
 
-/** What {@code ./wavetank} ends with. The numbers are a contract with scripts. */
+/** The exit statuses of {@code wavetank}. Scripts depend on these values. */
 public final class ExitCodes {
-    /** All checks and expectations hold. */
+    /** No invariant was violated and all expectations were met. */
     public static final int OK = 0;
 
-    /** A violation or an unmet expectation, or the tool's command failed. */
+    /** An invariant was violated, an expectation was not met, or a {@code nats} command failed. */
     public static final int FAILED = 1;
 
-    /** Nothing can be said: too little happened, or wavetank itself broke. */
+    /** The run had too little activity to judge, or an internal error occurred. */
     public static final int INCONCLUSIVE = 2;
 
-    /** The scenario or the command line is wrong. */
+    /** The scenario or the command line is invalid. */
     public static final int BAD_INPUT = 3;
 
     public static final String HELP_TEXT =

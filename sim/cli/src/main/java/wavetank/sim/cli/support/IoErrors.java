@@ -4,7 +4,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/** Why a file could not be used, as the operating system would say it: the messages of some exceptions are the file's name alone. */
+/**
+ * Descriptions of I/O errors in the wording of the operating system. The messages of some JDK exceptions contain only
+ * the file name.
+ */
 public final class IoErrors {
     private IoErrors() {}
 

@@ -8,7 +8,7 @@ import wavetank.sim.natscli.prompt.PromptTheme;
 import wavetank.sim.natscli.prompt.Prompter;
 import wavetank.sim.shell.TerminalPrompter;
 
-/** Asks whoever sits at the terminal; takes hold of it only when there is a question, since that takes time. */
+/** A terminal prompter that opens the terminal only for the first prompt, because opening it is slow. */
 public final class LazyTerminalPrompter implements Prompter, AutoCloseable {
     private final boolean colour;
     private PromptTheme theme = PromptTheme.MODERN;
@@ -74,7 +74,7 @@ public final class LazyTerminalPrompter implements Prompter, AutoCloseable {
             try {
                 open.close();
             } catch (IOException e) {
-                // it is given back when the process ends, which is next
+                // The process is about to exit, which releases the terminal anyway.
             }
         }
     }

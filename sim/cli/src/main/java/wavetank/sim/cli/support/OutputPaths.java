@@ -8,11 +8,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Sees to it that no file of a command takes the place of another. */
+/** Guard against a command overwriting its own input or output files. */
 public final class OutputPaths {
     private OutputPaths() {}
 
-    /** Refuses a name in {@code outputs} that also stands for one of the others, or for something that is read. Empty ones are none. */
+    /**
+     * Checks that no output path refers to an input or to another output. Empty names are ignored.
+     *
+     * @throws UsageException if two paths refer to the same file
+     */
     public static void checkDistinct(List<String> inputs, String... outputs) {
         if (String.join("", outputs).isEmpty()) {
             return;
@@ -28,7 +32,7 @@ public final class OutputPaths {
         }
     }
 
-    /** Whatever is written to one stays nowhere, or side by side. */
+    /** Returns whether the path is a special file such as {@code /dev/null}, which several outputs may share. */
     private static boolean isDevice(String name) {
         Path path = canonicalPath(name);
         return Files.exists(path) && !Files.isRegularFile(path);
@@ -40,7 +44,7 @@ public final class OutputPaths {
         } catch (InvalidPathException e) {
             throw new UsageException(name + ": " + IoErrors.describe(e));
         } catch (IOException e) {
-            return Path.of(name).toAbsolutePath().normalize(); // it is not there yet
+            return Path.of(name).toAbsolutePath().normalize(); // the file does not exist yet
         }
     }
 }

@@ -17,11 +17,13 @@ import wavetank.sim.scenario.file.TopologyWriter;
 import wavetank.sim.scenario.text.SpellingSuggester;
 import wavetank.sim.scenario.topology.ClusterDefinition;
 
-/** Scenarios from the disk. */
+/** Loader for scenarios and other input files. I/O errors are reported as {@link UsageException}. */
 public final class ScenarioFiles {
     private ScenarioFiles() {}
 
-    /** The scenarios at the given paths, as {@link #load(String, Optional, CliConsole)}; a directory stands for the scenario files in it and below, by name. */
+    /**
+     * Loads the scenarios at the given paths. A directory is searched recursively, and its files are sorted by name.
+     */
     public static List<Scenario> load(List<String> paths, Optional<ClusterDefinition> override, CliConsole console) {
         List<Scenario> scenarios = new ArrayList<>();
         for (String path : paths) {
@@ -32,7 +34,7 @@ public final class ScenarioFiles {
         return scenarios;
     }
 
-    /** The files that scenarios were read from. */
+    /** Returns the scenarios' file names. */
     public static List<String> fileNames(List<Scenario> scenarios) {
         List<String> names = new ArrayList<>();
         for (Scenario scenario : scenarios) {
@@ -41,16 +43,15 @@ public final class ScenarioFiles {
         return names;
     }
 
-    /** Whether what is named there is a collection of scenarios. */
     public static boolean isDirectory(String path) {
         return Files.isDirectory(toPath(path));
     }
 
     /**
-     * One scenario, checked. Messages call it as it is called here.
+     * Loads and validates one scenario.
      *
-     * @param override servers in place of its own
-     * @param console is told what in servers' configuration files is not simulated
+     * @param override servers and accounts that replace the scenario's own
+     * @param console receives the warnings about nats-server configuration files
      */
     public static Scenario load(String file, Optional<ClusterDefinition> override, CliConsole console) {
         Scenario scenario = ScenarioReader.read(file, readText(file), override);
@@ -61,12 +62,15 @@ public final class ScenarioFiles {
         return scenario;
     }
 
-    /** The text of a scenario that was loaded, which needs no other files; {@code overridden}: it has other servers than its own. */
+    /**
+     * Returns the source of a loaded scenario with externally defined servers inlined. {@code overridden} says whether
+     * {@code --config} replaced its servers.
+     */
     public static String selfContainedText(Scenario scenario, boolean overridden) {
         return TopologyWriter.inlineTopology(reread(scenario.file()), scenario, overridden);
     }
 
-    /** What is in a file that has been read before, which a pipe forgets. */
+    /** Reads a file for the second time. Fails for a pipe, which can be read only once. */
     public static String reread(String file) {
         if (!Files.isRegularFile(toPath(file))) {
             throw new UsageException(file + ": no file that can be read twice, as this needs it; save it to one");
@@ -108,12 +112,12 @@ public final class ScenarioFiles {
         }
     }
 
-    /** What is in a file. */
+    /** Reads a UTF-8 scenario file. */
     public static String readText(String file) {
         return readText(file, "*.yaml");
     }
 
-    /** The same; {@code exampleName}: what such a file is called in a directory. */
+    /** Reads a UTF-8 file. {@code exampleName} is the file name to suggest if the path is a directory. */
     public static String readText(String file, String exampleName) {
         Path path = requireFile(file, exampleName);
         try {
@@ -125,7 +129,7 @@ public final class ScenarioFiles {
         }
     }
 
-    /** The same of a file that need not be text. */
+    /** Reads a binary file. */
     public static byte[] readBytes(String file) {
         Path path = requireFile(file, "*.zip");
         try {

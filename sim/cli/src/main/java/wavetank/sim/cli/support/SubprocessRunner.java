@@ -9,7 +9,10 @@ import wavetank.sim.natscli.client.ProgramRunner;
 import wavetank.sim.scenario.text.ShellWords;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** The programs of this machine. What they read and write goes through files, so that none can wait for the other end of a pipe. */
+/**
+ * Runner for external programs such as filters and editors. Input and output go through temporary files, which rules
+ * out pipe deadlocks.
+ */
 public final class SubprocessRunner implements ProgramRunner {
     @Override
     public ProcessResult run(String line, Payload input) throws IOException {
@@ -42,7 +45,7 @@ public final class SubprocessRunner implements ProgramRunner {
         Path file = Files.createTempFile("wavetank", ".yaml");
         try {
             Files.writeString(file, text);
-            // The shell knows how the variable is quoted.
+            // The editor setting may contain arguments and quotes, so let the shell parse it.
             int status = new ProcessBuilder("sh", "-c", editor + " \"$1\"", "sh", file.toString())
                     .inheritIO()
                     .start()

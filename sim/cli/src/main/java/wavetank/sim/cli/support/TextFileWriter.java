@@ -6,12 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** A file that text is added to, by one thread at a time. */
+/** A buffered text file writer that reports I/O errors as {@link UsageException}. Not thread-safe. */
 public final class TextFileWriter implements AutoCloseable {
     private final String name;
     private final BufferedWriter writer;
 
-    /** Begins the file anew. */
+    /** Creates or truncates the file. */
     public TextFileWriter(String name) {
         this.name = name;
         try {
@@ -25,7 +25,7 @@ public final class TextFileWriter implements AutoCloseable {
         append(line + "\n");
     }
 
-    /** Adds text that has its ends of lines. */
+    /** Appends text without adding a newline. */
     public void append(String text) {
         try {
             writer.write(text);
@@ -39,7 +39,7 @@ public final class TextFileWriter implements AutoCloseable {
         finish();
     }
 
-    /** All that has been written is in the file; nothing more will be. */
+    /** Flushes and closes the file. */
     public void finish() {
         try {
             writer.close();

@@ -1,6 +1,6 @@
 package wavetank.sim.cli.support;
 
-/** Input that cannot be worked with; the message says what it is and what would be right. */
+/** Thrown for invalid command-line input. The message states what is invalid and what was expected. */
 public final class UsageException extends RuntimeException {
     public UsageException(String message) {
         super(message);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.cli.CliResult;
 import wavetank.sim.cli.support.ExitCodes;
 
-/** Real servers' configuration files in place of a topology. */
+/** Tests of taking the topology from nats-server configuration files. */
 final class ConfigOptionTest {
     private static final String CONF =
             """

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.cli.CliResult;
 import wavetank.sim.cli.support.ExitCodes;
 
-/** A real cluster's capture, and what the tool then reports of the simulated one. */
+/** Imports captures of a real cluster and checks the reports of the simulated one. */
 final class ImportCommandTest {
     private static final String CAPTURES = "sim/testdata/importer/";
 
-    /** As the real tool reported it when the archive was made. */
+    /** The report that the real {@code nats} CLI printed when the archive was captured. */
     private static final String REAL_STREAMS =
             """
             │ JOBS   │ File    │                │ 1         │ 70       │ 3.0 KiB │ 0    │ 0       │ 0         │ e1*, e2, e3 │
@@ -57,7 +57,10 @@ final class ImportCommandTest {
         assertThat(run.out()).contains(REAL_STREAMS, "│ e1              │ FUAb2o1o │ yes    │");
     }
 
-    /** Buckets, object stores, counters, copies, transforms, work queues with filters, sealed streams, two of one name. */
+    /**
+     * Covers KV buckets, object stores, counters, mirrors, sources, transforms, filtered work queues, sealed streams
+     * and duplicate names.
+     */
     @Test
     void importedStreamsOfEveryKindRun() {
         assertThat(runImport("kinds.ndjson").status()).isEqualTo(ExitCodes.OK);

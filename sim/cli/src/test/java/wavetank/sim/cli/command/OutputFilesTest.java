@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.cli.CliResult;
 import wavetank.sim.cli.support.ExitCodes;
 
-/** What runs leave behind in files, and what can be done with it. */
+/** Tests of the files that runs write and of the commands that read them. */
 final class OutputFilesTest {
     private static final String KILL =
             """

@@ -26,7 +26,7 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** What {@code run --report github} tells GitHub Actions. */
+/** Tests of {@code run --report github}. */
 final class GithubReportTest {
     private static final String KILL =
             """

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.cli.WavetankCli;
 
-/** What the program knows of its terminal. */
+/** Tests of terminal width detection and of a closed stdout. */
 final class CliConsoleTest {
     private static CliConsole console(String terminal, int columns, String variable) {
         return new CliConsole(
@@ -29,7 +29,7 @@ final class CliConsoleTest {
                 () -> false);
     }
 
-    /** As {@code wavetank sweep … | head -1} does. */
+    /** Simulates {@code wavetank sweep … | head -1}. */
     @ParameterizedTest
     @ValueSource(strings = {"run", "sweep"})
     void multiSeedRunStopsWhenStdoutIsClosed(String command, @TempDir Path directory) throws IOException {

@@ -7,13 +7,16 @@ import wavetank.core.raft.StateMachine;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.Operation;
 
-/** What a replica is applying at the moment. What its server says meanwhile of an operation may only be of one of these: they are committed. */
+/**
+ * Tracker of the entries that a replica is currently applying. A response sent during that time is known to be
+ * committed if it belongs to one of these entries.
+ */
 final class ApplyTracker {
     private int server = RaftView.NO_PEER;
     private @Nullable StateMachine stateMachine;
     private @Nullable EntryBatch entries;
 
-    /** Operations are spoken of in their order. */
+    /** Index at which the next search starts, since responses are sent in entry order. */
     private int next;
 
     void begin(RaftView view, long index, EntryBatch batch, StateMachine replica) {
@@ -24,7 +27,7 @@ final class ApplyTracker {
         next = 0;
     }
 
-    /** The replica has applied it; which one that was, or null: it was none on that server. */
+    /** Ends the apply and returns its state machine, or null if none was in progress on the given server. */
     @Nullable
     StateMachine end(int serverIndex) {
         StateMachine replica = serverIndex == server ? stateMachine : null;
@@ -32,7 +35,7 @@ final class ApplyTracker {
         return replica;
     }
 
-    /** Whether that server is applying an operation that is meant. */
+    /** Returns whether the server is applying an operation that satisfies the predicate. */
     boolean isApplying(int serverIndex, Predicate<Operation> matcher) {
         EntryBatch batch = entries;
         if (batch == null || serverIndex != server) {

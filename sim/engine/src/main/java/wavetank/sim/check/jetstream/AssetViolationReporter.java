@@ -10,14 +10,14 @@ import wavetank.sim.check.Violation;
 import wavetank.sim.check.Waiver;
 import wavetank.sim.check.raft.RaftChecker;
 
-/** Where the rules above RAFT put what they find of streams, consumers and their assignments. */
+/** Reporter for violations of the stream, consumer and assignment invariants. */
 final class AssetViolationReporter {
     private final CheckerConfig config;
     private final RaftChecker raft;
     private final LongSupplier clock;
     private final Consumer<Violation> sink;
 
-    /** {@code raft}: knows what has happened to a group that excuses it. */
+    /** Creates a reporter. {@code raft} tracks the waivers of each group. */
     AssetViolationReporter(CheckerConfig config, RaftChecker raft, LongSupplier clock, Consumer<Violation> sink) {
         this.config = config;
         this.raft = raft;
@@ -29,13 +29,13 @@ final class AssetViolationReporter {
         return !config.skip().contains(invariant);
     }
 
-    /** A group shows something; what has happened to one of {@code dependencies}, which it rests on, excuses it, too. */
+    /** Reports a violation in a group. The waivers of the groups that it depends on also apply. */
     void report(
             Invariant invariant, String group, List<String> dependencies, int server, String expected, String actual) {
         report(invariant, group, dependencies, List.of(server), 1, expected, actual);
     }
 
-    /** {@code count}: how often. */
+    /** Reports a violation that occurred {@code count} times. */
     void report(
             Invariant invariant,
             String group,
@@ -53,7 +53,7 @@ final class AssetViolationReporter {
         }
     }
 
-    /** H1: what a leader of that term has shown to a client was out of date. */
+    /** Reports that the leader of the given term returned stale data (H1). */
     void reportStaleRead(String group, long term, int server, String expected, String actual) {
         raft.setReadTerm(group, term, true);
         report(Invariant.H1, group, List.of(), server, expected, actual);
@@ -65,7 +65,6 @@ final class AssetViolationReporter {
         raft.grantWaiver(group, waiver);
     }
 
-    /** A server's name. */
     String serverName(int server) {
         return config.serverNames().get(server);
     }

@@ -9,23 +9,24 @@ import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.client.SimClient;
 
 /**
- * Commands of the tool come to an end (row L5 of the fault model). Each of their requests is answered or times out, so the one that does not end asks again and again: for the
- * next page of a list that has no last one, or for something that never comes.
+ * Checker that {@code nats} CLI commands terminate (L5). Every request completes or times out, so a command can run
+ * forever only by repeating a request, for example by paging through an endless list or polling for a state that is
+ * never reached.
  */
 final class CommandInvariants implements ClusterObserver {
     private static final String API = "$JS.API.";
 
-    /** Asked for each message. */
+    /** Requests with these prefixes are sent once per message and are not counted. */
     private static final String NEXT = "$JS.API.CONSUMER.MSG.NEXT.";
 
     private static final String DIRECT = "$JS.API.DIRECT.GET.";
 
-    /** At 500 ms from one question to the next, the tool's way of waiting, that is 17 min. */
+    /** About 17 minutes at the CLI's polling interval of 500 ms. */
     private static final int MAX_REPEATED_REQUESTS = 2_000;
 
     private final AssetViolationReporter reporter;
 
-    /** By subject: how often the connection of the command has asked that. */
+    /** Number of requests per subject on the current command's connection. */
     private final Object2IntOpenHashMap<String> requestCounts = new Object2IntOpenHashMap<>();
 
     private long connection;

@@ -9,28 +9,28 @@ import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.Operation;
 
-/** What the log of one consumer has shown: which messages it has given out, which were acknowledged. */
+/** The deliveries and acknowledgments of one consumer, as observed in its Raft log. */
 final class ConsumerHistory {
     final Instant created;
     private final LongOpenHashSet delivered = new LongOpenHashSet();
     private final LongOpenHashSet settled = new LongOpenHashSet();
 
-    /** Everything up to there counts as acknowledged at once. */
+    /** All sequences up to this one are acknowledged cumulatively. */
     private long ackedUpTo;
 
-    /** It has begun behind that one. */
+    /** The consumer started after this sequence. */
     private long skippedUpTo;
 
     private String groupName = "";
     private long lastIndex;
 
-    /** Some of its life was in no log that was seen. */
+    /** Whether part of the consumer's history was not observed in any log. */
     private boolean partial;
 
-    /** Since some time it has only one replica, which asks no log: what is acknowledged there is not seen. */
+    /** Whether the consumer has run unreplicated, in which case its acknowledgments bypass the log. */
     private boolean unreplicated;
 
-    /** The last term in which a leader was looked at, and the highest floors that it or those before it had. */
+    /** The last term in which a leader was checked. The next two fields hold the ack floors of that check. */
     long term = -1;
 
     long floorStream;
@@ -40,14 +40,17 @@ final class ConsumerHistory {
         this.created = created;
     }
 
-    /** Of one that was as far as that before its log began. */
+    /** Creates the history of a consumer that was restored with the given state. */
     ConsumerHistory(Instant created, ConsumerSnapshot initialState) {
         this(created);
         skippedUpTo = initialState.deliveredStream();
         delivered.addAll(initialState.pending().keySet());
     }
 
-    /** A replica is about to apply that; each index counts once, whoever comes first. */
+    /**
+     * Records entries that a replica is about to apply. Each index is recorded once, from the first replica that
+     * applies it.
+     */
     void onApplying(String group, long index, EntryBatch entries, ConsumerConfig config) {
         if (!group.equals(groupName)) {
             partial |= !groupName.isEmpty() || index > 1;
@@ -67,7 +70,7 @@ final class ConsumerHistory {
         }
     }
 
-    /** Its only replica has given out that message. */
+    /** Records a delivery by an unreplicated consumer. */
     void recordUnreplicatedDelivery(long streamSeq) {
         unreplicated = true;
         delivered.add(streamSeq);
@@ -96,22 +99,25 @@ final class ConsumerHistory {
         }
     }
 
-    /** Whether all of its life was in one log, or after that with one replica, so that it is known what must have been given out. */
+    /**
+     * Returns whether all deliveries are known: the consumer had a single log, optionally followed by unreplicated
+     * operation.
+     */
     boolean isComplete() {
         return !partial && !groupName.isEmpty();
     }
 
-    /** Whether the log tells what has been acknowledged, too. */
+    /** Returns whether all acknowledgments are known as well. */
     boolean hasAllAcks() {
         return isComplete() && !unreplicated;
     }
 
-    /** Whether it must have given out that message before any later one. */
+    /** Returns whether the message is after the consumer's start and was never delivered. */
     boolean isUndelivered(long streamSeq) {
         return streamSeq > skippedUpTo && !delivered.contains(streamSeq);
     }
 
-    /** Whether that message has been given out and is neither acknowledged nor given up. */
+    /** Returns whether the message was delivered and is neither acknowledged nor past its delivery limit. */
     boolean isPending(long streamSeq) {
         return delivered.contains(streamSeq) && streamSeq > ackedUpTo && !settled.contains(streamSeq);
     }

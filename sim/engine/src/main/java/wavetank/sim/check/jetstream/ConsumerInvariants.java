@@ -26,17 +26,17 @@ import wavetank.core.stream.store.StreamStore;
 import wavetank.sim.check.Invariant;
 import wavetank.sim.cluster.ClusterObserver;
 
-/** What holds of consumers (rows C1 to C6 of the fault model). */
+/** Checker of the consumer invariants C1 to C6. */
 final class ConsumerInvariants implements ClusterObserver {
     private final ReplicaLocator replicas;
     private final StreamInvariants streams;
     private final ApplyTracker applyTracker;
     private final AssetViolationReporter reporter;
 
-    /** By account, stream and name; looked up only. */
+    /** Histories by account, stream and consumer name; never iterated. */
     private final Map<String, ConsumerHistory> histories = new HashMap<>();
 
-    /** The last index of the meta log that any server has applied. */
+    /** The highest meta log index that any server has applied. */
     private long metaIndex;
 
     ConsumerInvariants(
@@ -61,7 +61,10 @@ final class ConsumerInvariants implements ClusterObserver {
         }
     }
 
-    /** Who comes from a backup is as far as it was then, also where one of the same name and age was further. */
+    /**
+     * Starts a new history for a restored consumer, even if an earlier consumer with the same name and creation time
+     * had advanced further.
+     */
     private void onMetaOperation(Operation operation) {
         if (operation instanceof MetaEntry.AssignConsumer assign
                 && assign.assignment().state() instanceof ConsumerSnapshot initialState) {
@@ -90,7 +93,7 @@ final class ConsumerInvariants implements ClusterObserver {
         return history;
     }
 
-    /** That replica has applied what was announced: C1 and C2, on leaders. */
+    /** Checks C1 and C2 after a leader has applied entries. */
     void onApplied(String group, RaftView view, ConsumerNode node) {
         if (!node.isLeader()) {
             return;
@@ -119,8 +122,8 @@ final class ConsumerInvariants implements ClusterObserver {
     }
 
     /**
-     * Whether nothing up to there will be given out again. A purge moves the floor of the leader alone; the next leader may begin below it, though it knows what
-     * has been acknowledged.
+     * Returns whether no message up to the given sequence can be redelivered. A purge advances only the leader's floor,
+     * so the next leader may have a lower floor even though it knows all acknowledgments.
      */
     private static boolean isSettledUpTo(ConsumerState state, long upTo) {
         return state.deliveredStream() >= upTo
@@ -129,7 +132,7 @@ final class ConsumerInvariants implements ClusterObserver {
                         .isEmpty();
     }
 
-    /** C2. A consumer that has given out nothing yet only says where it begins, which may be behind all that is stored. */
+    /** Checks C2. A consumer that has delivered nothing yet may be positioned past the end of the stream. */
     private void checkBounds(String group, int server, ConsumerNode node) {
         ConsumerState state = node.state();
         boolean floorsInBounds =
@@ -167,7 +170,7 @@ final class ConsumerInvariants implements ClusterObserver {
         return stream == null ? "" : stream.group().name();
     }
 
-    /** C5 and C6. */
+    /** Checks C5 and C6 for a delivery. */
     @Override
     public void onDeliverySent(long now, int server, String account, Delivery message) {
         ServerInspector inspector = replicas.inspector(server);
@@ -203,7 +206,10 @@ final class ConsumerInvariants implements ClusterObserver {
         }
     }
 
-    /** Whose account it is when the client has gone is not known: the names of stream and consumer must do. */
+    /**
+     * Finds the consumer that sent a delivery. If the client has disconnected, its account is unknown and all accounts
+     * are searched.
+     */
     private static @Nullable ConsumerNode consumer(ServerInspector inspector, String account, Delivery message) {
         if (!account.isEmpty()) {
             return inspector.consumer(account, message.stream(), message.consumer());
@@ -217,14 +223,17 @@ final class ConsumerInvariants implements ClusterObserver {
         return null;
     }
 
-    /** What is to be given out again before a quorum knows of the first time takes its place, and leaves as soon as that is known (NATS {@code addReplicatedQueuedMsg}). */
+    /**
+     * Returns whether the operation is any delivery of the message. A redelivery replaces an uncommitted first delivery
+     * and is sent when that one commits (NATS {@code addReplicatedQueuedMsg}).
+     */
     private static boolean isDeliveryOf(Object operation, Delivery message) {
         return operation instanceof ConsumerOp.Delivered delivered && delivered.streamSeq() == message.streamSeq();
     }
 
-    // ---- at rest
+    // ---- final state
 
-    /** Looks at every consumer; nothing may be under way. */
+    /** Checks every consumer. No operation may be in flight. */
     void checkFinalState() {
         for (StreamAssignment stream : replicas.assignments().streams()) {
             for (ConsumerAssignment consumer : replicas.assignments().consumers(stream.account(), stream.name())) {
@@ -265,13 +274,16 @@ final class ConsumerInvariants implements ClusterObserver {
         }
     }
 
-    /** Whether something is not committed or applied yet; after a purge the leader's state has it all the same. */
+    /** Returns whether the replica has unapplied entries. After a purge, the leader's state already reflects them. */
     private static boolean isBusy(ConsumerNode node) {
         RaftMember member = node.memberOrNull();
         return member != null && member.view().lastIndex() > member.view().applied();
     }
 
-    /** Only a leader notes at once how far a purge has taken it: with the others, messages from before {@code firstSeq} may still be open. */
+    /**
+     * Compares two replicas, ignoring pending messages below {@code firstSeq}, which only the leader drops immediately
+     * after a purge.
+     */
     private static boolean hasEqualState(ConsumerState a, ConsumerState b, long firstSeq) {
         return a.deliveredConsumer() == b.deliveredConsumer()
                 && a.pending()
@@ -286,7 +298,7 @@ final class ConsumerInvariants implements ClusterObserver {
                 + state.pending().keySet();
     }
 
-    /** C3. */
+    /** Checks C3. */
     private void checkAtLeastOnce(
             StreamAssignment stream,
             ConsumerAssignment consumer,
@@ -312,7 +324,7 @@ final class ConsumerInvariants implements ClusterObserver {
         }
     }
 
-    /** C4. */
+    /** Checks C4. */
     private void checkAckAccounting(
             StreamAssignment stream,
             ConsumerAssignment consumer,

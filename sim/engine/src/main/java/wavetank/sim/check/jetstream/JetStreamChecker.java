@@ -21,7 +21,10 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.client.SimClient;
 
-/** Holds the rules above RAFT against streams, consumers and assignments (rows D, C, M and H of the fault model). */
+/**
+ * Observer that checks the JetStream invariants: durability (D), consumers (C), assignments (M), client histories (H)
+ * and command termination (L5).
+ */
 public final class JetStreamChecker implements ClusterObserver {
     private final ApplyTracker applyTracker = new ApplyTracker();
     private final StreamInvariants streams;
@@ -31,7 +34,7 @@ public final class JetStreamChecker implements ClusterObserver {
     private final MembershipInvariants members;
     private final CommandInvariants commands;
 
-    /** {@code raft}: knows what has happened to a group that excuses it. */
+    /** Creates a checker that passes violations to {@code sink}. {@code raft} tracks the waivers of each group. */
     public JetStreamChecker(SimCluster cluster, CheckerConfig config, RaftChecker raft, Consumer<Violation> sink) {
         AssetViolationReporter reporter = new AssetViolationReporter(config, raft, cluster::now, sink);
         ReplicaLocator replicas = new ReplicaLocator(cluster);
@@ -43,35 +46,38 @@ public final class JetStreamChecker implements ClusterObserver {
         this.commands = new CommandInvariants(reporter);
     }
 
-    /** Some servers may be cut off for good: what they hold then is not looked at. */
+    /** Excludes servers that may be permanently partitioned from the membership checks. */
     public void exclude(List<SimServer> servers) {
         members.exclude(servers.stream().map(SimServer::index).toList());
     }
 
-    /** Whether servers hold what they are assigned, and nothing else: it may take them a while. */
+    /** Returns whether every server hosts exactly its assigned replicas and no message expiry is pending. */
     public boolean hasConverged() {
         return members.problems().isEmpty() && !streams.isExpiring();
     }
 
-    /** To be called before somebody complains of a group that does not go on. */
+    /** Grants the waiver for halted replicas. Call this before reporting a liveness violation. */
     public void waiveHaltedReplicas() {
         streams.waiveHaltedReplicas();
     }
 
-    /** Whether a replica has no message of that sequence, and neither limits, a purge, a delete nor consumers can have taken it (D2). */
+    /**
+     * Returns whether the replica lacks a message that no limit, purge, delete or retention policy can have removed
+     * (D2).
+     */
     public boolean isMissing(StreamNode replica, long seq) {
         return streams.isMissing(replica, seq);
     }
 
-    /** Whether somebody has asked for the deletion of a stream of that name. */
+    /** Returns whether a client has requested the deletion of the stream. */
     public boolean isDeletionRequested(String account, String stream) {
         return meta.isDeletionRequested(account, stream);
     }
 
     /**
-     * Looks at everything that must be so when faults are over, clients silent and all replicas current.
+     * Checks the invariants that hold once faults are healed, clients are idle and all replicas have caught up.
      *
-     * @return how many messages there are that nobody has sent
+     * @return the number of stored messages that no client published
      */
     public long checkFinalState() {
         members.checkFinalState();

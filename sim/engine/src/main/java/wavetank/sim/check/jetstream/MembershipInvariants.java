@@ -13,16 +13,19 @@ import wavetank.core.server.ServerInspector;
 import wavetank.core.stream.StreamNode;
 import wavetank.sim.check.Invariant;
 
-/** At rest servers hold what they are assigned, nothing else, and the members of each group are those of its assignment (M2 and M4). */
+/**
+ * Checker that, in the final state, group membership matches the assignments (M2) and servers host exactly their
+ * assigned replicas (M4).
+ */
 final class MembershipInvariants {
-    /** What is not as it should be. {@code dependencies}: groups that this one rests on. */
+    /** A mismatch with the assignments. {@code dependencies} lists the groups whose waivers also apply. */
     record Problem(
             Invariant invariant, String group, List<String> dependencies, int server, String expected, String actual) {}
 
     private final ReplicaLocator replicas;
     private final AssetViolationReporter reporter;
 
-    /** Servers that may be cut off for good. */
+    /** Servers that may be permanently partitioned. */
     private List<Integer> excluded = List.of();
 
     MembershipInvariants(ReplicaLocator replicas, AssetViolationReporter reporter) {
@@ -59,7 +62,7 @@ final class MembershipInvariants {
         return problems;
     }
 
-    /** M4, one way: no replica without assignment. */
+    /** Checks that every hosted stream replica is assigned to the server (M4). */
     private static void findOrphans(MetaState meta, int server, ServerInspector inspector, List<Problem> problems) {
         for (StreamNode hosted : inspector.streams()) {
             StreamAssignment stream = meta.stream(hosted.account(), hosted.name());
@@ -94,7 +97,7 @@ final class MembershipInvariants {
         }
     }
 
-    /** M4, the other way, and M2. */
+    /** Checks that an assigned replica exists (M4) and has the assigned peer set (M2). */
     private void checkReplica(
             String name,
             GroupAssignment group,

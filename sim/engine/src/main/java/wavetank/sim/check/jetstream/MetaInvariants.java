@@ -28,9 +28,9 @@ import wavetank.sim.cluster.MetaGroupFaults;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.client.SimClient;
 
-/** What holds of assignments (rows M1, M3 and M5 of the fault model, and D4 for whole streams). */
+/** Checker of the assignment invariants M1, M3 and M5, and of D4 for whole streams. */
 final class MetaInvariants implements ClusterObserver {
-    /** What a server had when it had applied an index. */
+    /** A server's assignments at one applied index. */
     private record ObservedState(int server, MetaSnapshot state) {}
 
     static final String GROUP = MetaGroupFaults.META;
@@ -38,13 +38,16 @@ final class MetaInvariants implements ClusterObserver {
     private static final String DELETE = "$JS.API.STREAM.DELETE.";
     private static final String ACCOUNT_PURGE = "$JS.API.ACCOUNT.PURGE.";
 
-    /** States that are kept for others to be compared with. */
+    /** Number of states retained for comparison with other servers. */
     private static final int MAX_RETAINED_STATES = 64;
 
-    /** Streams of which two times as many are compared at every other index only. */
+    /** With twice this many streams, states are compared at every second index only, and so on. */
     private static final int STREAMS_PER_COMPARISON_STEP = 16;
 
-    /** A stream that a member could not create is taken back for so long (NATS {@code processStreamAssignmentResults}). */
+    /**
+     * Time after creation during which a stream is removed again if a member fails to create it (NATS
+     * {@code processStreamAssignmentResults}).
+     */
     private static final Duration ROLLBACK_WINDOW = Duration.ofSeconds(10);
 
     private final ReplicaLocator replicas;
@@ -52,18 +55,18 @@ final class MetaInvariants implements ClusterObserver {
     private final AssetViolationReporter reporter;
     private final TreeMap<Long, ObservedState> states = new TreeMap<>();
 
-    /** By server: up to where its state has been looked at. */
+    /** The last applied index checked on each server. */
     private final long[] checkedIndexes;
 
-    /** What the log says so far, each index counted once. */
+    /** The assignments implied by the meta log so far, applying each index once. */
     private MetaState expectedState = new MetaState();
 
     private long lastIndex;
 
-    /** Streams whose deletion somebody has asked for: by account and name; by account. */
+    /** Streams (by account and name) and accounts for which a client has requested deletion. */
     private final Set<String> deletionRequests = new HashSet<>();
 
-    /** Streams that have been deleted: account, name and time of creation. */
+    /** Deleted streams, by account, name and creation time. */
     private final Set<String> deletedStreams = new HashSet<>();
 
     MetaInvariants(ReplicaLocator replicas, PlacementChecker placements, AssetViolationReporter reporter) {
@@ -82,7 +85,7 @@ final class MetaInvariants implements ClusterObserver {
         }
     }
 
-    // ---- the log
+    // ---- meta log
 
     @Override
     public void beforeApply(
@@ -127,7 +130,7 @@ final class MetaInvariants implements ClusterObserver {
         }
     }
 
-    /** M3, and D4: a stream that was deleted does not come back. */
+    /** Checks the placement (M3) and that a deleted stream does not reappear (D4). */
     private void onAssigned(StreamAssignment assignment, int server) {
         StreamAssignment before = expectedState.stream(assignment.account(), assignment.name());
         boolean same = before != null && before.created().equals(assignment.created());
@@ -148,7 +151,7 @@ final class MetaInvariants implements ClusterObserver {
         }
     }
 
-    /** M5: somebody has asked for it, or the stream is so young that a member that could not create it has taken it back. */
+    /** Checks that a client requested the deletion, or that it rolls back a recent failed creation (M5). */
     private void onRemoved(MetaEntry.RemoveStream remove, int server) {
         StreamAssignment deleted = expectedState.removeStream(remove.account(), remove.stream());
         if (deleted == null) {
@@ -164,7 +167,7 @@ final class MetaInvariants implements ClusterObserver {
         return isDeletionRequested(stream.account(), stream.name());
     }
 
-    /** Whether somebody has asked for the deletion of a stream of that name. */
+    /** Returns whether a client has requested the deletion of the stream. */
     boolean isDeletionRequested(String account, String stream) {
         return deletionRequests.contains(account + " > " + stream) || deletionRequests.contains(account);
     }
@@ -180,7 +183,7 @@ final class MetaInvariants implements ClusterObserver {
                 actual);
     }
 
-    /** M5, where no log says so: whoever leads now has never heard of the stream. */
+    /** Checks M5 for streams that vanished without a log entry because the current leader never learned of them. */
     void checkFinalState() {
         MetaState present = replicas.assignments();
         for (StreamAssignment stream :
@@ -199,9 +202,9 @@ final class MetaInvariants implements ClusterObserver {
         return stream.account() + " > " + stream.name() + " " + ApiTime.format(stream.created());
     }
 
-    // ---- the state
+    // ---- applied state
 
-    /** M1. A server that hears of its own removal stops there, within an entry. */
+    /** Checks M1. Removed servers are skipped, because they stop in the middle of the entry that removes them. */
     @Override
     public void afterStep(long now, String group, RaftView view) {
         int server = view.self();
@@ -216,7 +219,10 @@ final class MetaInvariants implements ClusterObserver {
         }
     }
 
-    /** Many streams are not compared at each index: what differs once goes on to differ. Steps are powers of two, so that all look at the same indices. */
+    /**
+     * Returns whether to compare states at this index. Large states are sampled, since a difference persists. The step
+     * is a power of two so that all servers sample the same indexes.
+     */
     private static boolean isDue(long index, MetaState state) {
         return index % Integer.highestOneBit(Math.max(1, state.size() / STREAMS_PER_COMPARISON_STEP)) == 0;
     }
@@ -240,7 +246,10 @@ final class MetaInvariants implements ClusterObserver {
         }
     }
 
-    /** Part by part: a record's own comparison is put together at run time, which every short run would wait for. */
+    /**
+     * Compares component by component, because bootstrapping the record's generated {@code equals} would slow down
+     * short runs.
+     */
     private static boolean isSame(MetaSnapshot a, MetaSnapshot b) {
         return a.size() == b.size()
                 && a.streams().equals(b.streams())

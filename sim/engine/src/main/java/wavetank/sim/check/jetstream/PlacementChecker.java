@@ -9,29 +9,35 @@ import wavetank.core.meta.StreamAssignment;
 import wavetank.sim.cluster.ClusterSpec;
 import wavetank.sim.cluster.SimCluster;
 
-/** Where a stream may lie: what an assignment adds is looked at, what it keeps may be of another time. */
+/**
+ * Checker of stream placement (M3). Only newly added peers are checked, because existing ones may predate the current
+ * constraints.
+ */
 final class PlacementChecker {
     private final SimCluster cluster;
 
-    /** A bit for each server that the meta group has removed. */
+    /** Bit set of the servers removed from the meta group. */
     private long removed;
 
     PlacementChecker(SimCluster cluster) {
         this.cluster = cluster;
     }
 
-    /** What the wall clocks of the cluster show that are right. */
+    /** Returns the current wall-clock time without skew. */
     Instant now() {
         return cluster.spec().epoch().plusNanos(cluster.now() * 1_000);
     }
 
-    /** The meta group has removed a server, or taken it back. */
+    /** Records that a server was removed from the meta group or added back. */
     void setRemoved(int server, boolean isRemoved) {
         long bit = 1L << server;
         removed = isRemoved ? removed | bit : removed & ~bit;
     }
 
-    /** What is wrong with the servers that {@code next} has and {@code before} had not; empty: nothing. */
+    /**
+     * Describes the constraint violated by the peers that {@code next} adds to {@code before}, or returns an empty
+     * string.
+     */
     String validate(@Nullable StreamAssignment before, StreamAssignment next) {
         List<Integer> peers = next.group().peers();
         if (peers.stream().distinct().count() < peers.size()) {
@@ -57,7 +63,10 @@ final class PlacementChecker {
         return isRefill ? "" : checkUniqueTag(added);
     }
 
-    /** The cluster of a stream that names none; one that moves goes where the last of its peers is. */
+    /**
+     * Returns the cluster of a stream without a placement cluster. A moving stream belongs to the cluster of its last
+     * peer.
+     */
     private String homeCluster(StreamAssignment stream) {
         List<Integer> peers = stream.group().peers();
         return peers.size() > stream.config().numReplicas()
@@ -82,7 +91,10 @@ final class PlacementChecker {
         return "";
     }
 
-    /** The meta leader goes by its own configuration, so it must be that of all to count. */
+    /**
+     * Returns the unique tag prefix if all servers configure the same one, or an empty string. Placement uses the meta
+     * leader's setting.
+     */
     private String uniqueTag() {
         List<String> tags = cluster.spec().servers().stream()
                 .map(server -> server.options().uniqueTag())
@@ -91,7 +103,7 @@ final class PlacementChecker {
         return tags.size() == 1 ? tags.get(0) : "";
     }
 
-    /** Servers that share the tag that must be unique. */
+    /** Describes a unique tag that two of the peers share, or returns an empty string. */
     private String checkUniqueTag(List<Integer> peers) {
         String prefix = uniqueTag();
         List<String> usedTags = new ArrayList<>();

@@ -22,20 +22,21 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.json.RequestReader;
 
 /**
- * What clients read from streams (row H1 of the fault model). What leaders show makes one history with all publishes: a message that was acknowledged, or shown,
- * before the read began is there. What other replicas show may be late, but does not go back for one client.
+ * Checker of stream reads (H1). Leader reads must be linearizable with publishes: they see every message that was
+ * acknowledged or read before they began. Follower reads may be stale, but must be monotonic for each client and
+ * replica.
  */
 final class ReadInvariants implements ClusterObserver {
     private static final String GET = "$JS.API.STREAM.MSG.GET.";
     private static final String DIRECT = "$JS.API.DIRECT.GET.";
     private static final String ALL_SUBJECTS = ">";
 
-    /** What a read asks for, if not for a sequence. */
+    /** Read targets other than a specific sequence. */
     private static final long NEWEST = 0;
 
     private static final long OTHER = -1;
 
-    /** Who has looked for the message, as it was then. {@code term}: of its leadership; {@link #NOT_LEADER} = it did not lead. */
+    /** The replica that served a read. {@code term} is its leadership term at that time, or {@link #NOT_LEADER}. */
     private record ServingReplica(int server, StreamNode node, StreamHistory history, String group, long term) {
         static final long NOT_LEADER = -1;
 
@@ -44,21 +45,21 @@ final class ReadInvariants implements ClusterObserver {
         }
     }
 
-    /** A read that may still be answered; {@code readTarget}: a sequence, {@link #NEWEST} or {@link #OTHER}. */
+    /** A read awaiting its response. {@code readTarget} is a sequence, {@link #NEWEST} or {@link #OTHER}. */
     private record PendingRead(
             long invokedAt, String account, String stream, long readTarget, List<ServingReplica> servingReplicas) {}
 
-    /** The newest message that a replica has shown to a client. */
+    /** The newest sequence that a replica has returned to a client. */
     private record LastRead(StreamNode node, long seq) {}
 
     private final ReplicaLocator replicas;
     private final StreamInvariants streams;
     private final AssetViolationReporter reporter;
 
-    /** By client and request. */
+    /** Keyed by client and request. */
     private final Long2ObjectOpenHashMap<PendingRead> pendingReads = new Long2ObjectOpenHashMap<>();
 
-    /** By client, server and group; looked up only. */
+    /** Keyed by client, server and group; never iterated. */
     private final Map<String, LastRead> lastReads = new HashMap<>();
 
     ReadInvariants(ReplicaLocator replicas, StreamInvariants streams, AssetViolationReporter reporter) {
@@ -170,7 +171,7 @@ final class ReadInvariants implements ClusterObserver {
         }
     }
 
-    /** {@code seq}: of what was found; 0 = nothing was. */
+    /** Checks that a read is not stale. {@code seq} is the sequence returned, or 0 if no message was found. */
     private void checkFreshness(SimClient client, PendingRead read, ServingReplica replica, long seq) {
         if (replica.isLeader()) {
             checkLeaderRead(read, replica, seq);

@@ -3,20 +3,22 @@ package wavetank.sim.check.jetstream;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 
 /**
- * Whether operations can have happened one after the other in the order of their positions, each at an instant between its call and its answer: whether
- * they are linearizable. Where each operation tells its position, nobody has to search for an order (P. B. Gibbons, E. Korach, Testing Shared Memories,
- * 1997): it is enough that none was called after one of a higher position had been answered.
+ * A linearizability check for operations whose position in the total order is known. No search is needed in that case:
+ * the history is linearizable if no operation is invoked after one with a higher position has completed (P. B. Gibbons
+ * and E. Korach, Testing Shared Memories, 1997).
  */
 final class RealTimeOrder {
-    /** Before any operation. */
+    /** The position before all operations. */
     static final long NONE = Long.MIN_VALUE;
 
-    /** Instants at which an answer raised the highest position answered, and that position; both ascend. */
+    /**
+     * The times at which the highest completed position increased. The next list holds those positions; both ascend.
+     */
     private final LongArrayList instants = new LongArrayList();
 
     private final LongArrayList highest = new LongArrayList();
 
-    /** The highest position that had been answered when something was called at {@code instant}. */
+    /** Returns the highest position that had completed before {@code instant}, or {@link #NONE}. */
     long highestCompletedBefore(long instant) {
         int low = 0;
         int high = instants.size();
@@ -31,14 +33,17 @@ final class RealTimeOrder {
         return low == 0 ? NONE : highest.getLong(low - 1);
     }
 
-    /** An operation is answered; answers come in order of time. Returns whether it can have its position. */
+    /**
+     * Records a completed operation and returns whether its position is consistent with real time. Calls must be in
+     * time order.
+     */
     boolean complete(long invokedAt, long now, long position) {
         boolean isConsistent = highestCompletedBefore(invokedAt) <= position;
         observe(now, position);
         return isConsistent;
     }
 
-    /** An answer shows that the operation of that position has happened, whoever called it. */
+    /** Records that a response has revealed the operation at the given position. */
     void observe(long now, long position) {
         int last = highest.size() - 1;
         if (last < 0 || position > highest.getLong(last)) {

@@ -15,12 +15,12 @@ import wavetank.core.stream.StreamNode;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 
-/** Finds who holds what in a cluster at the moment; servers that are paused or down hold nothing that could be looked at. */
+/** Lookup of the stream and consumer replicas in a cluster. Paused and stopped servers are skipped. */
 final class ReplicaLocator {
-    /** A replica of a stream. */
+    /** A stream replica and its server. */
     record StreamReplica(int server, StreamNode node) {}
 
-    /** A replica of a consumer. */
+    /** A consumer replica and its server. */
     record ConsumerReplica(int server, ConsumerNode node) {}
 
     private final SimCluster cluster;
@@ -34,7 +34,7 @@ final class ReplicaLocator {
         return cluster.servers().get(server).insightOrNull();
     }
 
-    /** Servers whose member of the meta group can be looked at. */
+    /** Returns the running servers that have a meta group node. */
     List<Integer> metaMembers() {
         List<Integer> members = new ArrayList<>();
         for (SimServer server : cluster.servers()) {
@@ -46,14 +46,14 @@ final class ReplicaLocator {
         return members;
     }
 
-    /** Whether the meta group has a leader. */
+    /** Returns whether the meta group has a leader. */
     boolean hasMetaLeader() {
         return metaMembers().stream()
                 .map(this::inspector)
                 .anyMatch(inspector -> inspector != null && inspector.isMetaLeader());
     }
 
-    /** The assignments as they are where most of the meta log has been applied. */
+    /** Returns the assignments of the server with the highest applied meta index. */
     MetaState assignments() {
         MetaState best = new MetaState();
         long applied = -1;
@@ -68,7 +68,7 @@ final class ReplicaLocator {
         return best;
     }
 
-    /** All of the stream of that name. */
+    /** Returns all replicas of the stream. */
     List<StreamReplica> streamReplicas(String account, String stream) {
         List<StreamReplica> replicas = new ArrayList<>();
         for (SimServer server : cluster.servers()) {
@@ -81,7 +81,7 @@ final class ReplicaLocator {
         return replicas;
     }
 
-    /** Those of a stream that have applied as much of its log as any other: they must be equal. */
+    /** Returns the stream's replicas with the highest applied index, which must all be equal. */
     List<StreamReplica> mostAdvanced(StreamAssignment stream) {
         return mostAdvanced(
                 stream.group(),
@@ -92,7 +92,7 @@ final class ReplicaLocator {
                 replica -> replica.node().memberOrNull());
     }
 
-    /** Those of a consumer that have applied as much of its log as any other. */
+    /** Returns the consumer's replicas with the highest applied index. */
     List<ConsumerReplica> mostAdvanced(ConsumerAssignment consumer) {
         return mostAdvanced(
                 consumer.group(),
@@ -103,13 +103,13 @@ final class ReplicaLocator {
                 replica -> replica.node().memberOrNull());
     }
 
-    /** What a server holds of a group. */
+    /** Finds a server's replica of a group. */
     private interface Finder<T> {
         @Nullable
         T find(int server, ServerInspector inspector);
     }
 
-    /** Whose log a replica follows; none where it is the only one. */
+    /** Gives the Raft node of a replica, or null if it is unreplicated. */
     private interface MemberAccessor<T> {
         @Nullable
         RaftMember memberOf(T replica);

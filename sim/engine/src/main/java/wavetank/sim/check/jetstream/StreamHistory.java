@@ -14,42 +14,42 @@ import wavetank.core.stream.StreamOp;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
-/** What clients and logs have shown of one stream, from its creation to its end, whoever holds it. */
+/** The history of one stream from creation to deletion, as observed by clients and in its Raft logs. */
 final class StreamHistory {
     final Instant created;
 
-    /** Order of all publishes, and of what leaders have shown, by sequence. */
+    /** The real-time order of all publishes and leader reads, by sequence. */
     final RealTimeOrder order = new RealTimeOrder();
 
-    /** Sequence → {@link MessageKey} of what was acknowledged under it. */
+    /** The {@link MessageKey} of each acknowledged message, by sequence. */
     private final Long2LongRBTreeMap acknowledged = new Long2LongRBTreeMap();
 
-    /** The same of what clients have read and nobody had been told of. */
+    /** The {@link MessageKey} of each message that was read but not acknowledged, by sequence. */
     private final Long2LongRBTreeMap read = new Long2LongRBTreeMap();
 
-    /** Sequences that committed operations have removed, but for those below {@link #removedBelow}. */
+    /** Sequences removed by committed operations, in addition to all below {@link #removedBelow}. */
     private final LongOpenHashSet removed = new LongOpenHashSet();
 
     private long removedBelow;
 
-    /** The log whose operations are being followed, and the last index that was. */
+    /** The Raft group whose log is being followed. */
     private String groupName = "";
 
     private long lastIndex;
 
-    /** Sequences that are to be deleted by what is being applied: nothing happens to one that is not there yet. */
+    /** Sequences deleted by the entries being applied. Deleting a sequence that does not exist yet has no effect. */
     private final LongArrayList pendingDeletes = new LongArrayList();
 
-    /** A purge has been applied: what is missing now was removed by it. */
+    /** Whether the entries being applied contain a purge, which accounts for any messages missing afterwards. */
     private boolean purged;
 
-    /** Messages may have been removed by an operation that no log shows. */
+    /** Whether messages may have been removed by an operation that is in no log. */
     private boolean hasUnloggedRemovals;
 
-    /** A replica has had a configuration that removes messages; it may have another now. */
+    /** Whether the stream has ever had a configuration that removes messages. */
     private boolean hadLimits;
 
-    /** The highest sequence that any replica has had. */
+    /** The highest sequence observed on any replica. */
     private long lastSeq;
 
     StreamHistory(Instant created) {
@@ -58,7 +58,10 @@ final class StreamHistory {
 
     // ---- removals
 
-    /** A replica is about to apply that; each index counts once, whoever comes first. */
+    /**
+     * Records entries that a replica is about to apply. Each index is recorded once, from the first replica that
+     * applies it.
+     */
     void onApplying(String group, long index, EntryBatch entries) {
         if (!group.equals(groupName)) {
             groupName = group;
@@ -79,7 +82,7 @@ final class StreamHistory {
         }
     }
 
-    /** That replica has applied everything that was announced. Returns whether a message was to be deleted that it has not had yet. */
+    /** Records the store's state after an apply. Returns whether an entry deleted a sequence that did not exist yet. */
     boolean onApplied(StreamStore store) {
         lastSeq = Math.max(lastSeq, store.lastSeq());
         hadLimits |= removesMessages(store.config());
@@ -102,7 +105,7 @@ final class StreamHistory {
         }
     }
 
-    /** The stream is assigned with that configuration, if only for a moment. */
+    /** Records a configuration that was assigned to the stream, however briefly. */
     void recordConfig(StreamConfig config) {
         hadLimits |= removesMessages(config);
     }
@@ -111,7 +114,7 @@ final class StreamHistory {
         return lastSeq;
     }
 
-    /** Somebody asks for messages to be removed from a stream that has no log. */
+    /** Records a purge or delete request for an unreplicated stream. */
     void recordUnloggedRemoval() {
         hasUnloggedRemovals = true;
     }
@@ -120,7 +123,7 @@ final class StreamHistory {
         return removedBelow > 0 || !removed.isEmpty();
     }
 
-    /** Whether a committed operation has removed that message. */
+    /** Returns whether a committed operation has removed the message. */
     boolean isRemoved(long seq) {
         return seq < removedBelow || removed.contains(seq);
     }
@@ -135,21 +138,21 @@ final class StreamHistory {
                 || config.retention() != Retention.LIMITS;
     }
 
-    /** Whether its configuration, or somebody's wish, may have taken that message from a stream. */
+    /** Returns whether a limit, the retention policy or a client request may have removed the message. */
     private boolean mayBeRemoved(long seq, StreamConfig config) {
         return hadLimits || removesMessages(config) || hasUnloggedRemovals || isRemoved(seq);
     }
 
     // ---- acknowledgments
 
-    /** Returns false if clients know another message by that sequence. */
+    /** Records an acknowledgment. Returns false if clients have seen a different message with this sequence. */
     boolean recordAck(long seq, long messageKey) {
         boolean same = matchesKnown(seq, messageKey);
         acknowledged.put(seq, messageKey);
         return same;
     }
 
-    /** A client has read that message. Returns false if clients know another one by that sequence. */
+    /** Records a read. Returns false if clients have seen a different message with this sequence. */
     boolean recordRead(long seq, long messageKey) {
         boolean same = matchesKnown(seq, messageKey);
         if (!acknowledged.containsKey(seq)) {
@@ -163,7 +166,10 @@ final class StreamHistory {
         return !known.containsKey(seq) || known.get(seq) == messageKey;
     }
 
-    /** A message behind {@code after}, up to {@code last}, that clients know and that nobody and nothing has removed; 0 = none. */
+    /**
+     * Returns a sequence in ({@code after}, {@code last}] that clients have seen and that cannot have been removed, or
+     * 0.
+     */
     long firstRetained(long after, long last) {
         long first = Math.max(after + 1, removedBelow);
         if (hadLimits || hasUnloggedRemovals || first > last) {
@@ -184,7 +190,7 @@ final class StreamHistory {
         return 0;
     }
 
-    /** How many acknowledged messages a replica has not that it should have. */
+    /** Returns the number of acknowledged messages that the replica has lost or replaced. */
     long countMissing(StreamNode replica) {
         long missing = 0;
         for (Long2LongMap.Entry entry : acknowledged.long2LongEntrySet()) {
@@ -196,7 +202,7 @@ final class StreamHistory {
         return missing;
     }
 
-    /** Whether a replica should have a message of that sequence, and has none. */
+    /** Returns whether the replica lacks a message that it should have. */
     boolean isMissing(StreamNode replica, long seq) {
         StreamStore store = replica.store();
         return store.get(seq) == null && (seq > store.lastSeq() || !mayBeRemoved(seq, replica.config()));

@@ -30,17 +30,17 @@ import wavetank.sim.check.Waiver;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.client.SimClient;
 
-/** What holds of messages between clients and streams (rows D1 to D6, H1 to H3 of the fault model; what clients read: {@link ReadInvariants}). */
+/** Checker of the publish and durability invariants D1 to D6 and H1 to H3. {@link ReadInvariants} checks reads. */
 final class StreamInvariants implements ClusterObserver {
-    /** A publish that may still be answered. */
+    /** A publish awaiting its response. */
     private static final class PendingPublish {
         final long invokedAt;
         final long message;
 
-        /** The last sequence that the publisher expects; {@link #ANY} = it does not say. */
+        /** The last sequence that the publisher expects, or {@link #ANY}. */
         final long expected;
 
-        /** The stream that has acknowledged it. */
+        /** The history of the stream that acknowledged the publish. */
         @Nullable
         StreamHistory stream;
 
@@ -61,22 +61,22 @@ final class StreamInvariants implements ClusterObserver {
     private final AssetViolationReporter reporter;
     private final ApplyTracker applyTracker;
 
-    /** By account and name; looked up only. */
+    /** Histories by account and stream name; never iterated. */
     private final Map<String, StreamHistory> histories = new HashMap<>();
 
-    /** By name of the group; looked up only. */
+    /** Histories by Raft group name; never iterated. */
     private final Map<String, StreamHistory> byGroup = new HashMap<>();
 
-    /** By client and request. */
+    /** Keyed by client and request. */
     private final Long2ObjectOpenHashMap<PendingPublish> pendingPublishes = new Long2ObjectOpenHashMap<>();
 
-    /** Of each client and stream: the order of its own publishes. */
+    /** The real-time order of each client's publishes, by client and group. */
     private final Map<String, RealTimeOrder> clientOrders = new HashMap<>();
 
-    /** {@link MessageKey} of everything that anybody has published. */
+    /** The {@link MessageKey} of every published message. */
     private final LongOpenHashSet published = new LongOpenHashSet();
 
-    /** Streams that have come with messages which nobody has sent here, by {@link #identity}; looked up only. */
+    /** Streams restored from backups, by {@link #identity}. Their messages were not published in this run. */
     private final Set<String> restoredStreams = new HashSet<>();
 
     StreamInvariants(ReplicaLocator replicas, ApplyTracker applyTracker, AssetViolationReporter reporter) {
@@ -85,7 +85,7 @@ final class StreamInvariants implements ClusterObserver {
         this.reporter = reporter;
     }
 
-    // ---- what clients do
+    // ---- client events
 
     private static long key(SimClient client, long request) {
         return key(client.id(), request);
@@ -108,7 +108,7 @@ final class StreamInvariants implements ClusterObserver {
         }
     }
 
-    /** Buckets and object stores keep their messages under {@code $KV} and {@code $O}. */
+    /** Returns whether the subject is an API request. {@code $KV} and {@code $O} subjects are ordinary publishes. */
     private static boolean isApiSubject(String subject) {
         return subject.startsWith("$JS.") || subject.startsWith("$SYS.");
     }
@@ -127,7 +127,7 @@ final class StreamInvariants implements ClusterObserver {
         StreamAssignment assigned = replicas.assignments().stream(account, stream);
         StreamHistory history = histories.get(account + " > " + stream);
         if (history != null && assigned != null && !assigned.group().isReplicated()) {
-            history.recordUnloggedRemoval(); // its server may be paused now, and hear of it later
+            history.recordUnloggedRemoval(); // its server may be paused and process the request later
         }
     }
 
@@ -170,7 +170,7 @@ final class StreamInvariants implements ClusterObserver {
         reporter.report(invariant, group, List.of(), List.of(), 1, expected, actual);
     }
 
-    // ---- what servers do
+    // ---- server events
 
     @Override
     public void beforeApply(
@@ -202,7 +202,7 @@ final class StreamInvariants implements ClusterObserver {
         }
     }
 
-    /** That replica has applied what was announced. */
+    /** Updates the history and the waivers after a replica has applied entries. */
     void onApplied(String group, StreamNode node) {
         StreamHistory history = byGroup.get(group);
         if (history != null) {
@@ -215,7 +215,7 @@ final class StreamInvariants implements ClusterObserver {
         }
     }
 
-    /** The highest sequence that the stream of that name has had on any replica. */
+    /** Returns the highest sequence that the stream has had on any replica. */
     long lastSeq(String account, String stream) {
         StreamHistory history = histories.get(account + " > " + stream);
         long last = history == null ? 0 : history.lastSeq();
@@ -225,7 +225,7 @@ final class StreamInvariants implements ClusterObserver {
         return last;
     }
 
-    /** Whether somebody has removed messages from the stream of that name. */
+    /** Returns whether a purge or delete has removed messages from the stream. */
     boolean hasRemovals(String account, String stream) {
         StreamHistory history = histories.get(account + " > " + stream);
         return history != null && history.hasRemovals();
@@ -247,7 +247,7 @@ final class StreamInvariants implements ClusterObserver {
         return history;
     }
 
-    /** The ledger of the stream that a server holds; a new one when that is not the one that had its name before. */
+    /** Returns the history of a hosted stream, starting a new one if the stream was recreated under the same name. */
     StreamHistory history(int server, StreamNode node) {
         ServerInspector inspector = replicas.inspector(server);
         StreamAssignment assignment =
@@ -262,7 +262,7 @@ final class StreamInvariants implements ClusterObserver {
         return history;
     }
 
-    /** D1: what is acknowledged has been committed; a stream alone, and a duplicate, need not ask anybody. */
+    /** Checks that an acknowledged message is committed (D1). Unreplicated streams and duplicates are exempt. */
     @Override
     public void onPubAckSent(long now, int server, String account, Inbox to, ApiResponse.PubAck ack) {
         PendingPublish publish = to.isSubject() ? null : pendingPublishes.get(key(to.client(), to.request()));
@@ -300,9 +300,12 @@ final class StreamInvariants implements ClusterObserver {
         return assignment == null ? "" : assignment.group().name();
     }
 
-    // ---- at rest
+    // ---- final state
 
-    /** Notes who has halted while it fetched messages, which is no entry that it has applied; a consumer there gets no message any more. */
+    /**
+     * Grants the halted waiver to streams with a halted replica and to their consumers. This covers replicas that
+     * halted during a catch-up and not while applying an entry.
+     */
     void waiveHaltedReplicas() {
         for (StreamAssignment stream : replicas.assignments().streams()) {
             if (replicas.streamReplicas(stream.account(), stream.name()).stream()
@@ -316,14 +319,17 @@ final class StreamInvariants implements ClusterObserver {
         }
     }
 
-    /** Whether a replica is about to let go of messages that others, perhaps, have not any more. */
+    /** Returns whether a replica is about to expire messages that other replicas may already have deleted. */
     boolean isExpiring() {
         return replicas.assignments().streams().stream()
                 .flatMap(stream -> replicas.mostAdvanced(stream).stream())
                 .anyMatch(replica -> replica.node().isExpiring());
     }
 
-    /** Looks at every stream; nothing may be under way. Returns how many messages there are that nobody has sent. */
+    /**
+     * Checks every stream and returns the number of stored messages that no client published. No operation may be in
+     * flight.
+     */
     long checkFinalState() {
         long unexpected = 0;
         for (StreamAssignment stream : replicas.assignments().streams()) {
@@ -340,7 +346,7 @@ final class StreamInvariants implements ClusterObserver {
         return unexpected;
     }
 
-    /** One stream at rest. */
+    /** The final checks for one stream. */
     private final class FinalStateCheck {
         final StreamAssignment stream;
         final String group;
@@ -354,7 +360,7 @@ final class StreamInvariants implements ClusterObserver {
             this.history = history(current.get(0).server(), current.get(0).node());
         }
 
-        /** D2. */
+        /** Checks D2. */
         void checkDurability() {
             long maxMissing = 0;
             List<Integer> servers = new ArrayList<>();
@@ -377,7 +383,7 @@ final class StreamInvariants implements ClusterObserver {
             }
         }
 
-        /** D5. */
+        /** Checks D5. */
         void checkReplicaEquality() {
             ReplicaLocator.StreamReplica first = current.get(0);
             for (ReplicaLocator.StreamReplica other : current) {
@@ -399,7 +405,7 @@ final class StreamInvariants implements ClusterObserver {
 
         private static String describeDifference(StreamStore a, StreamStore b) {
             if (a.lastSeq() == 0 && b.lastSeq() == 0) {
-                return ""; // whether such a stream begins at 0 or 1 is no matter of its log
+                return ""; // the first sequence of an unused stream (0 or 1) does not depend on the log
             }
             if (!a.snapshot(0).equals(b.snapshot(0))) {
                 return a.snapshot(0) + " and " + b.snapshot(0);
@@ -415,7 +421,7 @@ final class StreamInvariants implements ClusterObserver {
             return "";
         }
 
-        /** D4. */
+        /** Checks D4. */
         void checkRemovals() {
             for (ReplicaLocator.StreamReplica replica : current) {
                 StreamStore store = replica.node().store();
@@ -434,7 +440,7 @@ final class StreamInvariants implements ClusterObserver {
             }
         }
 
-        /** H3. */
+        /** Checks H3. */
         void checkDuplicates() {
             Map<String, StoredMessage> latest = new HashMap<>();
             long window = stream.config().duplicateWindowNanos() / Micros.NANOS_PER_MICRO;
@@ -456,12 +462,12 @@ final class StreamInvariants implements ClusterObserver {
             }
         }
 
-        /** The stream's leader has published it by itself, as a message told it that somebody had sent. */
+        /** Returns whether the stream's leader published the message for a client's schedule. */
         private boolean isScheduled(StoredMessage message) {
             return !message.headers().get("Nats-Scheduler").isEmpty();
         }
 
-        /** Streams that copy others may have it from them. */
+        /** Returns whether the stream may hold restored messages, either its own or through a mirror or source. */
         private boolean isFromBackup() {
             boolean isMirrorOrSource = stream.config().mirror() != null
                     || !stream.config().sources().isEmpty();
@@ -469,7 +475,7 @@ final class StreamInvariants implements ClusterObserver {
                     || !restoredStreams.isEmpty() && (isMirrorOrSource || restoredStreams.contains(identity(stream)));
         }
 
-        /** D3. */
+        /** Checks D3 and returns the number of stored messages that no client published. */
         long countUnpublished() {
             if (isFromBackup()) {
                 return 0;

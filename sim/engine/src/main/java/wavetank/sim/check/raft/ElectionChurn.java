@@ -6,7 +6,7 @@ import static wavetank.core.kernel.Micros.SECOND;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** How often a group has elected a leader lately although nothing disturbed it. */
+/** Counter of a group's recent elections in the absence of faults (L4). */
 final class ElectionChurn {
     static final String LIMIT_DESCRIPTION = "at most 20 elections in 2 min without a fault";
 
@@ -16,12 +16,15 @@ final class ElectionChurn {
     private long leaderLostAt = -SECOND;
     private final Deque<Long> elections = new ArrayDeque<>();
 
-    /** Its leader has given up the office. */
+    /** Records that the leader stepped down. */
     void onLeaderLost(long now) {
         leaderLostAt = now;
     }
 
-    /** A leader is elected; whether that is one too many. Who is handed the office at once was asked to take it. */
+    /**
+     * Records an election and returns whether the limit is exceeded. An election within a second of a step-down is a
+     * leadership transfer and is not counted.
+     */
     boolean recordElection(long now) {
         if (now - leaderLostAt < SECOND) {
             return false;
@@ -33,7 +36,7 @@ final class ElectionChurn {
         return elections.size() > MAX_ELECTIONS;
     }
 
-    /** There is a fault: what was before does not count. */
+    /** Discards the recorded elections, because a fault is active. */
     void reset() {
         elections.clear();
     }

@@ -15,8 +15,8 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.raft.StorageLoss;
 
 /**
- * What one group has shown so far, and whether what it shows next can be true. A look costs what has changed since the last one at that
- * member: entries and commits once each, an election one entry, a leader's commit as many members as make a quorum.
+ * Checker of the Raft invariants for one group. Checks are incremental: each entry and commit is examined once per
+ * member, an election costs one entry lookup, and a leader's commit costs one lookup per quorum member.
  */
 final class GroupChecker {
     private final CheckerConfig config;
@@ -28,20 +28,23 @@ final class GroupChecker {
     private final MembershipChangeTracker changes;
     private final LogInvariants log;
 
-    /** By server that has lost its log or part of it, or was reset: what it may have acknowledged before: its highest term and last index until then. */
+    /**
+     * For each server that lost log entries or was reset, its highest term before the loss. Together with the last
+     * index, this bounds what it may have acknowledged.
+     */
     private final long[] termAtLoss;
 
     private final long[] lastAtLoss;
 
-    /** Servers that may have forgotten, when they start, for whom they have voted. */
+    /** Bit set of the servers that may have lost their vote when they next start. */
     private long possiblyLostVotes;
 
     private final Long2IntOpenHashMap leaders = new Long2IntOpenHashMap();
 
-    /** The highest term that has had a leader. */
+    /** The highest term in which a leader was elected. */
     private long highestLeaderTerm;
 
-    /** All that have ever been peers of a leader. */
+    /** Bit set of the servers that have ever been in a leader's peer set. */
     private long allTimePeers;
 
     private long checkCount;
@@ -59,13 +62,13 @@ final class GroupChecker {
         leaders.defaultReturnValue(RaftView.NO_PEER);
     }
 
-    /** That server has nothing of this group any more. */
+    /** Records that the server has deleted its state for this group. */
     void onStateDeleted(int server) {
         retireObservation(server);
         termVotes.clear(server);
     }
 
-    /** That server is about to lose, or has just lost, something of this group; {@link #onStateDeleted} comes after it, if it does. */
+    /** Records a data loss on the server. If all state is deleted, {@link #onStateDeleted} is called afterwards. */
     void onDataLoss(int server, StorageLoss loss) {
         waivers.recordLoss(loss);
         if (loss == StorageLoss.VOTE) {
@@ -87,7 +90,7 @@ final class GroupChecker {
         churn.onLeaderLost(now);
     }
 
-    /** L4. */
+    /** Records an election and checks L4. */
     void onLeaderElected(long now, int server) {
         if (config.faultActive().getAsBoolean()) {
             churn.reset();
@@ -97,7 +100,7 @@ final class GroupChecker {
         }
     }
 
-    /** Whether no server has anything of it, and none has lost anything: it was deleted. */
+    /** Returns whether the group was deleted: no server has its state, and not because of data loss. */
     boolean isDeleted() {
         for (MemberObservation observed : observations) {
             if (observed != null) {
@@ -122,7 +125,7 @@ final class GroupChecker {
         return waivers.severity(invariant);
     }
 
-    /** A member has moved. */
+    /** Checks a member whose state has changed. */
     void check(long time, RaftView view) {
         reporter.setTime(time);
         int server = view.self();
@@ -163,7 +166,10 @@ final class GroupChecker {
         updateObservation(view, observed);
     }
 
-    /** Whether a group that has committed something gets a leader from those alone who never had anything of it. */
+    /**
+     * Returns whether a group with committed entries elected this leader with votes only from members that never had
+     * its state.
+     */
     private boolean isRebootstrapped(RaftView view) {
         boolean empty = view.snapshotIndex() == 0 && (view.lastIndex() == 0 || view.termAt(1) == view.term());
         if (!log.hasCommitted() || !empty) {
@@ -198,7 +204,7 @@ final class GroupChecker {
         }
     }
 
-    /** What no log holds any more, nobody can hold against another; but for the last of it, which each leader must have. */
+    /** Discards history that no log holds any more, except for the last such entry, which leader completeness needs. */
     private void prune() {
         long lowestIndex = Long.MAX_VALUE;
         for (MemberObservation observed : observations) {
@@ -272,7 +278,10 @@ final class GroupChecker {
         }
     }
 
-    /** While fewer peers are known than the cluster has, whoever votes may be one of them (NATS {@code shouldCountVoteFromPeer}). */
+    /**
+     * Checks that only members voted (S10). While fewer peers are known than the cluster size, any voter may be a
+     * member (NATS {@code shouldCountVoteFromPeer}).
+     */
     private void checkVoters(RaftView view, int server, long term) {
         long nonMembers = view.voters() & ~view.peers();
         if (nonMembers != 0 && Long.bitCount(view.peers()) >= view.clusterSize()) {
@@ -285,8 +294,8 @@ final class GroupChecker {
     }
 
     /**
-     * In the configuration before the commit, which may itself have changed it, or after it. While fewer peers are known than the cluster
-     * has, or some are being added, whoever acknowledges may be one of them.
+     * Checks that a commit has a quorum in the configuration before or after it (S6). While peers are unknown or being
+     * added, any server's acknowledgment counts.
      */
     private void checkCommitQuorum(RaftView view, MemberObservation before, int server, boolean adding) {
         boolean advanced = view.commit() > before.commit && view.commit() > view.snapshotIndex();
@@ -325,7 +334,7 @@ final class GroupChecker {
         return missing <= 0;
     }
 
-    /** Whether that server has the entry, or may have acknowledged it before it lost it. */
+    /** Returns whether the server has the entry or may have acknowledged it before losing it. */
     private boolean hasEntry(int server, long index, long term) {
         MemberObservation observed = observations[server];
         boolean has =
@@ -341,7 +350,7 @@ final class GroupChecker {
         return holders;
     }
 
-    // ---- order
+    // ---- index order
 
     private void checkIndexOrder(RaftView view, MemberObservation observed, int server) {
         boolean ordered = view.applied() <= view.processed()
@@ -357,7 +366,10 @@ final class GroupChecker {
         checkSnapshotIndex(view, observed, server);
     }
 
-    /** A snapshot that was received stands for the whole log; one that was taken stands for what is applied. */
+    /**
+     * Checks that a local snapshot covers only applied entries. A received snapshot may replace the whole log before it
+     * is applied.
+     */
     private void checkSnapshotIndex(RaftView view, MemberObservation observed, int server) {
         boolean applied = view.snapshotIndex() <= view.applied();
         boolean received = view.snapshotIndex() > observed.snapshot && view.snapshotIndex() == view.lastIndex();

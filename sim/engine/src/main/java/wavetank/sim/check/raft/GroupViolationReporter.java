@@ -8,7 +8,7 @@ import wavetank.sim.check.Invariant;
 import wavetank.sim.check.Severity;
 import wavetank.sim.check.Violation;
 
-/** Where the parts of a group's ledger put what they find. */
+/** Reporter for violations of the Raft invariants in one group. */
 final class GroupViolationReporter {
     private final String group;
     private final CheckerConfig config;
@@ -16,7 +16,7 @@ final class GroupViolationReporter {
     private final Consumer<Violation> sink;
     private long now;
 
-    /** {@code severity}: what it means for the group to break a rule at the moment. */
+    /** Creates a reporter. {@code severity} gives the current severity of violating an invariant in this group. */
     GroupViolationReporter(
             String group, CheckerConfig config, Function<Invariant, Severity> severity, Consumer<Violation> sink) {
         this.group = group;
@@ -25,7 +25,7 @@ final class GroupViolationReporter {
         this.sink = sink;
     }
 
-    /** From now on it is {@code time}. */
+    /** Sets the virtual time (µs) of subsequent reports. */
     void setTime(long time) {
         now = time;
     }
@@ -41,12 +41,11 @@ final class GroupViolationReporter {
         }
     }
 
-    /** A server's name. */
     String serverName(int server) {
         return config.serverNames().get(server);
     }
 
-    /** The names of a set of servers. */
+    /** Formats a bit set of servers as a list of names. */
     String serverNames(long set) {
         StringBuilder names = new StringBuilder();
         for (long remaining = set; remaining != 0; remaining &= remaining - 1) {

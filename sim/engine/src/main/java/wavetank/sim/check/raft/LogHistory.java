@@ -5,18 +5,18 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.EntryBatch;
 
-/** What the logs of a group have held, by index, from the first index on that a log still holds. */
+/** The entries observed in a group's logs, by index, starting at the lowest index that any log still holds. */
 final class LogHistory {
-    /** An append entry as every log that has its index and term must have it. */
+    /** An observed entry, which every log with the same index and term must match. */
     static final class ObservedEntry {
         final long term;
         final long prevTerm;
         final EntryBatch entries;
 
-        /** Who showed it first. */
+        /** The server on which the entry was first observed. */
         final int holder;
 
-        /** Another one of the same index, from another term. */
+        /** The next entry with the same index and a different term. */
         private final @Nullable ObservedEntry next;
 
         ObservedEntry(long term, long prevTerm, EntryBatch entries, int holder, @Nullable ObservedEntry next) {
@@ -27,7 +27,10 @@ final class LogHistory {
             this.next = next;
         }
 
-        /** Whether that log has the same at {@code index}. Logs share their batches, so the first comparison nearly always decides. */
+        /**
+         * Returns whether the log has this entry at {@code index}. Logs share their batches, so reference equality
+         * usually decides.
+         */
         @SuppressWarnings("ReferenceEquality")
         boolean matches(RaftView view, long index) {
             if (term != view.termAt(index)) {
@@ -40,17 +43,20 @@ final class LogHistory {
         }
     }
 
-    /** What is known of one index. */
+    /** The entries observed at one index. */
     static final class Slot {
         private @Nullable ObservedEntry stored;
 
         @Nullable
         ObservedEntry committed;
 
-        /** The term of whoever committed it first. A leader of an earlier term that is elected later need not have it. */
+        /**
+         * The term in which the entry was first committed. A leader of an earlier term need not have it, even if
+         * elected later.
+         */
         long committedIn;
 
-        /** What a log of that term has shown, or null. */
+        /** Returns the entry observed with the given term, or null. */
         @Nullable
         ObservedEntry findByTerm(long term) {
             ObservedEntry entry = stored;
@@ -60,7 +66,7 @@ final class LogHistory {
             return entry;
         }
 
-        /** Takes over what that log holds; nothing of its term may be known yet. */
+        /** Records the log's entry at the index as the reference for its term. */
         ObservedEntry add(RaftView view, long index) {
             ObservedEntry entry = new ObservedEntry(
                     view.termAt(index), prevTermOf(view, index), view.entriesAt(index), view.self(), stored);
@@ -69,35 +75,35 @@ final class LogHistory {
         }
     }
 
-    /** Term of an entry that a snapshot has swallowed. */
+    /** The term of an entry that was compacted into a snapshot. */
     static final long UNKNOWN = -1;
 
     private static final int INITIAL_CAPACITY = 16;
 
-    /** A ring of a power of two. */
+    /** Ring buffer whose length is a power of two. */
     private @Nullable Slot[] ring = new Slot[INITIAL_CAPACITY];
 
     private long first = 1;
     private long end = 1;
 
-    /** Term of the entry before {@code index}, as that log has it. */
+    /** Returns the term of the log's entry before {@code index}, or {@link #UNKNOWN} if it was compacted. */
     static long prevTermOf(RaftView view, long index) {
         boolean compacted = index > 1 && index - 1 < view.firstIndex();
         return compacted ? UNKNOWN : view.termAt(index - 1);
     }
 
-    /** The first index of which something may be known. */
+    /** Returns the lowest index that has not been pruned. */
     long first() {
         return first;
     }
 
-    /** What is known of that index, or null. */
+    /** Returns the slot of the index, or null if there is none. */
     @Nullable
     Slot find(long index) {
         return index < first || index >= end ? null : ring[ringIndex(index)];
     }
 
-    /** What is known of that index, which has not been forgotten. */
+    /** Returns the slot of an index that has not been pruned, creating it if necessary. */
     Slot getOrCreate(long index) {
         assert index >= first : index + " < " + first;
         while (index - first >= ring.length) {
@@ -121,7 +127,7 @@ final class LogHistory {
         ring = larger;
     }
 
-    /** Nobody will ask below {@code index} any more. */
+    /** Discards the slots below {@code index}. */
     void pruneBelow(long index) {
         while (first < index && first < end) {
             ring[ringIndex(first)] = null;

@@ -5,9 +5,9 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.sim.check.Invariant;
 
-/** What the logs of a group hold and have committed, and whether they agree (S2, S4, S5). */
+/** Checker that the logs and commits of a group's members agree (S2, S4, S5). */
 final class LogInvariants {
-    /** As much of an entry as a report shows. */
+    /** Maximum length of an entry's description in a violation. */
     private static final int MAX_TEXT = 160;
 
     private final GroupViolationReporter reporter;
@@ -18,19 +18,19 @@ final class LogInvariants {
         this.reporter = reporter;
     }
 
-    /** Whether anything has ever been committed. */
+    /** Returns whether the group has ever committed an entry. */
     boolean hasCommitted() {
         return highestCommitted > 0;
     }
 
-    /** Nobody will ask below {@code index} any more. */
+    /** Discards the history below {@code index}. */
     void pruneBelow(long index) {
         history.pruneBelow(index);
     }
 
-    // ---- stored
+    // ---- log matching
 
-    /** Looks at what is new at the end of the log; after a truncation, at all that is not committed. */
+    /** Checks the entries appended since the last check or, after a truncation, all uncommitted entries. */
     void checkStored(RaftView view, MemberObservation observed) {
         boolean onlyAppended =
                 observed.matchedIndex <= view.lastIndex() && view.termAt(observed.matchedIndex) == observed.matchedTerm;
@@ -65,9 +65,9 @@ final class LogInvariants {
         return (prevTerm == LogHistory.UNKNOWN ? "" : "after term " + prevTerm + " ") + abbreviated;
     }
 
-    // ---- leaders
+    // ---- leader completeness
 
-    /** By log matching, which is held at every entry, a leader that has the last committed entry has all before it. */
+    /** Returns whether the leader has all committed entries. By log matching, it is enough to check the last one. */
     boolean isComplete(RaftView leader) {
         return hasCommitted(leader, lastRequiredIndex(leader));
     }
@@ -80,7 +80,10 @@ final class LogInvariants {
         return last;
     }
 
-    /** What a leader lacks that is not {@linkplain #isComplete complete} is reported once; its log is what counts from there on. */
+    /**
+     * Reports the entries missing from a leader that is not {@linkplain #isComplete complete}. Its log then becomes the
+     * reference, so they are reported only once.
+     */
     void reportMissing(RaftView view, int server) {
         long last = lastRequiredIndex(view);
         long lost = 0;
@@ -116,9 +119,11 @@ final class LogInvariants {
         return expected == null || index <= view.snapshotIndex() || expected.term == view.termAt(index);
     }
 
-    // ---- committed
+    // ---- state machine safety
 
-    /** What is committed stays so, unless the replica is reset or goes back to its snapshot to replay from there. */
+    /**
+     * Checks that the commit index does not decrease, unless the replica was reset or is replaying from its snapshot.
+     */
     void checkCommitMonotonic(RaftView view, MemberObservation observed, int server) {
         if (view.commit() < observed.commit) {
             if (view.lastIndex() != 0 && !isReplaying(view)) {
@@ -129,7 +134,7 @@ final class LogInvariants {
         }
     }
 
-    /** Whether it goes back to its snapshot, to apply what follows again. */
+    /** Returns whether the member has rolled back to its snapshot to reapply its log. */
     static boolean isReplaying(RaftView view) {
         return view.isPaused() && view.commit() == view.snapshotIndex();
     }

@@ -3,7 +3,7 @@ package wavetank.sim.check.raft;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import wavetank.core.raft.RaftView;
 
-/** What a member looked like when it was last looked at. */
+/** The state of a group member at its last check. */
 final class MemberObservation {
     final RaftView view;
     long commit;
@@ -15,30 +15,30 @@ final class MemberObservation {
     long snapshot;
     boolean catchingUp;
 
-    /** The last term that it knew from a catch-up only. */
+    /** The last term that the member learned only during a catch-up. */
     long unpersistedTerm;
 
-    /** Its snapshot is not applied yet: it has just been read at the start, or received. */
+    /** Whether the snapshot was just loaded or received and is not yet applied. */
     boolean restoring = true;
 
-    /** The index of the snapshot that it had when it started its log anew; 0 = none. */
+    /** The snapshot index at the time the member reset its log, or 0. */
     long lostSnapshotIndex;
 
-    /** Index of each uncommitted entry that adds or removes a peer. */
+    /** The index of each uncommitted entry that adds or removes a peer. */
     final LongArrayList changeIndexes = new LongArrayList(1);
 
-    /** The peer set that it has last taken over from its log or a snapshot; 0 = none. */
+    /** The last peer set that the member took from its log or a snapshot, or 0. */
     long adoptedPeers;
 
-    /** The peer set with which it has started although its log holds a newer one; 0 = none. */
+    /** The peer set with which the member started although its log has a newer one, or 0. */
     long stalePeers;
 
-    /** The last entry that was compared with other logs. */
+    /** The last index checked for log matching. */
     long matchedIndex;
 
     long matchedTerm;
 
-    /** The last commit that was compared with others'. */
+    /** The last commit index compared with the other members. */
     long comparedCommit;
 
     MemberObservation(RaftView view) {

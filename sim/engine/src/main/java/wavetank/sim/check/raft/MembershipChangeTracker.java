@@ -9,7 +9,7 @@ import wavetank.sim.check.CheckerConfig;
 import wavetank.sim.check.Invariant;
 import wavetank.sim.check.Waiver;
 
-/** The changes of the peer set that are under way in a group's logs (S9). */
+/** Tracker of the uncommitted membership changes in a group's logs. It checks S9 and detects the related waivers. */
 final class MembershipChangeTracker {
     private final CheckerConfig config;
     private final WaiverTracker waivers;
@@ -34,7 +34,8 @@ final class MembershipChangeTracker {
                 changes.add(index);
             }
             if (view.entriesAt(index).addsPeers()) {
-                waivers.grant(Waiver.REPLACED_PEER_REJOINED); // the meta group tells whole sets
+                // the meta group assigns whole peer sets, so a single add is a rejoin
+                waivers.grant(Waiver.REPLACED_PEER_REJOINED);
             }
         }
         while (!changes.isEmpty() && changes.getLong(0) <= view.highestKnownCommit()) {
@@ -56,7 +57,7 @@ final class MembershipChangeTracker {
         }
     }
 
-    /** Looks whether the member has just taken over a peer set from its log or from a snapshot, whatever set it had been told of since. */
+    /** Records whether the member has just replaced its peer set with one from its log or a snapshot. */
     static void trackAdoptedPeers(RaftView view, MemberObservation observed) {
         if (view.peers() == observed.peers) {
             return;
@@ -71,7 +72,7 @@ final class MembershipChangeTracker {
         }
     }
 
-    /** Looks whether a member starts with an older peer set than its log holds: the newer one is not known to be committed. */
+    /** Records whether the member starts with an older peer set than the uncommitted one in its log. */
     static void trackInitialPeers(RaftView view, MemberObservation observed) {
         for (long index = Math.max(view.commit() + 1, view.firstIndex()); index <= view.lastIndex(); index++) {
             long peers = peersAt(view, index);
@@ -82,7 +83,7 @@ final class MembershipChangeTracker {
         }
     }
 
-    /** The peer set that the entries at an index tell, 0 = none. */
+    /** Returns the peer set stored at the index, or 0 if there is none. */
     private static long peersAt(RaftView view, long index) {
         EntryBatch entries = view.entriesAt(index);
         long peers = 0;
@@ -94,7 +95,10 @@ final class MembershipChangeTracker {
         return peers;
     }
 
-    /** NATS {@code membChange}: each uncommitted change is in force, and the last is known to be in flight. Later entries may undo earlier ones. */
+    /**
+     * Returns whether the member fails to reflect an uncommitted change, or does not track the last one as in flight
+     * (NATS {@code membChange}). Later entries for a peer override earlier ones.
+     */
     private static boolean ignoresChange(RaftView view, LongArrayList changes) {
         long seenPeers = 0;
         for (int i = changes.size() - 1; i >= 0; i--) {
@@ -116,7 +120,7 @@ final class MembershipChangeTracker {
         return false;
     }
 
-    /** The peer that it adds or removes. */
+    /** Returns the peer that the entry adds or removes, or {@link RaftView#NO_PEER}. */
     private static int changedPeer(Entry entry) {
         if (entry instanceof Entry.AddPeer add) {
             return add.peer();
@@ -124,7 +128,7 @@ final class MembershipChangeTracker {
         return entry instanceof Entry.RemovePeer remove ? remove.peer() : RaftView.NO_PEER;
     }
 
-    /** Peers whose removal is not committed. */
+    /** Returns the bit set of the peers whose removal is uncommitted. */
     static long peersBeingRemoved(RaftView view, LongArrayList changes) {
         long leaving = 0;
         for (int i = 0; i < changes.size(); i++) {
@@ -136,7 +140,7 @@ final class MembershipChangeTracker {
         return leaving;
     }
 
-    /** Whether a peer is being added there. */
+    /** Returns whether the member's log has an uncommitted entry that adds a peer. */
     static boolean isAddingPeer(RaftView view, MemberObservation observed) {
         for (int i = 0; i < observed.changeIndexes.size(); i++) {
             long index = observed.changeIndexes.getLong(i);

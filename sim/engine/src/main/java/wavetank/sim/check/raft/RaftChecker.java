@@ -15,12 +15,12 @@ import wavetank.sim.check.Waiver;
 import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.raft.StorageLoss;
 
-/** Holds the rules of RAFT against every member of every group that moves (rows S1 to S10 and L4 of the fault model). */
+/** Observer that checks the Raft invariants S1 to S10 and L4 whenever a group member changes state. */
 public final class RaftChecker implements ClusterObserver {
     private final CheckerConfig config;
     private final Consumer<Violation> sink;
 
-    /** Looked up by name only. */
+    /** Checkers by group name; never iterated. */
     private final Map<String, GroupChecker> groups = new HashMap<>();
 
     public RaftChecker(CheckerConfig config, Consumer<Violation> sink) {
@@ -28,7 +28,10 @@ public final class RaftChecker implements ClusterObserver {
         this.sink = sink;
     }
 
-    /** All rules, at every event, over servers {@code n1}, {@code n2} and so on of the default version. */
+    /**
+     * Creates a checker for all invariants at every event, for servers {@code n1}, {@code n2}, … of the default
+     * version.
+     */
     public RaftChecker(int servers, Consumer<Violation> sink) {
         this(CheckerConfig.all(defaultServerNames(servers), RaftProfile.V2_14_5), sink);
     }
@@ -37,7 +40,10 @@ public final class RaftChecker implements ClusterObserver {
         return IntStream.rangeClosed(1, servers).mapToObj(i -> "n" + i).toList();
     }
 
-    /** A look at each event finds nothing in one that changes nothing; of looks that are taken now and then, none may be left out. */
+    /**
+     * Returns whether checks are sampled. Skipping heartbeats would shift the samples; it is harmless if every event is
+     * checked.
+     */
     @Override
     public boolean observesHeartbeats() {
         return config.checkInterval() > 1;
@@ -71,17 +77,20 @@ public final class RaftChecker implements ClusterObserver {
         checkerFor(group).onDataLoss(server, loss);
     }
 
-    /** The log of that stream's group has something that excuses it: the order to delete a message that was not there, or one that halts it. */
+    /** Grants the group a waiver for the rest of the run. */
     public void grantWaiver(String group, Waiver waiver) {
         checkerFor(group).grantWaiver(waiver);
     }
 
-    /** Whether what is looked at just now was read from a leader of that term: another one may lead in its place by now. */
+    /**
+     * Sets whether the violation being reported concerns a read served by the leader of the given term, which may have
+     * been replaced.
+     */
     public void setReadTerm(String group, long term, boolean isRead) {
         checkerFor(group).setReadTerm(term, isRead);
     }
 
-    /** What it means for that group to break that rule now. */
+    /** Returns the severity that a violation of the invariant currently has in the group. */
     public Severity severity(String group, Invariant invariant) {
         return checkerFor(group).severity(invariant);
     }

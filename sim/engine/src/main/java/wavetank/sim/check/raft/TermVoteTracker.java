@@ -4,11 +4,11 @@ import java.util.Arrays;
 import wavetank.core.raft.RaftView;
 import wavetank.sim.check.Invariant;
 
-/** What each server has on its disk of terms and votes of a group (S7). */
+/** Checker of the term and vote that each member of a group has persisted (S7). */
 final class TermVoteTracker {
     private final GroupViolationReporter reporter;
 
-    /** By server: the last term seen, and its vote in that term. */
+    /** The last observed term of each server. */
     private final long[] terms;
 
     private final int[] votes;
@@ -25,7 +25,7 @@ final class TermVoteTracker {
         votes[server] = RaftView.NO_PEER;
     }
 
-    /** The last term that this server was seen in. */
+    /** Returns the last observed term of the server. */
     long term(int server) {
         return terms[server];
     }
@@ -58,8 +58,8 @@ final class TermVoteTracker {
     }
 
     /**
-     * A term heard of in a catch-up only, be it by the entry that ends it, is not written until the member acts in it (NATS {@code processAppendEntry}); a crash may
-     * forget it.
+     * Returns whether the member learned its term only during a catch-up, including from the final entry. Such a term
+     * is not persisted until the member acts in it, so a crash may lose it (NATS {@code processAppendEntry}).
      */
     private static boolean isTermUnpersisted(RaftView view, MemberObservation observed) {
         boolean fromLastCatchup = observed.catchingUp || observed.unpersistedTerm == view.term();

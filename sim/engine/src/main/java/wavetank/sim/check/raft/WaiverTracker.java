@@ -9,7 +9,7 @@ import wavetank.sim.check.Severity;
 import wavetank.sim.check.Waiver;
 import wavetank.sim.cluster.raft.StorageLoss;
 
-/** What has happened to a group that excuses what it does from then on. */
+/** Tracker of the events in one Raft group that waive invariants. */
 final class WaiverTracker {
     private final CheckerConfig config;
     private final Set<Waiver> granted = EnumSet.noneOf(Waiver.class);
@@ -30,64 +30,64 @@ final class WaiverTracker {
         this.config = config;
     }
 
-    /** One of its servers has lost something. */
+    /** Records a storage loss on one of the group's servers. */
     void recordLoss(StorageLoss loss) {
         storageLost = true;
         voteLost |= loss == StorageLoss.WIPED || loss == StorageLoss.VOTE || loss == StorageLoss.PEERS;
         corrupted |= loss == StorageLoss.DAMAGED;
     }
 
-    /** Its peer set changes while a fault is in force. */
+    /** Records that the peer set changed while a fault was active. */
     void recordMembershipChangeDuringFault() {
         membershipChangedDuringFault = true;
     }
 
-    /** One of its members does not heed a change that its log holds. */
+    /** Records that a member ignored a membership change in its log. */
     void recordIgnoredChange() {
         changeIgnored = true;
     }
 
-    /** Whether what it commits just now has a quorum only with a peer that is being removed. */
+    /** Sets whether the current commit reaches a quorum only by counting a peer that is being removed. */
     void setRemovedPeerCounted(boolean counted) {
         removedPeerCounted = counted;
     }
 
-    /** Newcomers have elected one of them, without any of those who were there before. */
+    /** Records that new members elected a leader without any of the previous members. */
     void recordRebootstrap() {
         rebootstrapped = true;
     }
 
-    /** Whether the change of a member itself is in flight there. */
+    /** Sets whether any member has an uncommitted change of its own membership. */
     void setOwnChangeInFlight(boolean inFlight) {
         ownChangeInFlight = inFlight;
     }
 
-    /** Whether a member goes by a peer set that its log has told it. */
+    /** Sets whether any member is using a peer set that it took from its log. */
     void setPeerSetFromLog(boolean fromLog) {
         peerSetFromLog = fromLog;
     }
 
-    /** Whether all that is wrong just now is the index of a snapshot that a member lost with its log. */
+    /** Sets whether the violation being reported concerns only the index of a snapshot that was lost with the log. */
     void setSnapshotLost(boolean lost) {
         snapshotLost = lost;
     }
 
-    /** Its log has something that excuses it for good. */
+    /** Grants a waiver for the rest of the run. */
     void grant(Waiver waiver) {
         granted.add(waiver);
     }
 
-    /** Whether the wall clock of a server has been wrong. */
+    /** Sets whether any server's wall clock has been skewed. */
     void setClockSkewed(boolean skewed) {
         clockSkewed = skewed;
     }
 
-    /** Whether what is looked at just now was read from a leader that has been replaced. */
+    /** Sets whether the read being checked was served by a leader that has been replaced. */
     void setStaleLeaderRead(boolean stale) {
         staleLeaderRead = stale;
     }
 
-    /** The textbook has no excuse. */
+    /** Returns the current severity of violating the invariant. No waiver applies in the {@code textbook} profile. */
     Severity severity(Invariant invariant) {
         boolean waived = invariant.excuses().stream().anyMatch(this::applies);
         return waived && !config.hasVersion(RaftProfile.TEXTBOOK) ? Severity.ANOMALY : Severity.VIOLATION;

@@ -8,7 +8,7 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.json.NakDelay;
 import wavetank.sim.json.RequestReader;
 
-/** Reads what clients send to the acknowledgment subjects (NATS {@code processAck}). */
+/** Parser for the payloads that clients send to ack subjects (NATS {@code processAck}). */
 final class AckPayloadParser {
     private static final String NEXT_PREFIX = "+NXT";
     private static final String NAK_PREFIX = "-NAK";
@@ -16,7 +16,7 @@ final class AckPayloadParser {
 
     private AckPayloadParser() {}
 
-    /** What a text says about the message of those sequences that was delivered so often. */
+    /** Parses an ack payload for the message with these sequence numbers and delivery count. */
     static Acknowledgment parse(String text, long streamSeq, long consumerSeq, int deliveries) {
         AckKind kind = parseKind(text);
         Acknowledgment ack = Acknowledgment.of(kind, streamSeq, consumerSeq, deliveries);

@@ -12,7 +12,10 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.transport.ServerTransport;
 
-/** Subjects that a single asset listens to, not every server: a consumer's leader, or the replicas of a stream that give out messages themselves. */
+/**
+ * Routes the subjects that a single asset serves rather than every server: those of a consumer leader, direct gets and
+ * snapshot transfers.
+ */
 final class AssetRequestRouter {
     static final String NEXT = "$JS.API.CONSUMER.MSG.NEXT.";
     private static final String RESET = "$JS.API.CONSUMER.RESET.";
@@ -45,8 +48,9 @@ final class AssetRequestRouter {
     }
 
     /**
-     * Whether somebody listens to it, who then gets it. All servers listen to a reset as to the rest of the API, though only the consumer's leader obeys (NATS {@code
-     * processServiceImport} leaves out the others).
+     * Routes the message and returns whether the subject has interest. A consumer reset always has interest, like the
+     * rest of the API, although only the consumer leader handles it (NATS {@code processServiceImport} filters out the
+     * other servers).
      */
     boolean route(SimClient client, String subject, Headers headers, Payload payload, Inbox reply) {
         if (subject.startsWith(NEXT) || subject.startsWith(RESET)) {
@@ -69,7 +73,10 @@ final class AssetRequestRouter {
         return routeFlowControlResponse(client.server(), client.account(), subject, headers);
     }
 
-    /** A stream acknowledges what a consumer has sent to it: that answers flow control, but says nothing of a message. */
+    /**
+     * Handles a stream's PubAck for a message that a consumer pushed to it. It counts as a flow control response but
+     * never as a message ack.
+     */
     void onStreamResponse(int from, Inbox to) {
         if (to.subject().startsWith(FLOW_CONTROL)) {
             routeFlowControlResponse(from, router.accountOf(to), to.subject(), Headers.NONE);
@@ -84,7 +91,9 @@ final class AssetRequestRouter {
         return leader != null;
     }
 
-    /** The client's own server if it has a replica, else any (NATS: a queue group). */
+    /**
+     * Routes to the client's own server if that has a replica, otherwise to a random replica (a queue group in NATS).
+     */
     private boolean routeToReplica(SimClient client, String stream, ApiCall call) {
         List<SimServer> replicas =
                 router.allReachable(client.server(), s -> s.servesDirectGets(client.account(), stream));
@@ -100,7 +109,7 @@ final class AssetRequestRouter {
         return true;
     }
 
-    /** {@code $JS.ACK.<stream>.<consumer>.<delivered>.<stream seq>.<consumer seq>.<time>.<pending>}. */
+    /** Routes {@code $JS.ACK.<stream>.<consumer>.<delivered>.<stream seq>.<consumer seq>.<time>.<pending>}. */
     private boolean routeAck(SimClient client, String[] tokens, Payload payload, Inbox reply) {
         if (tokens.length != ACK_TOKENS) {
             return false;
@@ -119,7 +128,7 @@ final class AssetRequestRouter {
         return true;
     }
 
-    /** A part of a backup, or its acknowledgment. */
+    /** Routes a snapshot chunk or its acknowledgment. */
     private boolean routeSnapshotTransfer(SimClient client, String subject, Payload payload, Inbox reply) {
         String account = client.account();
         SimServer receiver = router.findReachable(client, s -> s.hasTransferInterest(account, subject));
@@ -134,12 +143,12 @@ final class AssetRequestRouter {
         return receiver != null;
     }
 
-    /** What is no number counts as 0 (NATS {@code parseAckReplyNum}). */
+    /** Parses a number; an invalid token yields 0 (NATS {@code parseAckReplyNum}). */
     private static long parseNumber(String token) {
         return DigitParser.parse(token, DigitParser.MAX_LONG_DIGITS, 0);
     }
 
-    /** {@code $JS.FC.<stream>.<consumer>.<id>}. */
+    /** Routes {@code $JS.FC.<stream>.<consumer>.<id>}. */
     private boolean routeFlowControlResponse(int from, String account, String subject, Headers headers) {
         String[] tokens = subject.split("\\.", -1);
         SimServer leader = tokens.length < 4

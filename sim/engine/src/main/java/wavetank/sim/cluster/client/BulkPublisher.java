@@ -5,7 +5,10 @@ import java.util.function.LongFunction;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 
-/** Publishes a number of messages, a window of them under way at a time, and counts answers, whatever they say. */
+/**
+ * Publishes a fixed number of messages with a bounded window of outstanding requests. Every response counts, including
+ * errors.
+ */
 public final class BulkPublisher implements ResponseListener {
     private final SimClient client;
     private final String subject;
@@ -15,7 +18,11 @@ public final class BulkPublisher implements ResponseListener {
     private long responses;
     private Optional<Payload> lastResponse = Optional.empty();
 
-    /** {@code payloads}: what message 1, 2 and so on carries. */
+    /**
+     * Creates a publisher.
+     *
+     * @param payloads maps a message number, starting at 1, to its payload
+     */
     public BulkPublisher(SimClient client, String subject, long count, LongFunction<Payload> payloads) {
         this.client = client;
         this.subject = subject;
@@ -23,6 +30,7 @@ public final class BulkPublisher implements ResponseListener {
         this.payloads = payloads;
     }
 
+    /** Starts publishing with up to {@code window} outstanding requests. */
     public void start(int window) {
         for (int i = 0; i < window; i++) {
             sendNext();
@@ -33,7 +41,7 @@ public final class BulkPublisher implements ResponseListener {
         return responses == count;
     }
 
-    /** What was answered last: when not all are taken, why not. */
+    /** Returns the most recent response, which gives the reason if messages were rejected. */
     public Optional<Payload> lastResponse() {
         return lastResponse;
     }

@@ -5,14 +5,14 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.sim.net.Impairment;
 import wavetank.sim.net.Link;
 
-/** One direction of a client's connection, over TCP: what is lost is sent again, and holds up all behind it. */
+/** One direction of a client's TCP connection. A lost message is retransmitted and delays all later messages. */
 final class ClientChannel {
-    /** Linux makes so many attempts ({@code tcp_retries2}); the last one comes through here. */
+    /** Linux's {@code tcp_retries2}. In this model the last attempt always succeeds. */
     private static final int MAX_ATTEMPTS = 15;
 
     private final RandomSource random;
 
-    /** A coordinate of its draws. */
+    /** Input to the random draws of this channel. */
     private final long number;
 
     private long sent;
@@ -24,7 +24,7 @@ final class ClientChannel {
         this.number = number;
     }
 
-    /** When so many bytes arrive that are sent now and take {@code latency}, µs. */
+    /** Returns the arrival time of a message that is sent now and has the given latency, all in µs. */
     long arrivalTime(long now, long latency, int bytes, Impairment impairment) {
         if (!impairment.isNone()) {
             transmitterFreeAt = Math.max(now, transmitterFreeAt) + impairment.transmissionTime(bytes);
@@ -33,7 +33,10 @@ final class ClientChannel {
         return Math.max(lastArrival, now + latency);
     }
 
-    /** How long it takes until an attempt comes through: the next one 0.2 s after the first, then at twice the distance each time. */
+    /**
+     * Returns the delay until an attempt succeeds. The first retransmission follows after 0.2 s, and the timeout
+     * doubles each time.
+     */
     private long retransmissionDelay(double loss) {
         long delay = 0;
         long timeout = Link.INITIAL_RTO;

@@ -1,10 +1,12 @@
 package wavetank.sim.cluster.client;
 
-/** What a client says of itself when it connects: its name, the language and version of its library; each may be empty. */
+/**
+ * The connection name and the library language and version that a client sends in {@code CONNECT}. Each may be empty.
+ */
 public record ClientLibrary(String name, String language, String version) {
     public static final ClientLibrary NONE = new ClientLibrary("", "", "");
 
-    /** Whether it says anything. */
+    /** Returns whether any field is set. */
     boolean isKnown() {
         return !name.isEmpty() || !language.isEmpty() || !version.isEmpty();
     }

@@ -7,7 +7,10 @@ import java.util.List;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.net.Impairment;
 
-/** Links between servers and their clients, one direction each. What arrives over one that is cut waits until that is healed. */
+/**
+ * Fault state of the links between servers and their clients. A message that arrives over a cut link is held until the
+ * link is healed.
+ */
 public final class ClientLinks {
     /** One direction of all client connections of one server. */
     private static final class Direction {
@@ -18,7 +21,7 @@ public final class ClientLinks {
     private final SimCluster cluster;
     private Impairment impairment = Impairment.NONE;
 
-    /** By server: to it, and from it. */
+    /** Indexed by server. */
     private final List<Direction> inbound = new ArrayList<>();
 
     private final List<Direction> outbound = new ArrayList<>();
@@ -42,7 +45,7 @@ public final class ClientLinks {
         }
     }
 
-    /** From now on that is wrong with all of them, in both directions. */
+    /** Applies the impairment to all client links, in both directions. */
     public void impair(Impairment newImpairment) {
         impairment = newImpairment;
     }
@@ -51,17 +54,17 @@ public final class ClientLinks {
         return impairment;
     }
 
-    /** Something of a client has come as far as a server. */
+    /** Runs {@code arrival} for a message from a client, or holds it while the link to the server is cut. */
     public void toServer(int server, Runnable arrival) {
         deliverOrHold(direction(inbound, server), arrival);
     }
 
-    /** Something of a server has come as far as a client of its own. */
+    /** Runs {@code arrival} for a message to a client, or holds it while the link from the server is cut. */
     public void fromServer(int server, Runnable arrival) {
         deliverOrHold(direction(outbound, server), arrival);
     }
 
-    /** Whether one of them does not reach the other. */
+    /** Returns whether the server's client links are cut in either direction. */
     public boolean isCut(int server) {
         return direction(inbound, server).cuts > 0 || direction(outbound, server).cuts > 0;
     }
@@ -70,7 +73,7 @@ public final class ClientLinks {
         direction(toServer ? inbound : outbound, server).cuts++;
     }
 
-    /** Takes back one cut. */
+    /** Removes one cut. */
     public void heal(int server, boolean toServer) {
         Direction direction = direction(toServer ? inbound : outbound, server);
         direction.cuts--;
@@ -79,7 +82,7 @@ public final class ClientLinks {
         }
     }
 
-    /** That server's connections break: what was on its way is lost. */
+    /** Drops the held messages of a server whose client connections have closed. */
     public void dropHeldMessages(int server) {
         direction(inbound, server).waiting.clear();
         direction(outbound, server).waiting.clear();

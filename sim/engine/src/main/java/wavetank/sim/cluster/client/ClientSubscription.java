@@ -2,7 +2,7 @@ package wavetank.sim.cluster.client;
 
 import wavetank.core.server.env.ServerSockets;
 
-/** What a client wants to hear; ends by itself after so many messages if it was told to. */
+/** A client's subscription to a subject, optionally limited to a number of messages. */
 public final class ClientSubscription {
     private final ProtocolClient client;
     private final String subject;
@@ -26,12 +26,12 @@ public final class ClientSubscription {
         return subject;
     }
 
-    /** Empty for one of its own. */
+    /** Returns the queue group, or an empty string for a plain subscription. */
     public String queue() {
         return queue;
     }
 
-    /** The client's name for it. */
+    /** Returns the subscription id chosen by the client. */
     public String sid() {
         return sid;
     }
@@ -44,7 +44,7 @@ public final class ClientSubscription {
         delivered++;
     }
 
-    /** As monitoring tells it. */
+    /** Returns the subscription as monitoring reports it. */
     ServerSockets.Subscription describe() {
         return new ServerSockets.Subscription(subject, queue, sid, delivered, limit);
     }

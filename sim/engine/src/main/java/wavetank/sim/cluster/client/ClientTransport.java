@@ -12,7 +12,7 @@ import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 
-/** What goes from clients to their servers and back, and how long it takes. */
+/** Carries messages between clients and their servers, applying latency and link faults. */
 public final class ClientTransport {
     private final SimCluster cluster;
     private final SubjectRouter router;
@@ -22,7 +22,7 @@ public final class ClientTransport {
         this.router = router;
     }
 
-    /** A client says something to its server. */
+    /** Sends a message from a client to its server. */
     void sendToServer(SimClient client, String subject, Headers headers, Payload payload, Inbox reply) {
         observer().onClientSend(cluster.now(), client.user(), subject);
         notifyRequestSent(client, subject, headers, payload, reply);
@@ -31,7 +31,7 @@ public final class ClientTransport {
                 () -> cluster.whenAwake(server, () -> router.onClientMessage(client, subject, headers, payload, reply));
         int incarnation = server.startCount();
         Runnable arrival = () -> {
-            if (server.startCount() == incarnation) { // the connection has ended with the process that it led to
+            if (server.startCount() == incarnation) { // A connection does not survive a restart of its server.
                 cluster.overload().runOrQueue(server, route);
             }
         };
@@ -40,12 +40,12 @@ public final class ClientTransport {
                 .toServer(client.server(), arrival));
     }
 
-    /** A client sends something. */
+    /** Notifies the observer that a client has sent a message. */
     void notifyRequestSent(SimClient client, String subject, Headers headers, Payload payload, Inbox reply) {
         observer().onRequest(cluster.now(), client, reply.request(), subject, headers, payload);
     }
 
-    /** An answer is on its way from a client's server to the client. */
+    /** Sends a response from the client's server to the client. */
     void sendToClient(SimClient client, long request, int from, ApiResponse response, Payload payload) {
         sendToClient(client, 0, payload.size(), () -> {
             observer().onResponse(cluster.now(), client, request, from, response);
@@ -53,7 +53,7 @@ public final class ClientTransport {
         });
     }
 
-    /** A message of a consumer, or one that was asked for, is on its way from a client's server to the client. */
+    /** Sends a consumer delivery or a direct get result from the client's server to the client. */
     void sendToClient(SimClient client, long request, int from, Delivery message) {
         sendToClient(client, 0, message.size(), () -> {
             observer().onDeliveryReceived(cluster.now(), client, request, from, message);
@@ -65,14 +65,14 @@ public final class ClientTransport {
         sendToClient(client, 0, 0, arrival);
     }
 
-    /** Not before {@code earliest}; gives when. */
+    /** Schedules {@code arrival} no earlier than {@code earliest} and returns the arrival time. */
     long sendToClient(SimClient client, long earliest, int bytes, Runnable arrival) {
         long at = Math.max(earliest, arrivalTime(client, false, bytes));
         cluster.loop().at(at, () -> cluster.clientLinks().fromServer(client.server(), arrival));
         return at;
     }
 
-    /** When so many bytes arrive that leave now. */
+    /** Returns the arrival time of a message of this size that is sent now. */
     private long arrivalTime(SimClient client, boolean toServer, int bytes) {
         long now = cluster.now();
         long bits = cluster.random().bits(RandomStream.LATENCY, SimCluster.NO_GROUP - 1, client.id(), now);
@@ -81,13 +81,13 @@ public final class ClientTransport {
                 .arrivalTime(now, latency, bytes, cluster.clientLinks().impairment());
     }
 
-    /** As the servers measure it; the same for all of a client's life. */
+    /** Returns the round-trip time that servers report for the client; constant for the life of the connection. */
     long roundTripNanos(SimClient client) {
         long bits = cluster.random().bits(RandomStream.CLIENT, client.id(), client.connectedAt(), 0);
         return 2 * cluster.spec().network().client().sample(bits) * NANOS_PER_MICRO;
     }
 
-    /** Usually, µs. */
+    /** Returns the median one-way latency in µs. */
     public long medianLatency() {
         return cluster.spec().network().client().sample(SimCluster.MEDIAN_BITS);
     }

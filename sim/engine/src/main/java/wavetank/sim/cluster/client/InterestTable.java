@@ -14,17 +14,19 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 
 /**
- * One server's knowledge of who listens to what: its own clients, and which other servers have somebody (NATS {@code sublist.go}, {@code route.go}
- * {@code RS+}). Others learn of a subscription when word of it has come over their connection; a server that is cut off hears nothing.
+ * One server's subscription interest: the subscriptions of its own clients and the interest announced by other servers
+ * (NATS {@code sublist.go}, {@code route.go} {@code RS+}).
+ *
+ * <p>Interest travels over the routes, so a partitioned server does not learn of changes.
  */
 public final class InterestTable {
-    /** What a server asks others for: once for all its clients with the same wish. */
+    /** Interest announced to other servers, once for all local subscriptions with the same values. */
     private record Interest(String account, String subject, String queue) {}
 
-    /** Another server's interest, as told over one connection. */
+    /** Another server's interest, valid for the connection on which it was announced. */
     private record RemoteInterest(int server, int connection, Interest interest) {}
 
-    /** Who is under a subject: either a subscription here or another server. */
+    /** An entry in the subject tree: either a local subscription or remote interest. */
     private record Subscriber(@Nullable ClientSubscription local, @Nullable RemoteInterest remote) {
         String queue() {
             if (local != null) {
@@ -45,13 +47,13 @@ public final class InterestTable {
     private final int self;
     private final SortedMap<String, SubjectTree<Subscriber>> accounts = new TreeMap<>();
 
-    /** By wish: how many here have it. */
+    /** Number of local subscriptions for each interest. */
     private final Map<Interest, Integer> localCounts = new LinkedHashMap<>();
 
     private final Map<ClientSubscription, Subscriber> locals = new LinkedHashMap<>();
     private final Map<RemoteInterest, Subscriber> remotes = new LinkedHashMap<>();
 
-    /** By what they want to know of. */
+    /** Callbacks by the interest that they watch. */
     private final Map<Outbox.Interest, List<Runnable>> watchers = new LinkedHashMap<>();
 
     private long choiceCount;
@@ -65,7 +67,7 @@ public final class InterestTable {
         return accounts.computeIfAbsent(account, name -> new SubjectTree<>());
     }
 
-    // ---- who listens here
+    // ---- local interest
 
     void subscribe(ClientSubscription subscription) {
         Interest interest = interestOf(subscription);
@@ -113,9 +115,9 @@ public final class InterestTable {
                         table -> table.onRemoteInterest(new RemoteInterest(self, connection, interest), subscribed));
     }
 
-    // ---- who listens elsewhere
+    // ---- remote interest
 
-    /** A connection to that server has come up: it is told everything. */
+    /** Discards the peer's old interest and sends it all local interest. */
     public void onRouteConnected(int other) {
         List<RemoteInterest> stale = remotes.keySet().stream()
                 .filter(remote -> remote.server() == other)
@@ -142,7 +144,7 @@ public final class InterestTable {
         notifyWatchers(remote.interest());
     }
 
-    // ---- who wants to know of listeners
+    // ---- interest notifications
 
     private void notifyWatchers(Interest interest) {
         if (!watchers.isEmpty()) {
@@ -150,7 +152,7 @@ public final class InterestTable {
         }
     }
 
-    /** Somebody has begun to listen there, or has ceased to. */
+    /** Notifies the watchers of this interest that it may have changed. */
     public void notifyWatchers(Outbox.Interest interest) {
         watchers.getOrDefault(interest, List.of()).forEach(Runnable::run);
     }
@@ -159,7 +161,7 @@ public final class InterestTable {
         return watchers.containsKey(interest);
     }
 
-    /** A connection to another server has come up or is gone, and with it who listens there. */
+    /** Notifies all watchers, because a route went up or down and remote interest changed with it. */
     public void onRouteChange() {
         watchers.values().forEach(callbacks -> callbacks.forEach(Runnable::run));
     }
@@ -175,7 +177,7 @@ public final class InterestTable {
         }
     }
 
-    /** Whether somebody has subscribed to exactly that (NATS {@code registerNotification}). */
+    /** Returns whether a subscription has exactly this subject and queue group (NATS {@code registerNotification}). */
     public boolean hasExactInterest(Outbox.Interest interest) {
         boolean[] found = {false};
         tree(interest.account())
@@ -187,7 +189,7 @@ public final class InterestTable {
         return found[0];
     }
 
-    /** The process is gone, and all that it knew. */
+    /** Discards all state after the process has ended. */
     public void clear() {
         watchers.clear();
         accounts.clear();
@@ -196,9 +198,9 @@ public final class InterestTable {
         remotes.clear();
     }
 
-    // ---- messages
+    // ---- routing
 
-    /** Whether a message on that subject would reach somebody. */
+    /** Returns whether a message on the subject would reach a subscriber. */
     public boolean hasInterest(String account, String subject) {
         boolean[] found = {false};
         tree(account).match(subject, subscriber -> found[0] |= isReachable(subscriber));
@@ -211,10 +213,10 @@ public final class InterestTable {
     }
 
     /**
-     * A message begins its way here.
+     * Routes a message that originates at this server.
      *
-     * @param from the client that sent it, or null for the server's own
-     * @return whether anybody gets it
+     * @param from the sending client, or null if the server itself publishes
+     * @return whether the message has a recipient
      */
     public boolean publish(@Nullable ProtocolClient from, String account, RoutedMessage message) {
         if (cluster.crashPoints().isCrashing(self)) {
@@ -235,7 +237,7 @@ public final class InterestTable {
         return found;
     }
 
-    /** All who listen for themselves, and one of each group. */
+    /** Returns all matching plain subscribers and one member of each matching queue group. */
     private List<Subscriber> selectSubscribers(@Nullable ProtocolClient from, String account, String subject) {
         Matches matches = new Matches();
         tree(account).match(subject, subscriber -> {
@@ -253,14 +255,14 @@ public final class InterestTable {
     }
 
     /**
-     * Whom a message reaches.
+     * The recipients of a message.
      *
-     * @param local subscriptions at this server, those of the sender included
-     * @param remote other servers, and the groups of theirs that get it
+     * @param local local subscriptions, including the sender's own
+     * @param remote the selected queue groups, by remote server
      */
     record Recipients(List<ClientSubscription> local, SortedMap<Integer, List<String>> remote) {}
 
-    /** Whom {@link #publish} would give it to. */
+    /** Returns the recipients that {@link #publish} would select. */
     Recipients recipients(@Nullable ProtocolClient from, String account, String subject) {
         Recipients recipients = new Recipients(new ArrayList<>(), new TreeMap<>());
         for (Subscriber subscriber : selectSubscribers(from, account, subject)) {
@@ -278,11 +280,11 @@ public final class InterestTable {
         return recipients;
     }
 
-    /** Those who listen to a subject. */
+    /** The subscribers that match a subject. */
     private static final class Matches {
         final List<Subscriber> selected = new ArrayList<>(2);
 
-        /** By subject and queue: one of each gets it. */
+        /** Queue group members by subject and queue name. One member of each group gets the message. */
         Map<String, List<Subscriber>> queueGroups = Map.of();
 
         void add(Subscriber subscriber) {
@@ -299,7 +301,7 @@ public final class InterestTable {
         }
     }
 
-    /** Other servers that get a message, a bit each, and for which groups of theirs. */
+    /** The bit set of remote servers that get a message, and the queue groups selected on each. */
     private static final class RemoteTargets {
         long servers;
         Map<Integer, List<String>> queues = Map.of();
@@ -317,7 +319,10 @@ public final class InterestTable {
         }
     }
 
-    /** Whether the listener takes it: its own sender may not want to hear it. */
+    /**
+     * Delivers to a local subscriber or records a remote one. Returns false if the subscriber is the sender and has
+     * echo disabled.
+     */
     private static boolean deliverOrCollect(
             Subscriber subscriber, @Nullable ProtocolClient from, RoutedMessage message, RemoteTargets targets) {
         ClientSubscription local = subscriber.local();
@@ -337,7 +342,10 @@ public final class InterestTable {
         return local.client() == from && !from.isEchoEnabled();
     }
 
-    /** From a random member on, the first one in this cluster; else the first one met (NATS {@code processMsgResults}). */
+    /**
+     * Picks the first member in this cluster, starting at a random position; otherwise the first member in another
+     * cluster (NATS {@code processMsgResults}).
+     */
     private @Nullable Subscriber pickQueueMember(List<Subscriber> group, @Nullable ProtocolClient from) {
         int start = group.size() == 1
                 ? 0
@@ -364,7 +372,7 @@ public final class InterestTable {
                 .equals(cluster.servers().get(self).cluster());
     }
 
-    /** A message comes from another server. */
+    /** Delivers a message received from another server. */
     private void onRoutedMessage(String account, RoutedMessage message, List<String> queues) {
         for (Subscriber subscriber : selectLocalSubscribers(account, message.target(), queues)) {
             ClientSubscription local = subscriber.local();
@@ -374,7 +382,7 @@ public final class InterestTable {
         }
     }
 
-    /** Whom it reaches here. */
+    /** Returns the local recipients of a message received from another server. */
     List<ClientSubscription> localRecipients(String account, String subject, List<String> queues) {
         List<ClientSubscription> reached = new ArrayList<>();
         for (Subscriber subscriber : selectLocalSubscribers(account, subject, queues)) {
@@ -386,7 +394,7 @@ public final class InterestTable {
         return reached;
     }
 
-    /** All who listen here, and one member of each of these groups. */
+    /** Returns all matching local plain subscribers and one local member of each named queue group. */
     private List<Subscriber> selectLocalSubscribers(String account, String subject, List<String> queues) {
         Matches matches = new Matches();
         tree(account).match(subject, subscriber -> {

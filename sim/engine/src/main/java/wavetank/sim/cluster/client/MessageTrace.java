@@ -9,9 +9,12 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.json.MessageTraceEvent;
 
-/** What one server notes of a message. It is told when the message has gone on, and the stream that is led there has decided (NATS {@code msgTrace}). */
+/**
+ * One server's trace of a message. The trace event is published once the message has been routed and any local stream
+ * leader has processed it (NATS {@code msgTrace}).
+ */
 final class MessageTrace implements PublishTrace {
-    // Kinds of connections, by NATS's numbers.
+    // Connection kinds, numbered as in NATS.
     private static final int CLIENT = 0;
     private static final int ROUTE = 1;
     private static final int GATEWAY = 2;
@@ -25,7 +28,7 @@ final class MessageTrace implements PublishTrace {
     private final List<MessageTraceEvent.Step> steps = new ArrayList<>();
     private int hops;
 
-    /** What is still to be waited for: the server itself, and a stream. */
+    /** Steps that must complete before the event is published: routing, and optionally a stream. */
     private int pendingSteps = 1;
 
     private MessageTrace(
@@ -37,7 +40,7 @@ final class MessageTrace implements PublishTrace {
         steps.add(new MessageTraceEvent.Ingress(now(), from, traced.account(), traced.subject()));
     }
 
-    /** Begins at the server of the message's client. */
+    /** Starts the trace at the publisher's server. */
     static MessageTrace fromClient(SimCluster cluster, SimClient client, TracedMessage traced) {
         return new MessageTrace(cluster, client.server(), traced, peer(client), "");
     }
@@ -74,14 +77,18 @@ final class MessageTrace implements PublishTrace {
         return traced.isTraceOnly();
     }
 
-    /** {@code suppressedEcho}: it does not, for the message is its own. */
+    /**
+     * Records a delivery to a client.
+     *
+     * @param suppressedEcho whether the delivery is skipped because the client is the sender and has echo disabled
+     */
     void recordClientEgress(ClientSubscription to, boolean suppressedEcho) {
         String error = suppressedEcho ? NO_ECHO : "";
         MessageTraceEvent.Peer peer = peer(to.client().identity());
         steps.add(new MessageTraceEvent.Egress(now(), peer, "", to.subject(), to.queue(), error));
     }
 
-    /** Gives the message as the other server gets it. */
+    /** Records a hop and returns the message as the other server receives it. */
     TracedMessage recordServerEgress(int other) {
         String next = (hop.isEmpty() ? "" : hop + ".") + ++hops;
         steps.add(new MessageTraceEvent.Egress(now(), peer(cluster, server.index(), other), next, "", "", ""));

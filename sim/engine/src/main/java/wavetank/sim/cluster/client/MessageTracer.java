@@ -12,8 +12,10 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 
 /**
- * Messages whose way is followed: each server that one comes through tells where it came from and where it went (NATS {@code msgtrace.go}). They reach
- * whom they would reach otherwise, but come to another cluster over the one connection that there is.
+ * Routes traced messages. Every server on the path reports the message's ingress and egress (NATS {@code msgtrace.go}).
+ *
+ * <p>A traced message reaches the same recipients as an ordinary one, but is reported as entering another cluster
+ * through the single gateway connection.
  */
 final class MessageTracer {
     private final SimCluster cluster;
@@ -24,7 +26,10 @@ final class MessageTracer {
         this.router = router;
     }
 
-    /** Such a message has reached the server of its client. Whether anybody gets it, or nobody shall. */
+    /**
+     * Routes a traced message that has reached the publisher's server. Returns false if the publisher should get a
+     * no-responders status.
+     */
     boolean route(SimClient client, @Nullable ProtocolClient connection, TracedMessage traced) {
         if (!traced.isTraceable()) {
             return traced.isTraceOnly() || routeUntraced(client, connection, traced.untraced());
@@ -35,7 +40,7 @@ final class MessageTracer {
         return routed;
     }
 
-    /** The ordinary way. */
+    /** Routes the message without tracing. */
     private boolean routeUntraced(SimClient client, @Nullable ProtocolClient connection, TracedMessage untraced) {
         boolean routed =
                 cluster.interestTable(client.server()).publish(connection, untraced.account(), untraced.message());
@@ -68,7 +73,7 @@ final class MessageTracer {
         return process.hasInterest(traced.account(), traced.subject());
     }
 
-    // ---- at one server
+    // ---- local delivery
 
     private static boolean deliverToClients(
             MessageTrace trace, @Nullable ProtocolClient from, List<ClientSubscription> subscriptions) {
@@ -84,7 +89,7 @@ final class MessageTracer {
         return routed;
     }
 
-    /** Whether a stream that is led there takes it. */
+    /** Passes the message to a local stream leader and returns whether there is one. */
     private boolean deliverToStream(MessageTrace trace) {
         TracedMessage traced = trace.message();
         JetStreamServer process = cluster.servers().get(trace.server()).serverOrNull();
@@ -102,9 +107,13 @@ final class MessageTracer {
         return hasStream;
     }
 
-    // ---- to other servers
+    // ---- forwarding
 
-    /** To servers of the same cluster, then to other clusters. {@code targets}: who shall get it, and for which groups there. */
+    /**
+     * Forwards to servers of the same cluster, then to other clusters.
+     *
+     * @param targets the selected queue groups, by target server
+     */
     private void forward(MessageTrace trace, SortedMap<Integer, List<String>> targets) {
         JetStreamServer process = cluster.servers().get(trace.server()).serverOrNull();
         if (targets.isEmpty() || process == null) {
@@ -125,8 +134,8 @@ final class MessageTracer {
     }
 
     /**
-     * To another cluster: the one server there that was dialled gets it and gives it to the others, by what is told. In the simulation these have links of their own, on which
-     * it cannot overtake the word of who waits for an answer.
+     * Forwards to another cluster. The trace reports that the gateway server relays the message. The simulator sends it
+     * over each target's own link, so that it cannot overtake the interest update for its reply subject.
      */
     private void forwardThroughGateway(MessageTrace trace, int gateway, SortedMap<Integer, List<String>> targets) {
         TracedMessage next = trace.recordServerEgress(gateway);
@@ -143,7 +152,13 @@ final class MessageTracer {
         return cluster.servers().get(server).cluster();
     }
 
-    /** {@code from}: who gives it to that server; {@code queues}: null when nobody listens there; {@code nextHops}: to whom it goes from there. */
+    /**
+     * Sends the message to one server.
+     *
+     * @param from the server reported as the sender
+     * @param queues the selected queue groups, or null if the server only relays
+     * @param nextHops the servers that it relays to
+     */
     private void send(
             MessageTrace trace,
             int from,
@@ -164,11 +179,11 @@ final class MessageTracer {
                 });
     }
 
-    // ---- to services
+    // ---- services
 
     /**
-     * Whether a service takes it. Those of the system account get no message that is only traced; consumers and streams that are asked something answer nevertheless, and
-     * are not named.
+     * Routes to a service and returns whether one has interest. System account services do not get trace-only messages.
+     * Consumers and streams still respond to them, and do not appear in the trace.
      */
     private boolean routeToService(MessageTrace trace, SimClient client) {
         TracedMessage traced = trace.message();

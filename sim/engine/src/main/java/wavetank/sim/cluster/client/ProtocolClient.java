@@ -8,18 +8,21 @@ import wavetank.core.api.subject.Subjects;
 import wavetank.core.server.env.ServerSockets;
 import wavetank.sim.cluster.SimCluster;
 
-/** A client that subscribes to subjects and publishes on them, connected to one server: what stands behind a connection of the NATS protocol. */
+/** Server-side state of a client that speaks the NATS protocol: it subscribes to subjects and publishes on them. */
 public final class ProtocolClient {
-    /** Takes what its subscriptions get. */
+    /** Receives the messages of the client's subscriptions. */
     public interface Receiver {
         void onMessage(ClientSubscription subscription, RoutedMessage message);
 
-        /** Whether messages come with their headers. */
+        /** Returns whether the client receives message headers. */
         default boolean supportsHeaders() {
             return true;
         }
 
-        /** Nobody listens on that subject: status 503 for the subscription that waits at {@code reply}. */
+        /**
+         * Called if {@code subject} has no interest. The client gets status 503 on the subscription that matches
+         * {@code reply}.
+         */
         void onNoResponders(ClientSubscription subscription, String reply, String subject);
     }
 
@@ -39,7 +42,7 @@ public final class ProtocolClient {
         this.wantsNoResponders = wantsNoResponders;
     }
 
-    /** Who it is. */
+    /** Returns the connection's identity and traffic counters. */
     public SimClient identity() {
         return identity;
     }
@@ -48,7 +51,7 @@ public final class ProtocolClient {
         return echo;
     }
 
-    /** Another one of a name that is in use is not taken notice of. */
+    /** Adds a subscription. Does nothing if the sid is already in use. */
     public void subscribe(String subject, String queue, String sid) {
         if (!subscriptions.containsKey(sid)) {
             ClientSubscription subscription = new ClientSubscription(this, subject, queue, sid);
@@ -57,7 +60,9 @@ public final class ProtocolClient {
         }
     }
 
-    /** Ends a subscription, or lets it end when it has had {@code max} messages in all; 0 = now. */
+    /**
+     * Removes a subscription after it has received {@code max} messages in total, or immediately if {@code max} is 0.
+     */
     public void unsubscribe(String sid, long max) {
         ClientSubscription subscription = subscriptions.get(sid);
         if (subscription != null) {
@@ -73,7 +78,7 @@ public final class ProtocolClient {
         interestTable().unsubscribe(subscription);
     }
 
-    /** A message of so many bytes has come from it, whatever becomes of that (NATS {@code processInboundClientMsg}). */
+    /** Counts an inbound message, whether or not it can be routed (NATS {@code processInboundClientMsg}). */
     public void countInbound(int bytes) {
         identity.countInbound(bytes);
     }
@@ -97,7 +102,7 @@ public final class ProtocolClient {
         return null;
     }
 
-    /** Who has left hears no more, not even that he has. */
+    /** Delivers a message. A disconnected client gets nothing, not even its own disconnect event. */
     void deliver(ClientSubscription subscription, RoutedMessage message) {
         if (!identity.isConnected()) {
             return;
@@ -111,17 +116,20 @@ public final class ProtocolClient {
         }
     }
 
-    /** What it has subscribed to, in that order. */
+    /** Returns the subscriptions in creation order, for monitoring. */
     List<ServerSockets.Subscription> describeSubscriptions() {
         return subscriptions.values().stream().map(ClientSubscription::describe).toList();
     }
 
-    /** How many subscriptions it has. */
     public int subscriptionCount() {
         return subscriptions.size();
     }
 
-    /** Leaves; {@code reason}: in NATS's words. */
+    /**
+     * Closes the connection.
+     *
+     * @param reason the close reason as NATS reports it
+     */
     public void close(String reason) {
         identity.close(reason);
         for (ClientSubscription subscription : List.copyOf(subscriptions.values())) {

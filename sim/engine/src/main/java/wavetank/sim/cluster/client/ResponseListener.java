@@ -4,9 +4,9 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.Delivery;
 
-/** What a client gets for a request. */
+/** Callback for the responses to one request of a {@link SimClient}. */
 public interface ResponseListener {
-    /** Whom no answer interests. */
+    /** A listener that ignores all responses. */
     ResponseListener IGNORE = new ResponseListener() {
         @Override
         public void onResponse(Headers headers, Payload payload) {}
@@ -15,12 +15,12 @@ public interface ResponseListener {
         public void onNoResponders() {}
     };
 
-    /** An answer. There may be several. */
+    /** Called for each response; a request may get several. */
     void onResponse(Headers headers, Payload payload);
 
-    /** Nobody listens on that subject. */
+    /** Called if the request subject has no interest. */
     void onNoResponders();
 
-    /** A message, or a status, of a consumer. */
+    /** Called for each message or status that a consumer sends to the request's inbox. */
     default void onDelivery(Delivery delivery) {}
 }

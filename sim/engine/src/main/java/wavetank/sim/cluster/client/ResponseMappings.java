@@ -6,14 +6,17 @@ import wavetank.core.api.AuditedRequest;
 import wavetank.core.api.Inbox;
 
 /**
- * The ways that answers of the JetStream API take into the accounts that asked. Servers answer in the system account; the first answer that passes over into another account closes the
- * way behind it, so that a client gets one however many servers answer (NATS {@code processServiceImport}, response type singleton).
+ * Response mappings of the JetStream API service import.
+ *
+ * <p>Servers respond in the system account. The first response that crosses into the requester's account removes the
+ * mapping, so the client gets one response even if several servers send one (NATS {@code processServiceImport},
+ * response type singleton).
  */
 final class ResponseMappings {
-    /** Of so many unanswered requests, the oldest is forgotten. */
+    /** The oldest mapping is evicted beyond this limit. */
     private static final int MAX_MAPPINGS = 10_000;
 
-    /** Client, request and subject of each inbox that an answer may still get to. */
+    /** Keys of the inboxes that may still receive a response, in creation order. */
     private final Set<String> mappings = new LinkedHashSet<>();
 
     private static String key(Inbox inbox) {
@@ -25,7 +28,7 @@ final class ResponseMappings {
         return call != null && !call.client().account().equals(SubjectRouter.SYSTEM_ACCOUNT);
     }
 
-    /** A request sets out. */
+    /** Adds the mapping for a request. */
     void add(Inbox inbox) {
         if (isImported(inbox)) {
             mappings.add(key(inbox));
@@ -35,7 +38,7 @@ final class ResponseMappings {
         }
     }
 
-    /** Whether an answer comes through; the next one to that request does not. */
+    /** Returns whether a response may pass, and removes the mapping if there is one. */
     boolean consume(Inbox inbox) {
         return !isImported(inbox) || mappings.remove(key(inbox));
     }

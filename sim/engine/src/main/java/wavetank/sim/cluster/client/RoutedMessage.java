@@ -4,28 +4,28 @@ import wavetank.core.api.common.Headers;
 import wavetank.sim.wire.HeaderBlock;
 
 /**
- * A message between clients, or from a server to clients.
+ * A core NATS message on its way to subscribers.
  *
- * @param target the subject that decides who gets it
- * @param subject the subject that receivers see: another than the target for what a consumer delivers
- * @param reply where an answer may go, or empty
- * @param headerBlock the header block as receivers get it, empty when there is none
- * @param headers what it says in a server's own message
+ * @param target the subject used for routing
+ * @param subject the subject that subscribers see; differs from the target for consumer deliveries
+ * @param reply the reply subject, or an empty string
+ * @param headerBlock the encoded headers; empty if there are none
+ * @param headers the parsed headers
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by nobody, changed by nobody
+@SuppressWarnings("ArrayRecordComponent") // never compared or modified
 public record RoutedMessage(
         String target, String subject, String reply, byte[] headerBlock, Headers headers, byte[] body) {
-    /** A client's message. */
+    /** Returns a message published by a client. */
     static RoutedMessage of(String subject, String reply, byte[] headerBlock, byte[] body) {
         return new RoutedMessage(subject, subject, reply, headerBlock, Headers.NONE, body);
     }
 
-    /** A server's message. */
+    /** Returns a message published by a server. */
     public static RoutedMessage of(String target, String subject, String reply, Headers headers, byte[] body) {
         return new RoutedMessage(target, subject, reply, HeaderBlock.write(headers), headers, body);
     }
 
-    /** Bytes on the wire, about. */
+    /** Returns the approximate wire size in bytes. */
     int size() {
         return subject.length() + reply.length() + headerBlock.length + body.length;
     }

@@ -14,7 +14,7 @@ import wavetank.core.kernel.NameHash;
 import wavetank.core.server.env.ServerSockets;
 import wavetank.sim.cluster.SimCluster;
 
-/** A client connected to one server, as one user. */
+/** A simulated client connection to one server, authenticated as one user. */
 public final class SimClient {
     private static final int INBOX_CHARACTERS = 22;
     private static final String CLIENT_CLOSED = "Client Closed";
@@ -31,10 +31,10 @@ public final class SimClient {
     private final ClientChannel toServer;
     private final ClientChannel fromServer;
 
-    /** Requests that may still be answered; looked up by number only. */
+    /** Listeners of outstanding requests, by request number. Never iterated. */
     private final Long2ObjectOpenHashMap<ResponseListener> pendingRequests = new Long2ObjectOpenHashMap<>();
 
-    /** What the client has sent and got. */
+    /** Traffic counters from the server's point of view. */
     public record Traffic(DataStats in, DataStats out) {}
 
     private long lastActivity;
@@ -43,7 +43,7 @@ public final class SimClient {
     private boolean connected = true;
     private @Nullable Consumer<SimClient> onDisconnect;
 
-    /** The connection of the client protocol that it is, if it is one. */
+    /** The protocol client behind this connection, or null. */
     private @Nullable ProtocolClient connection;
 
     SimClient(long id, SimCluster cluster, int server, String account, String user, ClientLibrary library) {
@@ -63,7 +63,7 @@ public final class SimClient {
         return id;
     }
 
-    /** Index of the server that it is connected to. */
+    /** Returns the index of the client's server. */
     public int server() {
         return server;
     }
@@ -76,7 +76,9 @@ public final class SimClient {
         return user;
     }
 
-    /** Whether a program of its own speaks through it, as the {@code nats} tool does: it says what library it has. */
+    /**
+     * Returns whether the connection belongs to a program that identifies its library, such as the {@code nats} CLI.
+     */
     public boolean isExternal() {
         return library.isKnown();
     }
@@ -85,7 +87,7 @@ public final class SimClient {
         return library;
     }
 
-    /** When it connected, µs of virtual time. */
+    /** Returns the connection time in virtual µs. */
     long connectedAt() {
         return connectedAt;
     }
@@ -98,19 +100,19 @@ public final class SimClient {
         return traffic;
     }
 
-    /** A message of so many bytes from it has reached its server: headers and payload, as NATS counts them. */
+    /** Counts a message that the server received from this client. As in NATS, the size covers headers and payload. */
     void countInbound(int bytes) {
         traffic = new Traffic(traffic.in().plus(new DataStats(1, bytes)), traffic.out());
         lastActivity = cluster.now();
     }
 
-    /** Its server has sent it a message of so many bytes. */
+    /** Counts a message that the server sent to this client. */
     void countOutbound(int bytes) {
         traffic = new Traffic(traffic.in(), traffic.out().plus(new DataStats(1, bytes)));
         lastActivity = cluster.now();
     }
 
-    /** Its connection, one direction. */
+    /** Returns one direction of the connection. */
     ClientChannel channel(boolean upstream) {
         return upstream ? toServer : fromServer;
     }
@@ -119,14 +121,14 @@ public final class SimClient {
         connection = client;
     }
 
-    /** A subscription has got a message of so many bytes. */
+    /** Counts a message delivered to a subscription of the attached protocol client. */
     void countDelivery(ProtocolClient client, int bytes) {
         if (client == connection) {
             countOutbound(bytes);
         }
     }
 
-    /** What it listens to: one inbox for each request that may still be answered, if it does not say itself. */
+    /** Returns the protocol client's subscriptions, or otherwise one inbox for each outstanding request. */
     private List<ServerSockets.Subscription> subscriptions() {
         ProtocolClient protocolClient = connection;
         if (protocolClient != null) {
@@ -141,7 +143,7 @@ public final class SimClient {
         return subscriptions;
     }
 
-    /** As its server sees it. */
+    /** Returns the connection as the server's monitoring reports it. */
     public ServerSockets.Client describe(long rttMicros) {
         int port = FIRST_PORT + (int) (id % PORTS);
         return new ServerSockets.Client(
@@ -160,15 +162,15 @@ public final class SimClient {
                 subscriptions());
     }
 
-    /** What happens when its server goes away. */
+    /** Sets the action to run when the server closes the connection or ends. */
     public void onDisconnect(Consumer<SimClient> action) {
         onDisconnect = action;
     }
 
     /**
-     * Sends a request; what comes goes to {@code listener} until {@link #cancelRequest}.
+     * Sends a request. Responses go to {@code listener} until {@link #cancelRequest} is called.
      *
-     * @return the number of the request
+     * @return the request number
      */
     public long request(String subject, Headers headers, Payload payload, ResponseListener listener) {
         long request = ++requestCount;
@@ -177,12 +179,15 @@ public final class SimClient {
         return request;
     }
 
-    /** Sends a message that nobody shall answer. */
+    /** Publishes a message without a reply subject. */
     public void publish(String subject, Headers headers, Payload payload) {
         cluster.clientTransport().sendToServer(this, subject, headers, payload, Inbox.NONE);
     }
 
-    /** Its ear: what it subscribes to there comes over its connection, in order. */
+    /**
+     * Returns a handle for subscribing on this connection. Messages reach {@code receiver} in order, after the client
+     * link's latency.
+     */
     public ProtocolClient newSubscriber(ProtocolClient.Receiver receiver) {
         return new ProtocolClient(cluster, this, new OrderedReceiver(receiver), true, false);
     }
@@ -212,22 +217,26 @@ public final class SimClient {
         }
     }
 
-    /** Whatever still comes for that request is dropped. */
+    /** Drops all further responses to the request. */
     public void cancelRequest(long request) {
         pendingRequests.remove(request);
     }
 
-    /** The subject under which answers to that request come back to this client. */
+    /** Returns the reply subject of the request. */
     String replySubject(Inbox reply) {
         return "_INBOX." + id + "." + reply.request();
     }
 
-    /** Leaves. */
+    /** Closes the connection from the client side. */
     public void close() {
         close(CLIENT_CLOSED);
     }
 
-    /** {@code reason}: why its server ends the connection, in NATS's words. */
+    /**
+     * Closes the connection.
+     *
+     * @param reason the close reason as NATS reports it
+     */
     void close(String reason) {
         connected = false;
         cluster.onClientClosed(this, reason);

@@ -8,8 +8,10 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.json.RequestWriter;
 
 /**
- * What one server's mirrors, sources and those who feed them say goes through their account on real servers: whoever listens to all subjects there hears it. Here it goes
- * from server to server, and clients are told besides; streams are not.
+ * Makes one server's mirror and source traffic visible to subscribers.
+ *
+ * <p>Real servers send this traffic through the account, where wildcard subscribers receive it. The simulator sends it
+ * directly between servers and publishes a copy to clients, but not to streams.
  */
 public final class SourceTrafficPublisher {
     private static final String CREATE_PREFIX = "$JS.API.CONSUMER.CREATE.";

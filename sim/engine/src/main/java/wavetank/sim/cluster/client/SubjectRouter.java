@@ -24,7 +24,7 @@ import wavetank.sim.json.RequestReader;
 import wavetank.sim.json.ResponseWriter;
 import wavetank.sim.wire.HeaderBlock;
 
-/** Where clients meet servers: finds who listens to what they send, and brings back what is answered. */
+/** Routes client messages by subject to subscribers, streams and services, and routes responses back to clients. */
 public final class SubjectRouter {
     public static final String SYSTEM_ACCOUNT = "$SYS";
 
@@ -35,7 +35,7 @@ public final class SubjectRouter {
 
     private static final String ACCOUNT_PLACEHOLDER = "<account>";
 
-    /** What an account may ask of the system account, and what becomes of it; looked up only. */
+    /** System services that every account imports, mapped to their subjects in the system account. Never iterated. */
     private static final Map<String, String> IMPORTS = Map.of(
             "$SYS.REQ.ACCOUNT.PING.CONNZ", "$SYS.REQ.ACCOUNT." + ACCOUNT_PLACEHOLDER + ".CONNZ",
             "$SYS.REQ.SERVER.PING.CONNZ", "$SYS.REQ.ACCOUNT." + ACCOUNT_PLACEHOLDER + ".CONNZ",
@@ -54,7 +54,7 @@ public final class SubjectRouter {
         this.tracer = new MessageTracer(cluster, this);
     }
 
-    /** The number of a connection; each has its own in the whole cluster. */
+    /** Returns a new connection id, unique across the cluster. */
     public long nextConnectionId() {
         return ++lastId;
     }
@@ -65,12 +65,12 @@ public final class SubjectRouter {
         return client;
     }
 
-    /** It gets nothing more. */
+    /** Stops routing messages to the client. */
     public void removeClient(SimClient client) {
         clients.remove(client.id());
     }
 
-    /** That server's connections break. */
+    /** Disconnects all clients of the server. */
     public void disconnectClientsOf(int server) {
         List<SimClient> affected = new ArrayList<>();
         for (SimClient client : clients.values()) {
@@ -86,7 +86,7 @@ public final class SubjectRouter {
 
     // ---- from clients
 
-    /** A message has reached the server that its client is connected to. */
+    /** Routes a message that has reached the client's server. */
     void onClientMessage(SimClient client, String subject, Headers headers, Payload payload, Inbox reply) {
         client.countInbound(headers.size() + payload.size());
         if (TracedMessage.isTraceRequested(headers)) {
@@ -117,9 +117,9 @@ public final class SubjectRouter {
     }
 
     /**
-     * A message of a served client has reached the server that it is connected to.
+     * Routes a message of a protocol client that has reached its server.
      *
-     * @return whether anybody listens to it
+     * @return whether the subject has interest
      */
     public boolean onSocketMessage(ProtocolClient client, RoutedMessage message) {
         Headers headers = HeaderBlock.parse(message.headerBlock());
@@ -139,22 +139,22 @@ public final class SubjectRouter {
                 : routeToHandler(identity, message.subject(), headers, payload, reply) || routed;
     }
 
-    /** Whoever of that account listens on a subject, as a server addresses it. */
+    /** Returns an inbox that addresses a subject in an account. */
     public Inbox subjectInbox(int server, String account, String subject) {
         return new Inbox(server, cluster.accounts().headMap(account).size(), ++lastId, subject);
     }
 
-    /** Whether a token is empty: nobody listens to that, whatever wildcards he has. */
+    /** Returns whether the subject has an empty token. Such a subject matches no subscription, not even a wildcard. */
     static boolean hasEmptyToken(String subject) {
         return subject.endsWith(".") || subject.startsWith(".") || subject.contains("..");
     }
 
-    /** Whether it is nobody's service. */
+    /** Returns whether the subject belongs to no system or JetStream service. */
     static boolean isOrdinarySubject(String subject) {
         return !subject.startsWith(SYSTEM) && !subject.startsWith(API) && !AssetRequestRouter.handles(subject);
     }
 
-    /** Whether a service, a stream or a consumer takes it. */
+    /** Routes to a service, stream or consumer, and returns whether one has interest. */
     boolean routeToHandler(SimClient client, String subject, Headers headers, Payload payload, Inbox reply) {
         if (subject.startsWith(SYSTEM)) {
             return routeToSystemService(client, subject, headers, payload, reply);
@@ -168,7 +168,7 @@ public final class SubjectRouter {
                 client.server(), client.account(), subject, new PublishRequest(subject, headers, payload, reply));
     }
 
-    /** Services of the system account, and the few that every account imports for itself. */
+    /** Routes to a service of the system account. Other accounts reach only the few services that they import. */
     private boolean routeToSystemService(
             SimClient client, String subject, Headers headers, Payload payload, Inbox reply) {
         boolean system = client.account().equals(SYSTEM_ACCOUNT);
@@ -186,7 +186,10 @@ public final class SubjectRouter {
         return true;
     }
 
-    /** What a request to servers is in the system account, from which the client's own imports it; empty: it does not. */
+    /**
+     * Returns the system account subject to which the client's account maps this subject, or an empty string if it is
+     * not imported.
+     */
     static String importedSubject(SimClient client, String subject) {
         if (client.account().equals(SYSTEM_ACCOUNT) || AssetRequestRouter.handles(subject)) {
             return "";
@@ -204,7 +207,7 @@ public final class SubjectRouter {
         }
     }
 
-    /** A request goes from its client's server to one that may answer. */
+    /** Sends a request from the client's server to {@code server}. */
     void sendRequest(SimServer server, ApiCall call) {
         if (!cluster.linkFaults()
                 .isDropped(ServiceMessageFilter.Kind.API_REQUEST, call.entryServer(), server.index())) {
@@ -222,7 +225,7 @@ public final class SubjectRouter {
         return new ApiCall(subject, request, info, system, client.server(), audited, headers.get(REQUIRED_LEVEL));
     }
 
-    /** Who a client is, as its server tells others. */
+    /** Returns the client information that its server attaches to requests. */
     public ClientInfo clientInfo(SimClient client) {
         String localCluster = cluster.servers().get(client.server()).cluster();
         List<String> otherClusters = new ArrayList<>();
@@ -243,7 +246,10 @@ public final class SubjectRouter {
         return new ClientInfo(client.account(), client.user(), localCluster, List.copyOf(otherClusters), session);
     }
 
-    /** Whether a stream of that account takes a message that begins its way at a server; {@code target}: the subject that decides that. */
+    /**
+     * Sends a message from server {@code from} to the streams that subscribe to {@code target}, and returns whether
+     * there are any.
+     */
     public boolean routeToStreams(int from, String account, String target, PublishRequest publish) {
         boolean routed = false;
         for (SimServer server : cluster.servers()) {
@@ -260,12 +266,12 @@ public final class SubjectRouter {
         return routed;
     }
 
-    /** Whether {@link #routeToStreams} would find one. */
+    /** Returns whether a reachable stream subscribes to the subject. */
     public boolean hasStreamInterest(int from, String account, String subject) {
         return anyReachable(from, server -> server.hasInterest(account, subject));
     }
 
-    /** Whether a stream that can be reached has exactly that among its subjects. */
+    /** Returns whether a reachable stream has exactly this subject in its configuration. */
     public boolean hasExactStreamInterest(int from, String account, String subject) {
         return anyReachable(from, server -> server.hasLiteralInterest(account, subject));
     }
@@ -280,7 +286,7 @@ public final class SubjectRouter {
         return false;
     }
 
-    /** To all who listen, from a server's own or a simulated client; whether there is anybody. */
+    /** Publishes to all subscribers and returns whether there are any. */
     public boolean routeToSubscribers(
             int from, String account, String subject, String reply, Headers headers, Payload payload) {
         InterestTable interest = cluster.interestTable(from);
@@ -293,7 +299,7 @@ public final class SubjectRouter {
         boolean test(JetStreamServer server);
     }
 
-    /** The first server that a client's messages reach and for which the test holds, or null. */
+    /** Returns the first server reachable from the client's server that matches the predicate, or null. */
     @Nullable
     SimServer findReachable(SimClient client, ServerPredicate predicate) {
         return findReachable(client.server(), predicate);
@@ -316,7 +322,7 @@ public final class SubjectRouter {
         return matches;
     }
 
-    /** The process on that server if the first one has a connection to it. */
+    /** Returns the process on {@code server}, or null if none runs or {@code from} has no route to it. */
     private @Nullable JetStreamServer reachableProcess(int from, SimServer server) {
         boolean connected = server.index() == from || cluster.links().isConnected(from, server.index());
         return connected ? server.serverOrNull() : null;
@@ -330,7 +336,7 @@ public final class SubjectRouter {
 
     // ---- to clients
 
-    /** An answer of a server for whoever listens on a subject. */
+    /** Publishes a server's response to a reply subject. */
     public void publish(int from, Inbox to, ApiResponse response) {
         if (!responseMappings.consume(to)) {
             return;
@@ -340,14 +346,14 @@ public final class SubjectRouter {
         assets.onStreamResponse(from, to);
     }
 
-    /** A success of no type is said without words. */
+    /** Encodes a response. A success without a type has an empty body. */
     private static Payload encode(ApiResponse response) {
         boolean isEmpty = response instanceof ApiResponse.Success success
                 && success.type().isEmpty();
         return isEmpty ? Payload.EMPTY : ResponseWriter.write(response);
     }
 
-    /** A message of a consumer for whoever listens on a subject; false when nobody does. */
+    /** Publishes a consumer's message to a subject and returns whether the subject has interest. */
     public boolean publish(int from, Inbox to, Delivery d) {
         String subject = d.isStatus() ? to.subject() : d.subject();
         return publish(
@@ -367,7 +373,10 @@ public final class SubjectRouter {
         return (hasStreamInterest(from, account, message.target()) && storeInStreams(from, account, message)) || routed;
     }
 
-    /** A stream stores what its subscription gets: under the subject that receivers see, a status without its number and text (NATS {@code processInboundJetStreamMsg}). */
+    /**
+     * Passes a message to the streams that subscribe to its target. They store it under its original subject, and store
+     * a status message without its code and description (NATS {@code processInboundJetStreamMsg}).
+     */
     private boolean storeInStreams(int from, String account, RoutedMessage message) {
         Inbox reply = message.reply().isEmpty() ? Inbox.NONE : subjectInbox(from, account, message.reply());
         boolean isStatus = message.subject().equals(message.target());
@@ -379,12 +388,12 @@ public final class SubjectRouter {
                 new PublishRequest(message.subject(), headers, Payload.of(message.body()), reply));
     }
 
-    /** Whether the client whose inbox that is has its connection still. */
+    /** Returns whether the client that owns the inbox is still connected. */
     public boolean isConnected(Inbox inbox) {
         return clients.containsKey(inbox.client());
     }
 
-    /** Whose inbox that is; empty when nobody waits any more. */
+    /** Returns the account of the inbox, or an empty string if its client has disconnected. */
     public String accountOf(Inbox inbox) {
         if (inbox.isSubject()) {
             return List.copyOf(cluster.accounts().keySet()).get((int) inbox.client());
@@ -393,7 +402,7 @@ public final class SubjectRouter {
         return client == null ? "" : client.account();
     }
 
-    /** An answer of a server has reached the client's own. */
+    /** Delivers a response that has reached the client's server. */
     public void deliverResponse(int from, Inbox to, ApiResponse response) {
         SimClient client = clients.get(to.client());
         if (client != null && responseMappings.consume(to)) {
@@ -404,7 +413,7 @@ public final class SubjectRouter {
         }
     }
 
-    /** Others of its account may listen to what a client is answered. */
+    /** Copies a response to other subscribers of the reply subject in the client's account. */
     private void copyToSubscribers(SimClient client, String subject, Payload payload) {
         InterestTable interest = cluster.interestTable(client.server());
         if (interest.hasInterest(client.account(), subject)) {
@@ -413,7 +422,7 @@ public final class SubjectRouter {
         }
     }
 
-    /** A message of a consumer has reached the client's own server. */
+    /** Delivers a consumer's message that has reached the client's server. */
     public void deliver(int from, Inbox to, Delivery delivery) {
         SimClient client = clients.get(to.client());
         if (client != null) {

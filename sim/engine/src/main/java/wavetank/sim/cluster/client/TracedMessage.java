@@ -10,17 +10,21 @@ import wavetank.core.stream.PublishRequest;
 import wavetank.core.stream.PublishTrace;
 import wavetank.sim.wire.HeaderBlock;
 
-/** A message whose headers ask where it goes. {@code reply}: who waits for its stream's acknowledgment. */
+/**
+ * A message whose headers request tracing.
+ *
+ * @param reply the inbox for a stream's PubAck
+ */
 record TracedMessage(String account, RoutedMessage message, Headers headers, Inbox reply) {
     private static final String DESTINATION = "Nats-Trace-Dest";
     private static final String HOP = "Nats-Trace-Hop";
     private static final String ONLY = "Nats-Trace-Only";
     private static final Set<String> TRUE_VALUES = Set.of("1", "true", "on");
 
-    /** Servers before 2.11 wrote it; what has it is not followed. */
+    /** Set by servers before 2.11. A message with this header is not traced. */
     private static final String ORIGIN_ACCOUNT = "Nats-Trace-Origin-Account";
 
-    /** What stands in place of the destination where nothing is told any more; no subject. */
+    /** Replaces the destination to turn tracing off. It is not a valid subject. */
     private static final String DISABLED = "trace disabled";
 
     static boolean isTraceRequested(Headers headers) {
@@ -32,12 +36,12 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
         return message.subject();
     }
 
-    /** Where it shall be told. */
+    /** Returns the subject for the trace events. */
     String destination() {
         return headers.get(DESTINATION);
     }
 
-    /** Whether nobody shall get the message itself. */
+    /** Returns whether the message is traced without being delivered. */
     boolean isTraceOnly() {
         return TRUE_VALUES.contains(headers.get(ONLY).toLowerCase(Locale.ROOT));
     }
@@ -50,12 +54,12 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
         return !headers.get(ORIGIN_ACCOUNT).isEmpty();
     }
 
-    /** As those get it who do not follow it. */
+    /** Returns the message as it is delivered when it cannot be traced. */
     TracedMessage untraced() {
         return hasLegacyOriginHeader() ? withHeader(DESTINATION, DISABLED) : this;
     }
 
-    /** The number of the way that it came, such as {@code 2.1}; empty at the server of its client. */
+    /** Returns the hop id, such as {@code 2.1}; empty at the publisher's server. */
     String hop() {
         return headers.get(HOP);
     }
@@ -64,7 +68,7 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
         return withHeader(HOP, hop);
     }
 
-    /** NATS {@code client.setHeader}: it comes last. */
+    /** Returns a copy with the header set. As in NATS {@code client.setHeader}, the header moves to the end. */
     private TracedMessage withHeader(String name, String value) {
         Headers changed = headers.without(name).with(name, value);
         byte[] block = HeaderBlock.write(changed);
@@ -72,7 +76,7 @@ record TracedMessage(String account, RoutedMessage message, Headers headers, Inb
                 account, RoutedMessage.of(subject(), message.reply(), block, message.body()), changed, reply);
     }
 
-    /** As a stream gets it: those who read it there do not go on with the trace. */
+    /** Returns the message as a stream receives it. Tracing is disabled in the stored copy. */
     PublishRequest toPublish(PublishTrace trace) {
         Headers storedHeaders = isTraceOnly() ? headers : headers.withReplaced(DESTINATION, DISABLED);
         return new PublishRequest(subject(), storedHeaders, Payload.of(message.body()), reply, trace);

@@ -5,27 +5,31 @@ import wavetank.core.raft.storage.WriteKind;
 import wavetank.sim.cluster.SimServer;
 
 /**
- * Servers that are to die in the middle of a step, between two things that it does to the disk: what came before is there at the next start, what would have
- * come after is not, and nothing that the process had yet to say leaves it.
+ * Injects crashes in the middle of a step, between two disk operations.
+ *
+ * <p>Writes before the crash point are visible after the restart and writes after it are not. Messages that the process
+ * had not sent yet are never sent.
  */
 public final class CrashPoints {
-    /** Where a process may die. It passes these points in all of its groups, that of the meta data among them. */
+    /**
+     * A place where a process can crash. A process passes these points in all of its groups, including the meta group.
+     */
     public enum Point {
         BEFORE_WAL_APPEND,
         AFTER_WAL_APPEND,
         BEFORE_VOTE_WRITTEN,
         AFTER_VOTE_WRITTEN,
-        /** The new snapshot lies there under another name, and counts for nothing. */
+        /** The new snapshot exists only under its temporary name and is ignored on recovery. */
         BEFORE_SNAPSHOT_RENAME,
-        /** The log has not been cut yet. */
+        /** The log has not been compacted yet. */
         AFTER_SNAPSHOT_WRITTEN,
-        /** The log has the entry, and the server knows that it is committed. */
+        /** The entry is in the log and known to be committed. */
         BEFORE_COMMIT_APPLIED,
-        /** The layer above has carried it out. */
+        /** The state machine has applied the entry. */
         AFTER_COMMIT_APPLIED
     }
 
-    /** Unwinds the step of a process that dies in it, as far as whoever let it act. */
+    /** Unwinds the step of a crashing process up to the code that started the step. */
     public static final class CrashSignal extends RuntimeException {
         private final transient Runnable crashAction;
 
@@ -34,7 +38,7 @@ public final class CrashPoints {
             this.crashAction = crashAction;
         }
 
-        /** Now that nothing of the process is at work any more. */
+        /** Runs the crash action. Call it only after the stack of the process has unwound. */
         public void crashServer() {
             crashAction.run();
         }
@@ -45,7 +49,7 @@ public final class CrashPoints {
         final Point point;
         final Runnable crash;
 
-        /** How many more times the server comes to that point alive, and once more. */
+        /** Remaining visits to the point, including the one that crashes. */
         int remaining;
 
         ArmedPoint(SimServer server, Point point, int occurrence, Runnable crash) {
@@ -60,14 +64,14 @@ public final class CrashPoints {
 
     private final ArrayList<ArmedPoint> armedPoints = new ArrayList<>();
 
-    /** The server whose last step this is: it acts, but is not heard. */
+    /** The server that is executing its last step; its outgoing messages are dropped. */
     private int crashingServer = NO_SERVER;
 
     /**
-     * A server dies when it comes to that point for the {@code occurrence}-th time from now on, unless its process ends before.
+     * Crashes a server on its {@code occurrence}-th visit to the point from now on, unless its process ends first.
      *
-     * @param crash what then becomes of it: it is killed, or loses its power
-     * @return lets it pass there alive after all
+     * @param crash the crash action, such as a kill or a power-off
+     * @return an action that disarms the point
      */
     public Runnable arm(SimServer server, Point point, int occurrence, Runnable crash) {
         ArmedPoint armed = new ArmedPoint(server, point, occurrence, crash);
@@ -75,7 +79,7 @@ public final class CrashPoints {
         return () -> armedPoints.remove(armed);
     }
 
-    /** It passes all points alive from now on. */
+    /** Disarms all crash points of the server. */
     public void disarm(SimServer server) {
         armedPoints.removeIf(armed -> armed.server == server);
         if (crashingServer == server.index()) {
@@ -83,7 +87,7 @@ public final class CrashPoints {
         }
     }
 
-    /** Lets a process do something, of which it may die. */
+    /** Runs an action of a process and handles a crash during it. */
     public static void runCrashable(Runnable action) {
         try {
             action.run();
@@ -92,12 +96,12 @@ public final class CrashPoints {
         }
     }
 
-    /** Whether what that server says is not heard any more. */
+    /** Returns whether the server is in its last step, so that its outgoing messages must be dropped. */
     public boolean isCrashing(int server) {
         return server == crashingServer;
     }
 
-    // ---- processes on their way
+    // ---- hooks called by running processes
 
     public void beforeWrite(SimServer server, WriteKind write) {
         if (!armedPoints.isEmpty()) {
@@ -127,7 +131,9 @@ public final class CrashPoints {
         };
     }
 
-    /** What it says while it carries out an entry, such as that a message is stored, comes after that. */
+    /**
+     * Also suppresses the messages sent during the apply, such as a PubAck, if the server will crash right after it.
+     */
     public void beforeApply(SimServer server) {
         if (!armedPoints.isEmpty()) {
             reach(server, Point.BEFORE_COMMIT_APPLIED);

@@ -1,15 +1,15 @@
 package wavetank.sim.cluster.host;
 
-/** What a machine does (section 1 of the fault model). */
+/** Lifecycle state of a simulated server. */
 public enum ServerState {
     UP,
     PAUSED,
     LAME_DUCK,
-    /** On its way out in good order: it takes no more clients, and is down in a moment. */
+    /** Shutting down cleanly: the server refuses new clients and is about to exit. */
     STOPPING,
-    /** Stopped in good order. */
+    /** Shut down cleanly. */
     DOWN,
     KILLED,
-    /** The machine has no power; what it had not synced may be lost. */
+    /** The machine has no power. Unsynced writes may be lost. */
     POWER_OFF
 }

@@ -8,9 +8,9 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.net.Latency;
 
-/** How long writes and syncs take. */
+/** Latency model for disk writes and syncs. Times are virtual µs. */
 public final class DiskLatencyModel {
-    /** A disk that is slower than others: by that factor, or as slow as {@code latency} says. */
+    /** A slow-disk fault: operations take {@code latency} if it is set, otherwise {@code factor} times as long. */
     private static final class Slowdown {
         final int server;
         final double factor;
@@ -27,10 +27,10 @@ public final class DiskLatencyModel {
     private final Latency write;
     private final Latency sync;
 
-    /** By server; null = as fast as all. */
+    /** Effective slowdown by server; null for normal speed. */
     private final @Nullable Slowdown[] slowdowns = new Slowdown[SimCluster.MAX_SERVERS];
 
-    /** In the order in which they came: the last one of a server counts. */
+    /** Active slowdowns in start order. A server's most recent one applies. */
     private final List<Slowdown> active = new ArrayList<>();
 
     public DiskLatencyModel(RandomSource random, Latency write, Latency sync) {
@@ -39,7 +39,7 @@ public final class DiskLatencyModel {
         this.sync = sync;
     }
 
-    /** That server's disk is slow from now on, until what is returned is run. */
+    /** Slows down the server's disk and returns an action that ends the slowdown. */
     public Runnable slowDown(int server, double factor, @Nullable Latency latency) {
         Slowdown slowdown = new Slowdown(server, factor, latency);
         active.add(slowdown);
@@ -76,8 +76,8 @@ public final class DiskLatencyModel {
     }
 
     /**
-     * The member's disk does at {@code now} something that takes that long, after what it has to do already. What waits for a slow disk is written together: nothing
-     * waits for more than what the disk is at, and its own turn.
+     * Queues an operation of the given duration on the member's disk. A slow disk batches waiting writes, so an
+     * operation waits for at most the one in progress.
      */
     void occupy(GroupMember member, long now, long duration) {
         long idleAt = Math.max(now, member.diskReadyAt);

@@ -16,45 +16,48 @@ import wavetank.core.raft.node.RaftNode;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.loop.WaitStage;
 
-/** One member of a group on one server: its node, the layer above it, and what has been told between them. */
+/**
+ * One member of a Raft group on one server. It connects the Raft node to its state machine and holds the notifications
+ * pending between them.
+ */
 public final class GroupMember extends HostedNode implements RaftMember {
     private final SimGroup group;
     private final SimServer server;
     private final StateMachine stateMachine;
     private final byte peer;
 
-    /** Its seat in the group, which is its own until it is stopped. */
+    /** Slot in the group, owned until the member stops. */
     private byte slot;
 
-    /** What the layer above must hear, if it must hear something. */
+    /** Notifications pending for the state machine; null if there are none. */
     private @Nullable SignalQueue signals;
 
-    /** Everything up to there has been handed to the layer above. */
+    /** Last index passed to the state machine. */
     private long applyCursor;
 
-    /** Whether the loop of the node runs: it waits for a first connection. */
+    /** Whether the node's loop is running. It starts after the server's first route connects. */
     private boolean running;
 
-    /** Whether its files are still coming into being. */
+    /** Whether the member's files are still being created. */
     private boolean creatingFiles;
 
-    /** What has come before its loop ran, in order. */
+    /** Messages received before the node's loop started, in order. */
     private @Nullable Deque<InFlightMessage> earlyMessages;
 
     private boolean recovered;
     private boolean stopped;
 
-    /** In the list of those to be settled. */
+    /** Whether the member is in the runtime's list of members with pending work. */
     boolean dirty;
 
-    /** The lane of its last answer, which is that of the next one, mostly. */
+    /** Channel of the last response, cached because the next one usually uses it too. */
     @Nullable
     PeerChannel lastChannel;
 
-    /** When its disk is done with what was written: nothing is sent before. */
+    /** Time at which pending disk writes complete. No message leaves earlier. */
     long diskReadyAt;
 
-    /** Writes and syncs so far, a coordinate of their draws. */
+    /** Number of writes and syncs so far; an input to their random draws. */
     int diskOps;
 
     public GroupMember(SimGroup group, SimServer server, RaftNode node, StateMachine stateMachine) {
@@ -85,12 +88,11 @@ public final class GroupMember extends HostedNode implements RaftMember {
         return slot;
     }
 
-    /** That is its seat from now on. */
     void setSlot(int newSlot) {
         slot = (byte) newSlot;
     }
 
-    /** The lane to another server that has a seat. */
+    /** Returns the channel to another server that has a slot. */
     PeerChannel channelTo(int other) {
         if (lastChannel == null || lastChannel.to != other) {
             lastChannel = group.channel(peer, other);
@@ -98,17 +100,17 @@ public final class GroupMember extends HostedNode implements RaftMember {
         return lastChannel;
     }
 
-    /** Whether what it writes is synced before it says anything of it. */
+    /** Returns whether every write is synced before it is acknowledged. */
     boolean syncsWrites() {
         return server.syncsWrites();
     }
 
-    /** Whether it takes at once what comes. */
+    /** Returns whether the member handles incoming messages immediately. */
     boolean isReady() {
         return running && server.isResponsive();
     }
 
-    /** Whether it takes messages and time moves it. */
+    /** Returns whether the member handles messages and timers. */
     boolean canAct() {
         return running && !server.isPaused();
     }
@@ -121,12 +123,15 @@ public final class GroupMember extends HostedNode implements RaftMember {
         creatingFiles = false;
     }
 
-    /** Whether a message sent to it finds it: its subscriptions exist as soon as its files do. */
+    /**
+     * Returns whether the member's files exist. Its subscriptions are created along with them, so messages reach it
+     * from then on.
+     */
     public boolean hasFiles() {
         return !creatingFiles;
     }
 
-    /** Keeps what comes before its loop runs; whether it did. */
+    /** Queues the message if the node's loop has not started, and returns whether it did. */
     boolean queueIfNotRunning(InFlightMessage m) {
         if (running) {
             return false;
@@ -156,14 +161,14 @@ public final class GroupMember extends HostedNode implements RaftMember {
         }
     }
 
-    /** Where the sink puts what the layer above must hear. */
+    /** Returns the queue of notifications for the state machine. */
     SignalQueue signals() {
         SignalQueue pending = signals == null ? runtime().acquireSignalQueue() : signals;
         signals = pending;
         return pending;
     }
 
-    /** The oldest; the emptied list is one for anybody. */
+    /** Removes the oldest signal, and returns the queue to the pool if it is now empty. */
     private long nextSignal(SignalQueue pending) {
         long first = pending.take();
         if (pending.isEmpty()) {
@@ -173,9 +178,9 @@ public final class GroupMember extends HostedNode implements RaftMember {
         return first;
     }
 
-    // ---- while its group's heartbeats are skipped
+    // ---- quiescence
 
-    /** Whether it runs and has nothing to do. */
+    /** Returns whether the member is running and has no pending work. */
     boolean isIdle() {
         return isReady() && hasFiles() && !dirty && recovered && signals == null && !canApply() && diskReadyAt <= now();
     }
@@ -199,14 +204,17 @@ public final class GroupMember extends HostedNode implements RaftMember {
                 : quiescence.lastHeartbeatReceivedAt(group, other, peer);
     }
 
-    // ---- between node and layer above
+    // ---- from the node to the state machine
 
-    /** Whether {@link #processPendingWork} would find nothing to do. It may say no in vain. */
+    /** Returns true only if {@link #processPendingWork} would do nothing. False negatives are possible. */
     boolean hasNoPendingWork() {
         return applyCursor >= node().commit() && signals == null && recovered && !node().hasProposals();
     }
 
-    /** Hands over what is due, in order, until nothing is; then sends what has been proposed, if the disk is not busy. */
+    /**
+     * Passes due signals and committed entries to the state machine in order, then flushes pending proposals if the
+     * disk is idle.
+     */
     void processPendingWork(RaftEffectHandler sink) {
         while (running) {
             SignalQueue pending = signals;
@@ -230,20 +238,21 @@ public final class GroupMember extends HostedNode implements RaftMember {
     }
 
     /**
-     * When it wants to be woken up: for its node's timers, or to send what has been proposed while its disk was busy. A leader that stores takes no proposals; those that
-     * wait are one batch then (NATS {@code runAsLeader}).
+     * Returns the next time the member needs a timer: for its node's deadline, or to flush proposals made while its
+     * disk was busy. A leader takes no proposals while it writes, so the waiting ones form one batch (NATS
+     * {@code runAsLeader}).
      */
     long wakeAt() {
         long timers = node().deadline();
         return node().hasProposals() ? Math.min(timers, diskReadyAt) : timers;
     }
 
-    /** Whether {@link #wakeAt} may lie before that time; mostly, no election timeout need be drawn to know that it does not. */
+    /** Returns whether {@link #wakeAt} may be before {@code time}. This usually avoids drawing an election timeout. */
     boolean mayWakeBefore(long time) {
         return node().isDueBefore(time) || node().hasProposals();
     }
 
-    /** The log has been cut, maybe below what was handed over. */
+    /** Rewinds the apply cursor, because the log may have been truncated below it. */
     void onTruncated() {
         applyCursor = Math.min(applyCursor, node().commit());
     }
@@ -303,7 +312,7 @@ public final class GroupMember extends HostedNode implements RaftMember {
         }
     }
 
-    // ---- called by the layer above
+    // ---- called by the state machine
 
     @Override
     public RaftView view() {
@@ -315,7 +324,10 @@ public final class GroupMember extends HostedNode implements RaftMember {
         return group.name;
     }
 
-    /** Its node, awake and about to act: the sink speaks for it, and it is settled afterwards. */
+    /**
+     * Returns the node, ready for a call: the group is unquiesced, effects are attributed to this member, and pending
+     * work is processed afterwards.
+     */
     private RaftNode prepareNode() {
         runtime().markDirty(this);
         sink().setMember(this);

@@ -2,7 +2,7 @@ package wavetank.sim.cluster.raft;
 
 import wavetank.core.kernel.Event;
 
-/** A group's wake-up: smaller than a message, since each group has one pending. */
+/** A group's timer event. Every active group has one pending, so it is kept smaller than a message. */
 final class GroupTimer extends Event {
     SimGroup target;
 
@@ -11,7 +11,7 @@ final class GroupTimer extends Event {
         this.group = target.id;
     }
 
-    /** From now on it is that group's. */
+    /** Reuses this timer for another group. */
     void setTarget(SimGroup newTarget) {
         target = newTarget;
         group = newTarget.id;

@@ -10,8 +10,10 @@ import wavetank.sim.net.Impairment;
 import wavetank.sim.net.Link;
 
 /**
- * Sends what leaves on links with something wrong. Over TCP everything between two servers is one stream of bytes: it leaves as fast as it fits
- * through, and what is lost holds up all behind it until it is sent again. Datagrams are lost, come twice or late, each by itself.
+ * Sends messages over impaired links.
+ *
+ * <p>Over TCP, all traffic between two servers is one byte stream: it is limited by the bandwidth, and a lost message
+ * delays all later ones until it is retransmitted. Datagrams are lost, duplicated or delayed independently.
  */
 public final class ImpairedLinkSender {
     private static final int DRAW_LOSS = 0;
@@ -29,7 +31,7 @@ public final class ImpairedLinkSender {
         this.random = random;
     }
 
-    /** Something leaves at {@code departure} that would arrive at its own time if nothing were wrong. */
+    /** Sends a message over TCP. The event's {@code time} must be its unimpaired arrival time. */
     public void send(Link link, Event event, long departure, int bytes) {
         boolean isFirst = link.queue().isEmpty();
         if (isFirst && link.transmissionTime(bytes) == 0) {
@@ -42,7 +44,7 @@ public final class ImpairedLinkSender {
         }
     }
 
-    /** The first that waits begins to leave; the next one follows. */
+    /** Starts transmitting the first queued message; the rest follow in turn. */
     private void transmit(Link link) {
         Link.QueuedMessage queued = link.queue().peek();
         if (queued == null) {
@@ -60,12 +62,12 @@ public final class ImpairedLinkSender {
         });
     }
 
-    @SuppressWarnings("ReferenceEquality") // that very one, not another that says the same
+    @SuppressWarnings("ReferenceEquality") // identity is intended
     private static boolean isNext(Link link, Link.QueuedMessage queued) {
         return link.queue().peek() == queued;
     }
 
-    /** The link has become better or worse: what waits leaves as fast as it can now. */
+    /** Restarts transmission of the queue at the link's new bandwidth. */
     void onImpairmentChange(Link link) {
         transmit(link);
     }
@@ -91,7 +93,9 @@ public final class ImpairedLinkSender {
         return random.unit(RandomStream.LOSS, link.number(), number, purpose);
     }
 
-    /** TCP tries again after {@code timeout}, then at twice the distance each time. */
+    /**
+     * Schedules a TCP retransmission {@code timeout} µs after the previous attempt. The timeout doubles on each failure.
+     */
     private void scheduleRetransmission(Link link, long previousAttempt, long timeout, int attempt) {
         int connection = link.connection();
         long at = previousAttempt + timeout;
@@ -108,7 +112,7 @@ public final class ImpairedLinkSender {
         });
     }
 
-    /** It has come through, and all that waited behind it. */
+    /** Delivers a retransmitted message and all messages queued behind it. */
     private void deliver(Link link, long number, @Nullable Deque<Event> waiting) {
         if (waiting == null) {
             return;
@@ -121,7 +125,7 @@ public final class ImpairedLinkSender {
         }
     }
 
-    /** A RAFT message leaves as a datagram; whether it gets anywhere. A second one of the same may be on its way then, too. */
+    /** Sends a Raft message as a datagram. Returns false if it is dropped. */
     boolean sendDatagram(InFlightMessage m, long departure) {
         Link link = m.channel.link;
         Impairment impairment = link.impairment();
@@ -137,7 +141,7 @@ public final class ImpairedLinkSender {
         return true;
     }
 
-    /** What comes twice, as a cell of its own; null: it comes once. */
+    /** Returns a pooled copy of the message if the link duplicates it, otherwise null. */
     @Nullable
     InFlightMessage duplicateOrNull(InFlightMessage m) {
         Link link = m.channel.link;

@@ -3,24 +3,27 @@ package wavetank.sim.cluster.raft;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.Message;
 
-/** A RAFT message under way, or a cell of the pool for one. */
+/** A pooled Raft message together with its delivery state. */
 final class InFlightMessage extends Message {
-    /** In place of its connection, which no longer matters: the receiver's kernel has taken it; the server has, too, and queued it for the node. */
+    /**
+     * Values that replace the connection number once the message has left the link: RECEIVED if it is in the receiver's
+     * socket buffer, AT_NODE if the server has queued it for the node.
+     */
     static final int RECEIVED = -1;
 
     static final int AT_NODE = -2;
 
-    /** What it travels on. Whoever is at its end when it arrives takes it. */
+    /** The channel that carries the message. Its receiver at arrival time gets the message. */
     PeerChannel channel;
 
-    /** The next cell of the pool, while it is one. */
+    /** Next message in the pool's free list. */
     @Nullable
     InFlightMessage nextFree;
 
-    @SuppressWarnings("NullAway.Init") // a cell of the pool has none until it is addressed
+    @SuppressWarnings("NullAway.Init") // the channel is set by address()
     InFlightMessage() {}
 
-    /** It travels on the present connection of that lane. */
+    /** Addresses the message to the current connection of the channel. */
     void address(PeerChannel target) {
         channel = target;
         group = target.group.id;
@@ -33,12 +36,12 @@ final class InFlightMessage extends Message {
         return connection >= 0;
     }
 
-    /** Whether the connection that it travels on has been closed. */
+    /** Returns whether the connection that carries the message has been closed. */
     boolean isConnectionClosed() {
         return isOnLink() && connection != channel.link.connection();
     }
 
-    /** Says the same as another one, and goes the same way. */
+    /** Copies the content, arrival time and channel of another message. */
     void duplicate(InFlightMessage other) {
         copy(other);
         time = other.time;

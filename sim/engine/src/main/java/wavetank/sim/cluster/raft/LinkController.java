@@ -8,7 +8,10 @@ import wavetank.sim.net.Latency;
 import wavetank.sim.net.Link;
 import wavetank.sim.net.LinkMatrix;
 
-/** What becomes of the links between servers. Groups at rest with a member at both ends go on before one changes. */
+/**
+ * Applies changes to the links between servers. Before a link changes, the groups with members at both ends are
+ * unquiesced.
+ */
 public final class LinkController {
     private final MultiRaftRuntime runtime;
     private final LinkMatrix links;
@@ -34,14 +37,19 @@ public final class LinkController {
         if (!up || !links.isConnected(a, b)) {
             discardQueued(links.link(a, b));
             discardQueued(links.link(b, a));
-            for (int i = 0; i < runtime.allGroups().size(); i++) { // allocates nothing, compiled or not
+            for (int i = 0;
+                    i < runtime.allGroups().size();
+                    i++) { // An indexed loop does not allocate, even when interpreted.
                 runtime.allGroups().get(i).onReconnect(a, b);
             }
         }
         links.connect(a, b, up);
     }
 
-    /** Closes the connection as a process does that ends by itself: what it has written still arrives, what is on its way to it is lost. */
+    /**
+     * Closes the connection as an exiting process does: messages that it has written are still delivered, and messages
+     * sent to it are lost.
+     */
     public void closeGracefully(int from, int to) {
         discardQueued(links.link(to, from));
         links.closeGracefully(from, to);
@@ -55,13 +63,17 @@ public final class LinkController {
         }
     }
 
-    /** {@code dropsMessages}: what is sent is lost, and sent again when the link is healed; else it waits on the way. */
+    /**
+     * Adds a cut.
+     *
+     * @param dropsMessages whether messages are dropped and retransmitted after healing, rather than just delayed
+     */
     public void cut(int from, int to, boolean dropsMessages) {
         unquiesceGroupsOn(from, to);
         links.link(from, to).cut(runtime.now(), dropsMessages);
     }
 
-    /** One fault less cuts the link; what waited on it goes on when it opens. */
+    /** Removes one cut. Stalled messages are released when the link reopens. */
     public void heal(int from, int to) {
         unquiesceGroupsOn(from, to);
         Link link = links.link(from, to);
@@ -70,7 +82,7 @@ public final class LinkController {
         }
     }
 
-    /** Something waits until that link opens. */
+    /** Holds a message until the link reopens. */
     public void hold(Link link, Event event) {
         long openAt = link.nextAttempt(runtime.now());
         if (openAt == Micros.NEVER) {

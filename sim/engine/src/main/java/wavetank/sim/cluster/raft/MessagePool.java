@@ -2,21 +2,21 @@ package wavetank.sim.cluster.raft;
 
 import org.jspecify.annotations.Nullable;
 
-/** The cells of RAFT messages that are not under way. */
+/** Free list of Raft message objects. */
 final class MessagePool {
-    /** How many come into being at once. */
+    /** Number of messages allocated when the pool is empty. */
     private static final int BATCH_SIZE = 64;
 
     private @Nullable InFlightMessage free;
 
-    /** A clean cell. */
+    /** Returns a cleared message. */
     InFlightMessage acquire() {
         InFlightMessage message = free == null ? allocateBatch() : free;
         free = message.nextFree;
         return message;
     }
 
-    /** New ones, linked. */
+    /** Allocates a linked batch of messages. */
     private static InFlightMessage allocateBatch() {
         InFlightMessage first = new InFlightMessage();
         for (int i = 1; i < BATCH_SIZE; i++) {
@@ -27,7 +27,7 @@ final class MessagePool {
         return first;
     }
 
-    /** Takes a cell back. */
+    /** Clears the message and returns it to the pool. */
     void release(InFlightMessage message) {
         message.clear();
         message.nextFree = free;

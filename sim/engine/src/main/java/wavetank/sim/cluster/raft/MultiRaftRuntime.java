@@ -20,9 +20,12 @@ import wavetank.sim.loop.EventLoop;
 import wavetank.sim.loop.WaitStage;
 import wavetank.sim.net.LinkMatrix;
 
-/** All RAFT groups: takes their messages and wake-ups from the loop, steps the nodes, settles what follows. */
+/**
+ * Runs all Raft groups of a simulation. It takes their messages and timers from the event loop, steps the nodes and
+ * processes the resulting work.
+ */
 public final class MultiRaftRuntime implements EventLoop.Handler {
-    /** How many spare wake-ups are kept: those of groups that are parked will not be missed. */
+    /** Limit of the timer pool. Quiesced groups need no timers, so the surplus is discarded. */
     private static final int MAX_POOLED_TIMERS = 1_024;
 
     private final EventLoop loop = new EventLoop(this);
@@ -36,25 +39,25 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     private final List<SimGroup> groups = new ArrayList<>();
     private final Object2IntOpenHashMap<String> ids = new Object2IntOpenHashMap<>();
 
-    /** Wake-ups that are not pending, linked by their {@code next}. */
+    /** Pool of unused timers, linked through {@code next}. */
     private @Nullable GroupTimer pooledTimers;
 
     private int pooledTimerCount;
 
-    /** For members that have something to tell. */
+    /** Pool of empty signal queues. */
     private final Deque<SignalQueue> pooledSignalQueues = new ArrayDeque<>();
 
-    /** Those to be settled when the present event is over, in order; mostly none, or one. */
+    /** Members to process after the current event, in order. There is usually at most one. */
     private @Nullable GroupMember firstDirty;
 
     private final ArrayDeque<GroupMember> moreDirty = new ArrayDeque<>();
 
     private ClusterObserver observer = ClusterObserver.NONE;
 
-    /** Whether somebody looks: what is said of single messages and log lines is said to nobody else. */
+    /** Whether an observer is set. Per-message and log notifications are skipped otherwise. */
     private boolean observed;
 
-    /** What loses messages, if anything does. */
+    /** Filter that drops Raft messages, or null. */
     private @Nullable RaftMessageFilter filter;
 
     private final QuiescenceManager quiescence;
@@ -92,17 +95,14 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return disk;
     }
 
-    /** Where servers are to die. */
     public CrashPoints crashPoints() {
         return crashPoints;
     }
 
-    /** Which servers have too much to do. */
     public OverloadModel overload() {
         return overload;
     }
 
-    /** The links between servers. */
     public LinkController linkController() {
         return linkController;
     }
@@ -115,7 +115,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return observer;
     }
 
-    /** Whether anybody watches; asked on the hot path before anything is told. */
+    /** Returns whether an observer is set. The hot path checks this before notifying. */
     public boolean isObserved() {
         return observed;
     }
@@ -126,12 +126,11 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         updateQuiescenceEnabled();
     }
 
-    /** Who skips heartbeats. */
     public QuiescenceManager quiescence() {
         return quiescence;
     }
 
-    /** Whether heartbeats may be skipped where nobody would see it; they may, unless told otherwise. */
+    /** Sets whether idle groups may be quiesced when that is unobservable. The default is true. */
     public void setSkipHeartbeats(boolean enabled) {
         skipHeartbeats = enabled;
         updateQuiescenceEnabled();
@@ -169,13 +168,13 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return quiescence.skippedEventCount();
     }
 
-    /** Whether no message overtakes another on its link; not so where messages are datagrams. */
+    /** Sets whether links deliver in order (TCP) or not (datagrams). */
     public void setOrderedDelivery(boolean ordered) {
         quiescence.unquiesceAll();
         orderedDelivery = ordered;
     }
 
-    /** Sets what loses messages; null: nothing does. */
+    /** Sets the filter that drops Raft messages; null removes it. */
     public void setMessageFilter(@Nullable RaftMessageFilter newFilter) {
         filter = newFilter;
         updateQuiescenceEnabled();
@@ -186,12 +185,11 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return current != null && current.shouldDrop(now(), m);
     }
 
-    /** RAFT messages delivered so far. */
+    /** Returns the number of Raft messages delivered so far, including skipped heartbeats. */
     public long messageCount() {
         return messages + quiescence.skippedMessageCount();
     }
 
-    /** The group of that name; made if there is none. */
     public SimGroup getOrCreateGroup(String name) {
         int id = ids.getInt(name);
         if (id < 0) {
@@ -202,13 +200,13 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return groups.get(id);
     }
 
-    /** The group of that name, if there has ever been one. */
+    /** Returns the group with this name, or null if it never existed. */
     public @Nullable SimGroup findGroup(String name) {
         int id = ids.getInt(name);
         return id < 0 ? null : groups.get(id);
     }
 
-    /** All groups that ever were, in order of their making. */
+    /** Returns all groups that ever existed, in creation order. */
     public List<SimGroup> allGroups() {
         return groups;
     }
@@ -217,12 +215,15 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return orderedDelivery;
     }
 
-    /** Whether the network loses no message and keeps them in order, if nothing is wrong with their link. */
+    /** Returns whether unimpaired links deliver every message, in order. */
     boolean isReliable() {
         return filter == null && orderedDelivery;
     }
 
-    /** A message leaves at {@code departure} that would arrive at its own time if nothing were wrong. */
+    /**
+     * Sends a message through the filter and the link's impairments. Its {@code time} must be its unimpaired arrival
+     * time.
+     */
     void sendImpaired(InFlightMessage m, long departure) {
         if (isFilteredOut(m)) {
             pool.release(m);
@@ -254,7 +255,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** Links with something wrong; what belongs to no group leaves there, too. */
+    /** Returns the sender for impaired links, which also carries non-Raft messages. */
     public ImpairedLinkSender impairedSender() {
         return impairedSender;
     }
@@ -265,7 +266,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** An empty list of signals. */
+    /** Returns an empty signal queue from the pool. */
     SignalQueue acquireSignalQueue() {
         SignalQueue pooled = pooledSignalQueues.poll();
         return pooled == null ? new SignalQueue() : pooled;
@@ -275,7 +276,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         pooledSignalQueues.push(pooled);
     }
 
-    /** Something may have changed for this member: it is settled when the present event is over. */
+    /** Marks the member as possibly having work, which is processed after the current event. */
     void markDirty(GroupMember member) {
         quiescence.unquiesce(member.simGroup());
         if (!member.dirty) {
@@ -288,7 +289,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** A member is there from now on. */
+    /** Registers a starting member. */
     public void add(GroupMember member) {
         quiescence.unquiesce(member.simGroup());
         member.simGroup().setMember(member.peer(), member);
@@ -327,7 +328,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** Something is in the way: whoever is to take it is not there or not at it yet, or the link is not as it was. */
+    /** Handles an arrival off the fast path: the receiver is absent or not ready, or the link is cut or closed. */
     private void onObstructedArrival(InFlightMessage m) {
         GroupMember member = m.channel.receiver;
         if (member == null || m.isConnectionClosed()) {
@@ -345,7 +346,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** It is the turn of a message that has waited at its receiver. */
+    /** Accepts a message that has waited in the receiver's backlog. */
     void accept(InFlightMessage m) {
         GroupMember member = m.channel.receiver;
         if (member == null) {
@@ -367,7 +368,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         pool.release(m);
     }
 
-    /** A cut link keeps what comes while its connection stands. */
+    /** Holds a message on a cut link, or drops it if the connection is closed. */
     private void hold(InFlightMessage m) {
         if (m.channel.link.isConnected()) {
             linkController.hold(m.channel.link, m);
@@ -390,7 +391,10 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** What a message has set off. The compiler, which has had its fill with the step, makes this one call instead of many. */
+    /**
+     * Processes the work that a message triggered. It is a separate method because the JIT has used up its inlining
+     * budget on the step, and one call is cheaper than several.
+     */
     private void afterDelivery(GroupMember member, InFlightMessage m) {
         pool.release(m);
         if (observed || !member.hasNoPendingWork()) {
@@ -444,7 +448,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** The group's wake-up at {@code at}, in the place of one that was made at {@code scheduledAt}. */
+    /** Schedules the group's timer for {@code at}, ordered as if it had been scheduled at {@code scheduledAt}. */
     void scheduleTimerAsOf(long scheduledAt, SimGroup group, long at) {
         group.wakeAt = at;
         GroupTimer timer = acquireTimer(group);
@@ -492,12 +496,12 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
 
     // ---- servers
 
-    /** Something is about to happen to a server that its groups feel. */
+    /** Unquiesces the server's groups. Call it before changing the server's state. */
     public void unquiesceGroupsOn(SimServer server) {
         quiescence.unquiesceGroupsOn(1L << server.index());
     }
 
-    /** What was kept somewhere is lost. */
+    /** Drops held or queued messages and returns them to the pool. */
     public void discard(@Nullable Iterable<? extends Event> lost) {
         if (lost == null) {
             return;
@@ -509,7 +513,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** A paused server goes on: what has come meanwhile is taken in order, then its groups look at the clock again. */
+    /** Releases a server's backlog in order, then lets its members check their timers. */
     public void releaseBacklog(SimServer server) {
         for (Event event : server.drainBacklog()) {
             loop.release(event, now(), WaitStage.IN_SERVER);
@@ -517,14 +521,14 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         loop.at(now(), () -> markMembersDirty(server.index()));
     }
 
-    /** That server loses something of these groups. */
+    /** Notifies the observer that the server has lost data of these groups. */
     public void reportLoss(SimServer server, List<String> names, StorageLoss filter) {
         for (String name : names) {
             observer.onStorageLoss(name, server.index(), filter);
         }
     }
 
-    /** The store directory of a server that does not run is deleted. */
+    /** Deletes the store directory of a stopped server. */
     public void wipe(SimServer server) {
         List<String> names = server.storedGroupNames(false);
         reportLoss(server, names, StorageLoss.WIPED);
@@ -532,7 +536,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         server.wipe();
     }
 
-    /** What a server that does not run has on disk of one group is deleted. */
+    /** Deletes one group's storage on a stopped server. */
     public void wipe(SimServer server, String group) {
         reportLoss(server, List.of(group), StorageLoss.WIPED);
         observer.onStorageDeleted(group, server.index());
@@ -548,7 +552,10 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** What lies of that group on that server's disk, or null. It may be changed, but not kept: a member that has rested has another. */
+    /**
+     * Returns the group's storage on the server, or null. The caller may modify it but must not retain it, because
+     * quiescing replaces the object.
+     */
     public @Nullable RaftStorage storage(SimGroup group, int server) {
         if (!group.hasSlot(server)) {
             return null;
@@ -557,7 +564,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return group.storage(server);
     }
 
-    /** That lies of the group on that server's disk from now on, or (null) nothing does. */
+    /** Sets the group's storage on the server; null deletes it. */
     public void setStorage(SimGroup group, int server, @Nullable RaftStorage storage) {
         if (storage != null || group.hasSlot(server)) {
             quiescence.unquiesce(group);
@@ -566,7 +573,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         }
     }
 
-    /** The members that run on that server. */
+    /** Returns the members running on the server. */
     public List<GroupMember> membersOf(int server) {
         List<GroupMember> members = new ArrayList<>();
         for (SimGroup group : groups) {
@@ -578,7 +585,7 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
         return members;
     }
 
-    /** Over all groups, in order of their making. */
+    /** Returns the combined digest of all groups, in creation order. */
     public long digest() {
         long digest = 0;
         for (SimGroup group : groups) {

@@ -10,11 +10,11 @@ import wavetank.sim.loop.EventLoop;
 import wavetank.sim.loop.WaitStage;
 
 /**
- * Servers with too much to do: they take what comes one thing after the other, each in its time. What has to wait is in the server's backlog, as while it is paused; timers
- * run out as ever.
+ * Model of overloaded servers, which handle incoming messages one at a time with a fixed service time. Waiting messages
+ * stay in the server's backlog, as during a pause. Timers are not delayed.
  */
 public final class OverloadModel {
-    /** What one cause makes of a server; equal to itself only. {@code serviceTime}: µs that each thing takes. */
+    /** One overload fault, compared by identity. {@code serviceTime} is in µs per message. */
     private static final class Load {
         final int server;
         final long serviceTime;
@@ -27,20 +27,20 @@ public final class OverloadModel {
 
     private final MultiRaftRuntime runtime;
 
-    /** In the order in which they came: the last one of a server counts. */
+    /** Active faults in start order. A server's most recent one applies. */
     private final List<Load> active = new ArrayList<>();
 
-    /** By server: µs that each thing takes; 0 = too little to count. */
+    /** Service time in µs per message, by server; 0 if the server is not overloaded. */
     private final long[] serviceTime = new long[SimCluster.MAX_SERVERS];
 
-    /** By server: whether it is at work on the first thing that waits. */
+    /** Whether a server is working on the head of its backlog, by server. */
     private final boolean[] busy = new boolean[SimCluster.MAX_SERVERS];
 
     OverloadModel(MultiRaftRuntime runtime) {
         this.runtime = runtime;
     }
 
-    /** From now on, all that this server does takes it {@code factor} times as long, until what is returned is run. */
+    /** Multiplies the server's time per message by {@code factor}, and returns an action that ends the overload. */
     public Runnable begin(SimServer server, double factor) {
         Load load = new Load(server.index(), Math.max(1, (long) (factor * ServiceTimes.HANDLE_MESSAGE)));
         active.add(load);
@@ -60,7 +60,7 @@ public final class OverloadModel {
         server.setOverloaded(true);
     }
 
-    /** It is as fast as others again, and has done in a moment what still waits. */
+    /** Restores normal speed and releases the backlog at once. */
     private void end(SimServer server) {
         serviceTime[server.index()] = 0;
         server.setOverloaded(false);
@@ -69,7 +69,7 @@ public final class OverloadModel {
         }
     }
 
-    /** The server does that at once, unless it is overloaded. */
+    /** Runs the action now, or queues it if the server is overloaded. */
     public void runOrQueue(SimServer server, Runnable action) {
         if (server.isOverloaded()) {
             enqueue(server, EventLoop.task(action));
@@ -78,7 +78,7 @@ public final class OverloadModel {
         }
     }
 
-    /** Something has come to an overloaded server, and waits for its turn. */
+    /** Appends an event to the backlog of an overloaded server. */
     void enqueue(SimServer server, Event event) {
         server.addToBacklog(event);
         if (!busy[server.index()]) {

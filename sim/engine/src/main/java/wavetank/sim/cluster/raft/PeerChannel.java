@@ -3,28 +3,31 @@ package wavetank.sim.cluster.raft;
 import org.jspecify.annotations.Nullable;
 import wavetank.sim.net.Link;
 
-/** A group's share of a link: the way from one of its seats to another, with all that a message needs for it at hand. It outlives the members at its ends. */
+/**
+ * One group's channel from one server to another. It caches everything needed to send a message, and outlives the
+ * members at its ends.
+ */
 final class PeerChannel {
     final SimGroup group;
     final Link link;
 
-    /** The servers at its ends. */
+    /** Indexes of the sending and the receiving server. */
     final byte from;
 
     final byte to;
 
-    /** The member at its end, if one runs. */
+    /** The running member on the receiving server, or null. */
     @Nullable
     GroupMember receiver;
 
-    /** The next one from the same seat. */
+    /** Next channel from the same sender. */
     @Nullable
     PeerChannel next;
 
-    /** What the draws of its delays have in common. */
+    /** Random stream for message delays. */
     private final long latencyStream;
 
-    /** When its last message arrives: none overtakes it. */
+    /** Arrival time of the last message, which no later message may overtake. */
     private long lastArrival;
 
     PeerChannel(SimGroup group, int from, int to, Link link) {
@@ -36,25 +39,25 @@ final class PeerChannel {
         this.latencyStream = group.latencyStream(link);
     }
 
-    /** Whether a message that is sent now finds somebody. */
+    /** Returns whether a message sent now has a connected receiver. */
     boolean isOpen() {
         return receiver != null && receiver.hasFiles() && link.isConnected();
     }
 
-    /** When a message arrives that leaves then, if nothing holds it up. */
+    /** Returns the unimpaired arrival time of a message that leaves at {@code departure}. */
     long arrivalTime(long departure) {
         return departure + link.delay(latencyStream, departure);
     }
 
-    /** When a message arrives that would at that time: not before the one that was sent before it. */
+    /** Returns {@code arrival}, delayed if necessary so that the message does not overtake an earlier one. */
     long orderedArrival(long arrival) {
-        // The greater of the two, without a branch that chance decides.
+        // Branch-free max(): the comparison is random and would often be mispredicted.
         long difference = arrival - lastArrival;
         lastArrival = arrival - (difference & difference >> 63);
         return lastArrival;
     }
 
-    /** Its connection is another one now: what was sent on the last one holds up nothing. */
+    /** Resets ordering, so that messages on the previous connection do not delay new ones. */
     void onReconnect() {
         lastArrival = 0;
     }

@@ -8,11 +8,15 @@ import wavetank.sim.net.Link;
 import wavetank.sim.net.LinkMatrix;
 
 /**
- * Skips the heartbeats of groups at {@link Quiescence}. A group is parked at a heartbeat that is due and costs nothing from then on: it has no
- * wake-up and no messages under way. What its beats and answers would have changed by now is a function of the time, as all delays and
- * timeouts are; it is worked out when somebody looks. {@link #unquiesce} wakes the members and puts what is under way back into the queue, at the
- * place where it would be, before anything happens to the group. A beat is answered before the next one, so one beat and the one before it are
- * all that counts.
+ * Skips the heartbeats of idle groups (see {@link Quiescence}).
+ *
+ * <p>A group is quiesced when a heartbeat is due. From then on it has no timer and no messages in flight, and costs
+ * nothing. All delays and timeouts are functions of time, so the effects of the skipped heartbeats and responses are
+ * computed on demand.
+ *
+ * <p>Before anything affects the group, {@link #unquiesce} restores its members and reschedules the in-flight messages in
+ * the positions they would have had. Each heartbeat is acknowledged before the next is sent, so only the last two
+ * matter.
  */
 public final class QuiescenceManager {
     private final MultiRaftRuntime runtime;
@@ -21,12 +25,12 @@ public final class QuiescenceManager {
     private final MessagePool pool;
     private boolean enabled = true;
 
-    /** Between two heartbeats of a group, µs: the same for all. */
+    /** Heartbeat interval in µs, which is the same for all groups. */
     private long heartbeatInterval;
 
     private int quiescedCount;
 
-    /** What has been skipped in rests that are over. */
+    /** Totals of the quiescent periods that have ended. */
     private long skippedEvents;
 
     private long skippedMessages;
@@ -38,7 +42,7 @@ public final class QuiescenceManager {
         this.pool = pool;
     }
 
-    /** Whether groups may be parked; if not, none is. */
+    /** Enables or disables quiescence. Disabling it unquiesces all groups. */
     void setEnabled(boolean newEnabled) {
         enabled = newEnabled;
         if (!newEnabled) {
@@ -46,9 +50,13 @@ public final class QuiescenceManager {
         }
     }
 
-    // ---- parking
+    // ---- quiescing
 
-    /** Parks the group if its leader's heartbeat is due now and it is at rest; whether it did. Its wake-up has just come. */
+    /**
+     * Quiesces the group if it is idle and its leader's heartbeat is due now. Called when the group's timer fires.
+     *
+     * @return whether the group was quiesced
+     */
     boolean tryQuiesce(SimGroup group) {
         if (!enabled || group.inFlight != 0 || loop.isSingleStepping()) {
             return false;
@@ -100,7 +108,10 @@ public final class QuiescenceManager {
                 && areFollowersInSync(group, leader, maxOutbound);
     }
 
-    /** Messages get through, and none arrives at the very time at which it leaves, when its place among others of that time would be open. */
+    /**
+     * Returns whether the link delivers normally and with a positive latency. With zero latency, a message's position
+     * among simultaneous events would be ambiguous.
+     */
     private boolean isLinkHealthy(GroupMember from, GroupMember to) {
         Link link = link(from, to);
         return link.isConnected()
@@ -119,7 +130,10 @@ public final class QuiescenceManager {
         return true;
     }
 
-    /** The beat before this one went as all will, so that it need not be remembered. */
+    /**
+     * Returns whether the follower is idle and the previous heartbeat round went like all later ones will, so that it
+     * need not be stored.
+     */
     private boolean isFollowerInSync(SimGroup group, GroupMember leader, GroupMember member, long delay) {
         long receivedAt =
                 arrivalTime(group, leader, member, loop.now() - leader.timings().heartbeat());
@@ -128,9 +142,9 @@ public final class QuiescenceManager {
                         member.node(), leader.node(), receivedAt, arrivalTime(group, member, leader, receivedAt));
     }
 
-    // ---- going on
+    // ---- unquiescing
 
-    /** Something is about to happen to the group: from now on it moves by itself. */
+    /** Returns the group to normal operation. Does nothing if it is not quiesced. */
     void unquiesce(SimGroup group) {
         GroupMember leader = group.quiescedLeader;
         if (leader == null) {
@@ -146,7 +160,7 @@ public final class QuiescenceManager {
         runtime.scheduleTimerAsOf(heartbeatAt, group, heartbeatAt + heartbeatInterval);
     }
 
-    /** Puts what is under way of that beat into the queue. */
+    /** Schedules the messages of this heartbeat round that are still in flight. */
     private void restoreInFlightMessages(SimGroup group, GroupMember leader, long heartbeatAt) {
         for (int slot = 0; slot < group.slotCount(); slot++) {
             GroupMember member = group.memberAt(slot);
@@ -177,7 +191,10 @@ public final class QuiescenceManager {
         loop.scheduleAsOf(departure, m);
     }
 
-    /** An old wake-up has come to a parked group: if it is the time of a heartbeat, it is the one that counts. */
+    /**
+     * Handles a stale timer of a quiesced group. If it coincides with a heartbeat, the group is unquiesced and the
+     * timer becomes current.
+     */
     void onTimer(SimGroup group, long time) {
         if (group.quiescedLeader != null && (time - group.quiescedAt) % heartbeatInterval == 0) {
             unquiesce(group);
@@ -190,7 +207,7 @@ public final class QuiescenceManager {
         }
     }
 
-    /** Something is about to happen to all these servers, or between them: those groups go on that have members on each. */
+    /** Unquiesces the groups that have a running member on every server in the bit set. */
     void unquiesceGroupsOn(long servers) {
         for (int i = 0; quiescedCount > 0 && i < runtime.allGroups().size(); i++) {
             SimGroup group = runtime.allGroups().get(i);
@@ -200,9 +217,9 @@ public final class QuiescenceManager {
         }
     }
 
-    // ---- what has been skipped
+    // ---- times of skipped messages
 
-    /** When the last heartbeat came to that follower. */
+    /** Returns when the follower received its last heartbeat. */
     long lastHeartbeatReceivedAt(SimGroup group, int leader, int follower) {
         long heartbeatAt = lastHeartbeatSentAt(group);
         long receivedAt = arrivalTime(group, leader, follower, heartbeatAt);
@@ -211,7 +228,7 @@ public final class QuiescenceManager {
                 : arrivalTime(group, leader, follower, heartbeatAt - heartbeatInterval);
     }
 
-    /** When the last answer of that follower came to the leader. */
+    /** Returns when the leader received the follower's last heartbeat response. */
     long lastResponseReceivedAt(SimGroup group, int leader, int follower) {
         long heartbeatAt = lastHeartbeatSentAt(group);
         long receivedAt = arrivalTime(group, leader, follower, heartbeatAt);
@@ -222,7 +239,7 @@ public final class QuiescenceManager {
                         group, follower, leader, arrivalTime(group, leader, follower, heartbeatAt - heartbeatInterval));
     }
 
-    /** The last heartbeat that was due; its wake-up was made at the one before. */
+    /** Returns when the last heartbeat was sent. Its timer counts as scheduled at the previous heartbeat. */
     long lastHeartbeatSentAt(SimGroup group) {
         long heartbeatAt = loop.now() - (loop.now() - group.quiescedAt) % heartbeatInterval;
         boolean due =
@@ -245,12 +262,12 @@ public final class QuiescenceManager {
 
     // ---- counting
 
-    /** Events that have been skipped so far. */
+    /** Returns the number of events skipped so far. */
     long skippedEventCount() {
         return countSkipped(true);
     }
 
-    /** Messages whose delivery has been skipped so far. */
+    /** Returns the number of message deliveries skipped so far. */
     long skippedMessageCount() {
         return countSkipped(false);
     }
@@ -269,12 +286,14 @@ public final class QuiescenceManager {
         return sum;
     }
 
-    /** Wake-ups that were skipped. Each beat's is an event, too; that at which the group was parked has come. */
+    /**
+     * Returns the number of skipped heartbeat timers. The timer that quiesced the group did fire and is not counted.
+     */
     private long skippedHeartbeats(SimGroup group, long heartbeatAt) {
         return (heartbeatAt - group.quiescedAt) / heartbeatInterval;
     }
 
-    /** Messages that have arrived since the group was parked. */
+    /** Returns the number of messages that would have arrived since the group was quiesced. */
     private long messagesSinceQuiesced(SimGroup group, GroupMember leader, long heartbeatAt) {
         long messagesPerRound = 2L * (group.runningCount() - 1);
         boolean roundComplete = loop.now() - heartbeatAt > group.quiescedRoundTrip;
@@ -282,7 +301,7 @@ public final class QuiescenceManager {
                 + (roundComplete ? messagesPerRound : messagesArrivedInRound(group, leader, heartbeatAt));
     }
 
-    /** How many messages of that beat, the last one, have arrived. */
+    /** Returns the number of messages of the latest heartbeat round that would have arrived. */
     private long messagesArrivedInRound(SimGroup group, GroupMember leader, long heartbeatAt) {
         long arrived = 0;
         for (int slot = 0; slot < group.slotCount(); slot++) {

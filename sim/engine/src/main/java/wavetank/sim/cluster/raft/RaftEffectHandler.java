@@ -10,7 +10,10 @@ import wavetank.core.raft.storage.WriteKind;
 import wavetank.sim.cluster.host.CrashPoints;
 import wavetank.sim.loop.EventLoop;
 
-/** Makes the effects of RAFT nodes happen: fills cells and sends them, charges the disk, notes what the layer above must hear. */
+/**
+ * Executes the effects of Raft nodes: sends their messages, accounts for disk latency and queues notifications for the
+ * state machine.
+ */
 public final class RaftEffectHandler implements RaftEffects {
     private final MultiRaftRuntime runtime;
     private final EventLoop loop;
@@ -19,12 +22,12 @@ public final class RaftEffectHandler implements RaftEffects {
     private final CrashPoints crashPoints;
     private GroupMember member;
 
-    /** Whose log was last synced because each write is, and when. */
+    /** Member and time of the last per-write log sync. */
     private @Nullable GroupMember syncedFor;
 
     private long syncedAt;
 
-    @SuppressWarnings("NullAway.Init") // turn() comes before anything else
+    @SuppressWarnings("NullAway.Init") // the member is set before any effect
     RaftEffectHandler(MultiRaftRuntime runtime, EventLoop loop, MessagePool pool, DiskLatencyModel disk) {
         this.runtime = runtime;
         this.loop = loop;
@@ -33,7 +36,7 @@ public final class RaftEffectHandler implements RaftEffects {
         this.crashPoints = runtime.crashPoints();
     }
 
-    /** From now on it speaks for this member. */
+    /** Attributes all following effects to this member. */
     public void setMember(GroupMember next) {
         member = next;
     }
@@ -135,7 +138,10 @@ public final class RaftEffectHandler implements RaftEffects {
         }
     }
 
-    /** Who listens to proposals: a leader subscribes when it takes office. */
+    /**
+     * Returns the channel to the subscriber of forwarded proposals, or null. A node subscribes when it becomes the
+     * leader.
+     */
     private @Nullable PeerChannel channelToLeader() {
         for (PeerChannel channel = member.simGroup().firstChannel(member); channel != null; channel = channel.next) {
             if (channel.receiver != null && channel.receiver.role() == Role.LEADER && channel.isOpen()) {
@@ -145,7 +151,7 @@ public final class RaftEffectHandler implements RaftEffects {
         return null;
     }
 
-    /** An addressed message that says nothing yet; null = it would find nobody. */
+    /** Returns an addressed, empty message, or null if the channel has no connected receiver. */
     private @Nullable InFlightMessage newMessage(byte kind, @Nullable PeerChannel channel) {
         if (channel == null || !channel.isOpen()) {
             return null;
@@ -204,7 +210,7 @@ public final class RaftEffectHandler implements RaftEffects {
         }
     }
 
-    /** With {@code sync_interval: always} an answer waits for a sync; what is written in one step shares it. */
+    /** With {@code sync_interval: always}, a response waits for a sync. All writes of one step share that sync. */
     private void syncOncePerStep() {
         if (syncedFor != member || syncedAt != loop.now()) {
             syncedFor = member;
@@ -223,11 +229,11 @@ public final class RaftEffectHandler implements RaftEffects {
         disk.occupy(member, loop.now(), disk.syncTime(member));
     }
 
-    // ---- upward
+    // ---- notifications for the state machine
 
     @Override
     public void committed(long commit) {
-        // the member's cursor sees it when it settles
+        // The member reads the commit index when it processes its pending work.
     }
 
     @Override

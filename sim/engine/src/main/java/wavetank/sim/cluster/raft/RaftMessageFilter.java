@@ -2,9 +2,9 @@ package wavetank.sim.cluster.raft;
 
 import wavetank.core.raft.Message;
 
-/** Decides which RAFT messages never arrive: a test of the protocol, or a network that knows no connections. */
+/** Decides which Raft messages are dropped, for protocol tests and lossy network models. */
 @FunctionalInterface
 public interface RaftMessageFilter {
-    /** Whether a message that is being sent is lost; the cell is valid during this call only. */
+    /** Returns whether to drop a message that is being sent. The message is pooled and valid only during this call. */
     boolean shouldDrop(long now, Message message);
 }

@@ -3,8 +3,10 @@ package wavetank.sim.cluster.raft;
 import java.util.Arrays;
 
 /**
- * What a node has said upward and the layer above it has not heard yet, in order; two numbers each, so that nothing is allocated: what it is, and up to
- * where entries were committed then. The layer above hears of those first (NATS: one queue of what is to be applied).
+ * FIFO queue of a Raft node's notifications for its state machine.
+ *
+ * <p>To avoid allocation, each signal is two numbers: its kind and value, and the commit index at which it was raised.
+ * Entries up to that index are applied first, because NATS has a single apply queue.
  */
 final class SignalQueue {
     static final int BECAME_FOLLOWER = 0;
@@ -27,7 +29,7 @@ final class SignalQueue {
         return count == 0;
     }
 
-    /** Only the newest of several changes is told. */
+    /** Adds a leadership change and drops any earlier one that is still queued. */
     void addLeadershipChange(boolean isLeader, long term, long commit) {
         int kept = 0;
         for (int i = 0; i < count; i++) {
@@ -41,10 +43,10 @@ final class SignalQueue {
     }
 
     /**
-     * Adds one.
+     * Appends a signal.
      *
-     * @param value the term of a change of leadership, the index of a snapshot
-     * @param commit entries up to there come before it; a snapshot stands for all that came before it
+     * @param value the term of a leadership change or the index of a snapshot
+     * @param commit entries up to this index are applied first; 0 for a snapshot, which replaces them
      */
     void add(int kind, long value, long commit) {
         if (count == signals.length) {
@@ -56,13 +58,13 @@ final class SignalQueue {
         signals[count++] = value << KIND_BITS | kind;
     }
 
-    /** Up to where entries are to be applied before the oldest is told; there must be one. */
+    /** Returns the index up to which entries must be applied before the oldest signal. The queue must not be empty. */
     long firstCommitIndex() {
         assert count > 0;
         return commits[0];
     }
 
-    /** The oldest; there must be one. */
+    /** Removes and returns the oldest signal. The queue must not be empty. */
     long take() {
         assert count > 0;
         long first = signals[0];

@@ -11,50 +11,52 @@ import wavetank.sim.net.Link;
 import wavetank.sim.net.LinkMatrix;
 
 /**
- * A RAFT group: its members, the order on its links, messages under way, one pending wake-up. Each server that ever ran a member has a seat;
- * seats are in order of the servers, and so is every walk over the members.
+ * Simulator state of one Raft group: its members, their storage, the channels between them, and one pending timer.
+ *
+ * <p>Every server that has ever hosted the group has a slot. Slots, and therefore all iterations over members, are in
+ * server order.
  */
 public final class SimGroup {
     private static final PeerChannel[] NO_CHANNELS = {};
     private static final @Nullable RaftStorage[] NO_STORAGES = {};
 
-    /** Its number; a coordinate of its draws. */
+    /** Unique number of the group; an input to its random draws. */
     public final int id;
 
     public final String name;
 
-    /** What the draws of its messages' delays have in common. */
+    /** Random stream for message delays. */
     private final long latencyStream;
 
-    /** The servers that have a seat. */
+    /** Bit set of the servers that have a slot. */
     private long slotMask;
 
-    /** By seat: the member, if it runs. */
+    /** Running member by slot, or null. */
     private @Nullable GroupMember[] members = {};
 
-    /** By seat: what lies on the disk of the server, if it has something. While the group is parked, members that run keep theirs. */
+    /** Persisted state by slot, or null. While the group is quiesced, running members hold their own. */
     private @Nullable RaftStorage[] storages = NO_STORAGES;
 
-    /** From each seat to each other one, in order of both; none while the group is parked. */
+    /** Channels ordered by sender slot, then receiver slot. Empty while the group is quiesced. */
     private PeerChannel[] channels = NO_CHANNELS;
 
-    /** Messages that have left and not arrived. */
+    /** Number of messages sent and not yet delivered or dropped. */
     public int inFlight;
 
-    /** Time of the wake-up that counts; a wake-up at another time is an old one. */
+    /** Time of the current timer. A timer that fires at any other time is stale. */
     long wakeAt = NEVER;
 
-    /** The leader whose heartbeats are skipped; null = none are. */
+    /** The leader while the group is quiesced; otherwise null. */
     @Nullable
     GroupMember quiescedLeader;
 
-    /** The first heartbeat that is skipped. */
+    /** Time of the first skipped heartbeat. */
     long quiescedAt;
 
-    /** The longest time until all followers have answered one, µs. */
+    /** Upper bound in µs for all followers to respond to a heartbeat. */
     long quiescedRoundTrip;
 
-    /** Over what has changed in this group, not over its pulse. */
+    /** Digest of the group's state changes. Heartbeats do not affect it. */
     public long digest;
 
     SimGroup(int id, String name, RandomSource random) {
@@ -65,32 +67,31 @@ public final class SimGroup {
 
     // ---- members
 
-    /** How many seats there are. */
     public int slotCount() {
         return members.length;
     }
 
-    /** The member of that seat, if it runs. */
+    /** Returns the running member in the slot, or null. */
     public @Nullable GroupMember memberAt(int slot) {
         return members[slot];
     }
 
-    /** The member on that server, if it runs. */
+    /** Returns the running member on the server, or null. */
     public @Nullable GroupMember member(int server) {
         return hasSlot(server) ? members[slotOf(server)] : null;
     }
 
-    /** Whether something of it has ever been on that server. */
+    /** Returns whether the server has ever hosted this group. */
     public boolean hasSlot(int server) {
         return (slotMask >>> server & 1) != 0;
     }
 
-    /** The seat of a server that has one, or would get it. */
+    /** Returns the slot that the server has or would get. */
     private int slotOf(int server) {
         return Long.bitCount(slotMask & ((1L << server) - 1));
     }
 
-    /** The member on that server, which has a seat, runs now, or (null) runs no longer. */
+    /** Sets the running member of a server that has a slot; null if the member has stopped. */
     void setMember(int server, @Nullable GroupMember member) {
         assert hasSlot(server) : server;
         members[slotOf(server)] = member;
@@ -104,7 +105,7 @@ public final class SimGroup {
         }
     }
 
-    /** That server has a seat from now on. */
+    /** Gives the server a slot unless it has one. */
     void ensureSlot(int server, LinkMatrix links) {
         if (!hasSlot(server)) {
             addSlot(server);
@@ -131,13 +132,13 @@ public final class SimGroup {
         slotMask |= 1L << server;
     }
 
-    /** What lies on the disk of a server that has a seat, or null. */
+    /** Returns the persisted state of a server that has a slot, or null. */
     @Nullable
     RaftStorage storage(int server) {
         return storages[slotOf(server)];
     }
 
-    /** That lies on that server's disk from now on, or (null) nothing does. */
+    /** Sets the server's persisted state; null deletes it. */
     void setStorage(int server, @Nullable RaftStorage storage) {
         storages[slotOf(server)] = storage;
     }
@@ -147,7 +148,7 @@ public final class SimGroup {
         storage.sharePages(applied, storages);
     }
 
-    /** How many members run. */
+    /** Returns the number of running members. */
     int runningCount() {
         int count = 0;
         for (GroupMember member : members) {
@@ -156,7 +157,7 @@ public final class SimGroup {
         return count;
     }
 
-    /** The servers on which members run, a bit each. */
+    /** Returns the bit set of servers with a running member. */
     long runningServers() {
         long set = 0;
         for (GroupMember member : members) {
@@ -165,14 +166,14 @@ public final class SimGroup {
         return set;
     }
 
-    // ---- links
+    // ---- channels
 
-    /** What the draws of its messages' delays on that link have in common. */
+    /** Returns the random stream for this group's message delays on the link. */
     long latencyStream(Link link) {
         return RandomSource.streamKey(latencyStream, link.number());
     }
 
-    /** Adds the lanes that are missing. */
+    /** Creates the missing channels. */
     private void createChannels(LinkMatrix links) {
         PeerChannel[] all = new PeerChannel[slotCount() * (slotCount() - 1)];
         int created = 0;
@@ -191,18 +192,18 @@ public final class SimGroup {
         }
     }
 
-    /** The first of the lanes that begin at that member; null = it is alone. */
+    /** Returns the member's first outgoing channel, or null if it has no peers. */
     @Nullable
     PeerChannel firstChannel(GroupMember from) {
         return channels.length == 0 ? null : channels[from.slot() * (slotCount() - 1)];
     }
 
-    /** The lane between two servers that have seats. */
+    /** Returns the channel between two servers that have slots. */
     PeerChannel channel(int from, int to) {
         return channels[slotOf(from) * (slotCount() - 1) + slotOf(to) - (to > from ? 1 : 0)];
     }
 
-    /** The connection between two servers is another one now. */
+    /** Resets message ordering after the connection between two servers was replaced. */
     void onReconnect(int a, int b) {
         if (quiescedLeader == null && a != b && hasSlot(a) && hasSlot(b)) {
             channel(a, b).onReconnect();
@@ -210,9 +211,9 @@ public final class SimGroup {
         }
     }
 
-    // ---- rest
+    // ---- quiescence
 
-    /** It is parked: its members rest, and it keeps nothing that only those need who are awake. */
+    /** Quiesces all members and releases the state that only active members need. */
     void quiesce(GroupMember leader) {
         QuiescedGroup shared = new QuiescedGroup(leader.node());
         long running = runningServers();
@@ -240,9 +241,9 @@ public final class SimGroup {
         quiescedLeader = null;
     }
 
-    // ---- time
+    // ---- timers
 
-    /** The earliest deadline of its members that can act. */
+    /** Returns the earliest deadline among the members that can act. */
     long earliestDeadline() {
         long earliest = NEVER;
         for (GroupMember member : members) {

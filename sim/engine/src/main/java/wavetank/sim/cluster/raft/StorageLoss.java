@@ -1,17 +1,19 @@
 package wavetank.sim.cluster.raft;
 
-/** How a server came to lose something that it had stored of a group. */
+/** Cause of a server's loss of stored data for a group. */
 public enum StorageLoss {
-    /** The log was kept in memory, and the process has ended; term, vote and peer set are files. */
+    /** The log was in memory and the process ended. Term, vote and peer set are files and survive. */
     MEMORY,
-    /** The power failed before the end of the log was synced, or a process was killed before it had written a consumer's last changes. */
+    /**
+     * Power failed before the log tail was synced, or the process was killed before it wrote a consumer's latest state.
+     */
     UNSYNCED,
-    /** Bits have changed in its files; that is noticed when they are read. */
+    /** Files are corrupted, which is detected when they are read. */
     DAMAGED,
-    /** The file with term and vote does not say what was written there; that is noticed, or not, when it is read. */
+    /** The term and vote file does not hold what was written. Reading it may or may not detect that. */
     VOTE,
-    /** The file with the peer set does not say who the members are; what the log says of them, or the meta group, comes over it. */
+    /** The peer file has the wrong members. The log or the meta group later overrides it. */
     PEERS,
-    /** All was deleted under it, term and vote too. */
+    /** All data was deleted, including term and vote. */
     WIPED
 }

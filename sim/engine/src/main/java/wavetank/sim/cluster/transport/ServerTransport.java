@@ -15,14 +15,14 @@ import wavetank.sim.cluster.host.ServiceTimes;
 import wavetank.sim.loop.EventLoop;
 import wavetank.sim.net.Link;
 
-/** What goes from server to server and belongs to no RAFT group: in order on each link, and only while there is a connection. */
+/** Carries non-Raft messages between servers. Delivery is in order on each link and requires an open connection. */
 public final class ServerTransport {
-    /** Bytes of what says little, about: requests, answers, news between servers. */
+    /** Assumed size of requests, responses and notifications between servers. */
     public static final int SMALL_MESSAGE_BYTES = 200;
 
     private final SimCluster cluster;
 
-    /** When the last one arrives, by link: none overtakes it. */
+    /** Arrival time of the last message by link number; no later message may overtake it. */
     private long[] lastArrival;
 
     public ServerTransport(SimCluster cluster, int servers) {
@@ -30,23 +30,23 @@ public final class ServerTransport {
         this.lastArrival = new long[servers * servers];
     }
 
-    /** There are that many servers now. */
+    /** Resizes the state for this number of servers. */
     public void grow(int servers) {
         lastArrival = Arrays.copyOf(lastArrival, servers * servers);
     }
 
-    /** A new connection: what was sent on the last one holds up nothing. */
+    /** Resets ordering, so that messages on the previous connection do not delay new ones. */
     public void onRouteConnected(int a, int b) {
         lastArrival[cluster.links().link(a, b).number()] = 0;
         lastArrival[cluster.links().link(b, a).number()] = 0;
     }
 
-    /** How long it takes usually, µs. */
+    /** Returns the link's median latency in µs. */
     public long medianLatency(int from, int to) {
         return cluster.links().link(from, to).latency().sample(SimCluster.MEDIAN_BITS);
     }
 
-    /** Brings something from one server's process to another's, which may be the same. */
+    /** Sends a small message to a server's process. Sender and receiver may be the same. */
     public void sendToServer(int from, int to, Consumer<JetStreamServer> delivery) {
         sendToServer(from, to, SMALL_MESSAGE_BYTES, delivery);
     }
@@ -70,8 +70,9 @@ public final class ServerTransport {
     }
 
     /**
-     * Tells another server who listens, as fast as their link can be. Whoever subscribes and asks at once is answered: on real servers, the word of that is with all others before any of
-     * them has an answer. Drawn delays would let one answer in fifty go astray.
+     * Sends an interest update with the link's minimum latency. On real servers, a subscription made just before a
+     * request reaches every server before any of them responds. With random latencies, about one response in fifty
+     * would be lost.
      */
     public void sendInterestUpdate(int from, int to, Consumer<InterestTable> delivery) {
         send(from, to, 0, SMALL_MESSAGE_BYTES, true, deliveryToInterestTable(to, delivery));
@@ -101,7 +102,7 @@ public final class ServerTransport {
                 || message instanceof SystemMessage.AssignmentFailed;
     }
 
-    /** How long a message occupies those at both ends of its link. */
+    /** Returns the time in µs that sender and receiver spend processing the message. */
     private static long processingTime(SystemMessage message) {
         return message instanceof SystemMessage.Catchup sync && sync.message() instanceof StreamSync.Batch batch
                 ? batch.messages().size() * ServiceTimes.CATCHUP_PER_MESSAGE
@@ -116,7 +117,12 @@ public final class ServerTransport {
         send(from, to, processingTime, bytes, false, delivery);
     }
 
-    /** {@code processingTime}: µs that it takes those at both ends; {@code minLatency}: nothing holds it up. */
+    /**
+     * Sends a message.
+     *
+     * @param processingTime processing time at both ends, in µs
+     * @param minLatency whether to use the link's minimum latency instead of a random one
+     */
     private void send(int from, int to, long processingTime, int bytes, boolean minLatency, Runnable delivery) {
         if (cluster.crashPoints().isCrashing(from)) {
             return;

@@ -2,12 +2,12 @@ package wavetank.sim.cluster.transport;
 
 import wavetank.core.api.ApiResponse;
 
-/** Decides which messages that are not RAFT's are lost on their way. */
+/** Decides which non-Raft messages are dropped. */
 @FunctionalInterface
 public interface ServiceMessageFilter {
-    /** What clients and servers say to each other, and servers among themselves. */
+    /** Category of a non-Raft message. */
     enum Kind {
-        /** What a server asks others, or tells the meta leader of an assignment. */
+        /** A query between servers, or an assignment result sent to the meta leader. */
         META_REQUEST,
         PUBLISH,
         PUBACK,
@@ -20,10 +20,10 @@ public interface ServiceMessageFilter {
     }
 
     /**
-     * Whether a message that is being sent is lost.
+     * Returns whether to drop a message that is being sent.
      *
-     * @param from the server that it leaves: a client's own, or the one that answers
-     * @param to the server that takes it, maybe the same one
+     * @param from index of the sending server: the client's server, or the one that responds
+     * @param to index of the receiving server, which may equal {@code from}
      */
     boolean shouldDrop(Kind kind, int from, int to);
 }

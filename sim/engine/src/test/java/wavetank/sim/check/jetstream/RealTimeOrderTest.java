@@ -16,9 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Histories of which it is known whether they are linearizable, and small ones at random beside a search through all orders. */
+/** Tests the check on histories with a known verdict, and on small random histories against an exhaustive search. */
 class RealTimeOrderTest {
-    /** An operation, its call and its answer. A write of sequence n has position 2n, a read that finds n the last has 2n + 1. */
+    /**
+     * An operation with its invocation and completion times. A write of sequence n has position 2n, and a read that
+     * returns n has position 2n + 1.
+     */
     record Op(long invokedAt, long completedAt, long position) {
         static Op write(long invokedAt, long completedAt, long seq) {
             return new Op(invokedAt, completedAt, 2 * seq);
@@ -77,7 +80,10 @@ class RealTimeOrderTest {
         return isLinearizable;
     }
 
-    /** Whether some order has ascending positions and turns round no two operations of which one was over when the other began. */
+    /**
+     * Returns whether some order has ascending positions and preserves the real-time order of non-overlapping
+     * operations.
+     */
     private static boolean hasOrder(List<Op> remaining) {
         if (remaining.isEmpty()) {
             return true;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.kernel.RandomSource;
 import wavetank.sim.net.Impairment;
 
-/** When messages between a client and its server arrive that take 1 ms when nothing is wrong. */
+/** Tests arrival times on a client connection with a base latency of 1 ms. */
 final class ClientChannelTest {
     private static final long LATENCY = MILLISECOND;
 

@@ -21,7 +21,7 @@ import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.host.CrashPoints.Point;
 import wavetank.sim.cluster.raft.GroupMember;
 
-/** What a server has on its disk when it dies between two writes: what came before, and nothing of what would have come after. */
+/** Tests that a crash between two writes persists the earlier write and not the later one. */
 final class CrashPointsTest {
     private final SimCluster cluster = new SimCluster(ClusterSpec.of(
             5,
@@ -30,7 +30,7 @@ final class CrashPointsTest {
                     .toList()));
     private final List<String> responses = new ArrayList<>();
 
-    /** The RAFT group of the stream. */
+    /** Name of the stream's Raft group. */
     private final String group;
 
     private final SimServer leader;
@@ -92,7 +92,7 @@ final class CrashPointsTest {
         return Objects.requireNonNull(cluster.runtime().getOrCreateGroup(group).member(server.index()));
     }
 
-    /** The server dies the next time that it comes there. */
+    /** Kills the server the next time it reaches the point. */
     private void crashAt(SimServer server, Point point) {
         cluster.crashPoints().arm(server, point, 1, () -> cluster.kill(server));
     }
@@ -101,7 +101,7 @@ final class CrashPointsTest {
         assertThat(server.state()).isEqualTo(ServerState.KILLED);
     }
 
-    // ---- the log
+    // ---- log
 
     @Test
     void entryIsPersistedOnlyIfCrashFollowsAppend() {
@@ -184,7 +184,7 @@ final class CrashPointsTest {
         assertThat(orders(follower).store().messages()).isEqualTo(1);
     }
 
-    // ---- what is committed
+    // ---- apply
 
     @Test
     void leaderThatCrashesAfterApplySendsNoAck() {

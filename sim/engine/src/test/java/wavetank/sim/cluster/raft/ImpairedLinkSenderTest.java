@@ -16,11 +16,11 @@ import wavetank.sim.net.Latency;
 import wavetank.sim.net.Link;
 import wavetank.sim.net.LinkMatrix;
 
-/** What a link with something wrong does to the messages on it; latency is always 1 ms here. */
+/** Tests the effects of impairments on a link with a latency of 1 ms. */
 final class ImpairedLinkSenderTest {
     private static final long LATENCY = MILLISECOND;
 
-    /** Number and time of arrival, µs. */
+    /** A message number and its arrival time in µs. */
     private record Arrival(int message, long at) {}
 
     private final EventLoop loop = new EventLoop(new EventLoop.Handler() {
@@ -89,7 +89,7 @@ final class ImpairedLinkSenderTest {
         assertThat(arrivals).containsExactly(new Arrival(1, (200 + 400 + 800) * MILLISECOND + LATENCY));
     }
 
-    /** A message of RAFT without entries has some 50 bytes. */
+    /** A Raft message without entries has about 50 bytes. */
     @Test
     void datagramsAreDroppedWhenQueueIsFull() {
         link.impair(new Impairment(0, 0, 0, 100, 2));

@@ -7,7 +7,7 @@ import wavetank.sim.natscli.common.UnsimulatedCommands;
 import wavetank.sim.natscli.server.ConnectionReportActions;
 import wavetank.sim.natscli.server.MonitorCommands;
 
-/** {@code nats account …}: names, flags and help. */
+/** Command definitions (names, flags and help) of {@code nats account}. */
 public final class AccountCommands {
     private AccountCommands() {}
 

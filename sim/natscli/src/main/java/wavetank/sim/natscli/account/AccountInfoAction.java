@@ -6,7 +6,7 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 
-/** {@code account info}. */
+/** Implementation of {@code account info}. */
 final class AccountInfoAction {
     private static final long NANOS_PER_MICRO = 1_000;
 

@@ -7,16 +7,19 @@ import wavetank.sim.natscli.format.ColumnBlock;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** {@code account info}: who one is, where one is connected, what one's account uses. On stdout; natscli v0.4.0 in every style. */
+/**
+ * Output of {@code account info}: the user, the connection and the account's JetStream usage. Every style uses the
+ * natscli v0.4.0 layout.
+ */
 public final class AccountInfoReport {
     /**
-     * The connection that asks, from the server's greeting and {@code $SYS.REQ.USER.INFO}.
+     * Details of the CLI's connection, from the handshake and {@code $SYS.REQ.USER.INFO}.
      *
-     * @param account id of the account
-     * @param accountName what people call it
-     * @param rttNanos how long a ping of the connection took
-     * @param maxPayload bytes
-     * @param url of the server, as the client was told it
+     * @param account account ID
+     * @param accountName display name of the account
+     * @param rttNanos round-trip time to the server
+     * @param maxPayload maximum payload size in bytes
+     * @param url server URL that the client used
      * @param address host and port
      */
     public record ConnectionDetails(
@@ -38,7 +41,7 @@ public final class AccountInfoReport {
 
     private AccountInfoReport() {}
 
-    /** The whole block, no empty line at the end. */
+    /** Renders the report, without a trailing blank line. */
     public static String render(ConnectionDetails connection, AccountInfo account, ReportContext context) {
         ColumnBlock columns = connectionSection(connection);
         String domain = account.domain().isEmpty() ? "" : " for domain " + account.domain();
@@ -58,7 +61,11 @@ public final class AccountInfoReport {
         return columns.render(context.withModernStyle());
     }
 
-    /** What is printed when JetStream does not answer; {@code reason} is a whole sentence. */
+    /**
+     * Renders the report for when the JetStream request failed.
+     *
+     * @param reason the sentence that explains the failure
+     */
     public static String renderWithoutJetStream(ConnectionDetails connection, String reason, ReportContext context) {
         return connectionSection(connection).render(context.withModernStyle()) + "\n    " + reason + "\n";
     }
@@ -105,7 +112,7 @@ public final class AccountInfoReport {
         return limit < 0 ? "Unlimited" : Humanize.commas(limit);
     }
 
-    /** The blank before a missing reservation is the real tool's. */
+    /** Formats usage against a limit. The trailing space when nothing is reserved matches the real CLI. */
     private static String formatUsage(long used, long limit, long reserved) {
         String max = limit < 0 ? "Unlimited" : Humanize.bytes(limit);
         String reservedNote = reserved > 0 ? "(" + Humanize.bytes(reserved) + " reserved)" : "";

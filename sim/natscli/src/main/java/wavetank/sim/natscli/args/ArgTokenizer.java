@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** The words of a command line as fisk splits them: long flags, letters, and plain words. */
+/** Tokenizer that splits a command line into long flags, short flags and plain words, as fisk does. */
 final class ArgTokenizer {
     enum Type {
         LONG,
@@ -15,7 +15,7 @@ final class ArgTokenizer {
     }
 
     record ArgToken(Type type, String value) {
-        /** As fisk's messages show it. */
+        /** Returns the token as it appears in fisk's error messages. */
         @Override
         public String toString() {
             return switch (type) {
@@ -34,7 +34,11 @@ final class ArgTokenizer {
     private final IntPredicate shortFlagTakesValue;
     private boolean flagsEnded;
 
-    /** @param shortFlagTakesValue whether a letter is a known flag that wants a value: then what sticks to it is the value */
+    /**
+     * Creates a tokenizer.
+     *
+     * @param shortFlagTakesValue whether a short flag takes a value, in which case the rest of its word is that value
+     */
     ArgTokenizer(List<String> words, IntPredicate shortFlagTakesValue) {
         this.words = new ArrayDeque<>(words);
         this.shortFlagTakesValue = shortFlagTakesValue;

@@ -7,9 +7,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command: its words, what it takes, what is under it. Built by chaining once, read-only afterwards.
+ * A command with its aliases, arguments, flags and subcommands. It is configured once through chained calls and only
+ * read afterwards.
  *
- * @param <A> what runs it
+ * @param <A> type of the action that runs the command
  */
 public final class CliCommand<A> {
     private final String name;
@@ -19,7 +20,7 @@ public final class CliCommand<A> {
     private final List<CliFlag> flags = new ArrayList<>();
     private final List<CliCommand<A>> subcommands = new ArrayList<>();
 
-    /** Makes more of them; null: all are there. */
+    /** Supplier of subcommands that have not been built yet; null if there are none. */
     private @Nullable Supplier<List<CliCommand<A>>> lazySubcommands;
 
     private String longHelp = "";
@@ -57,7 +58,7 @@ public final class CliCommand<A> {
         return this;
     }
 
-    /** Names of flags that must be given. */
+    /** Marks the named flags as required. */
     public CliCommand<A> requireFlags(String... names) {
         requiredFlags.addAll(Arrays.asList(names));
         return this;
@@ -68,13 +69,13 @@ public final class CliCommand<A> {
         return this;
     }
 
-    /** These follow the others, and are made when somebody asks for any: of a tool's commands, one is run. */
+    /** Appends subcommands that are built on first use, so an invocation does not build the whole tree. */
     public CliCommand<A> subcommand(Supplier<List<CliCommand<A>>> children) {
         lazySubcommands = children;
         return this;
     }
 
-    /** Text between the first lines and the tables of help. */
+    /** Sets the text that the help shows between the summary and the tables. */
     public CliCommand<A> longHelp(String text) {
         longHelp = text;
         return this;
@@ -85,7 +86,7 @@ public final class CliCommand<A> {
         return this;
     }
 
-    /** Flags that it does not know are passed over. */
+    /** Makes the parser ignore unknown flags. */
     public CliCommand<A> ignoreUnknownFlags() {
         ignoresUnknownFlags = true;
         return this;
@@ -108,7 +109,7 @@ public final class CliCommand<A> {
         return longHelp;
     }
 
-    /** Whether help does not show it. */
+    /** Returns whether the help omits this command. */
     public boolean isHidden() {
         return hidden;
     }
@@ -133,7 +134,7 @@ public final class CliCommand<A> {
         return flags;
     }
 
-    /** The commands under this one, in the order of help. */
+    /** Returns the subcommands in help order. */
     public List<CliCommand<A>> subcommands() {
         Supplier<List<CliCommand<A>>> supplier = lazySubcommands;
         if (supplier != null) {
@@ -148,7 +149,7 @@ public final class CliCommand<A> {
         return action;
     }
 
-    /** The command under this one of that name or alias, or null. */
+    /** Returns the subcommand with the given name or alias, or null. */
     public @Nullable CliCommand<A> findSubcommand(String nameOrAlias) {
         for (CliCommand<A> child : subcommands()) {
             if (child.name.equals(nameOrAlias) || child.aliases.contains(nameOrAlias)) {

@@ -7,11 +7,11 @@ import wavetank.sim.gocompat.GoQuoting;
 /**
  * A flag of a command.
  *
- * @param withShortName its short form, 0 for none
- * @param withPlaceholder what help shows for the value, empty for the default rule
+ * @param withShortName short name, or {@link #NO_SHORT_NAME}
+ * @param withPlaceholder text that the help shows for the value; empty to derive it from the default or the name
  * @param defaults default values
- * @param withEnvVar environment variable that replaces the default, or empty
- * @param choices allowed words of a {@link ValueType#CHOICE}
+ * @param withEnvVar environment variable that overrides the default, or empty
+ * @param choices allowed values of a {@link ValueType#CHOICE} flag
  */
 public record CliFlag(
         String name,
@@ -24,7 +24,7 @@ public record CliFlag(
         List<String> choices,
         boolean repeatable,
         boolean hidden) {
-    /** No short form. */
+    /** Marks a flag without a short name. */
     public static final char NO_SHORT_NAME = 0;
 
     public CliFlag {
@@ -71,17 +71,19 @@ public record CliFlag(
         return new CliFlag(name, help, type, shortName, placeholder, defaults, value, choices, repeatable, hidden);
     }
 
-    /** May be given several times. */
+    /** Returns a copy that may be given several times. */
     public CliFlag asRepeatable() {
         return new CliFlag(name, help, type, shortName, placeholder, defaults, envVar, choices, true, hidden);
     }
 
-    /** Works, but no help shows it. */
+    /** Returns a copy that the help omits. */
     public CliFlag asHidden() {
         return new CliFlag(name, help, type, shortName, placeholder, defaults, envVar, choices, repeatable, true);
     }
 
-    /** The value's name in help: the holder, else the first default, else the flag's name in capitals. */
+    /**
+     * Returns the value shown in the help: the placeholder, else the first default, else the flag's name in uppercase.
+     */
     String displayValue() {
         if (!placeholder.isEmpty()) {
             return placeholder;

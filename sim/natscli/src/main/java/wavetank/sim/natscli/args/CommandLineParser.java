@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 import wavetank.sim.gocompat.GoStrconv;
 
 /**
- * Reads command lines in the order in which fisk does, so that of two mistakes the same one is reported: the environment,
- * then {@code --version}, the words, {@code --help}, the values, what is missing.
+ * Command line parser compatible with fisk. It checks in the same order, so it reports the same error when there are
+ * several: environment variables, {@code --version}, syntax, {@code --help}, values, then missing flags and arguments.
  *
- * @param <A> what runs a command
+ * @param <A> type of the action that runs a command
  */
 public final class CommandLineParser<A> {
     private static final String HELP = "help";
@@ -30,10 +30,12 @@ public final class CommandLineParser<A> {
     private final HelpRenderer<A> helpRenderer;
 
     /**
-     * @param root the program itself: its name, its flags ({@code help} and {@code version} among them), its commands
-     * @param environment value of a variable, empty when unset
-     * @param fileExists for flags of {@link ValueType#FILE}
-     * @param width columns of a help page
+     * Creates a parser.
+     *
+     * @param root the root command, whose flags include {@code help} and {@code version}
+     * @param environment returns an environment variable, or an empty string if it is unset
+     * @param fileExists validates values of type {@link ValueType#FILE}
+     * @param width width of help pages in columns
      */
     public CommandLineParser(
             CliCommand<A> root, Function<String, String> environment, Predicate<String> fileExists, int width) {
@@ -103,7 +105,11 @@ public final class CommandLineParser<A> {
         return new ParseResult.Invalid<>(message, helpRenderer.render(line, false));
     }
 
-    /** What a command's wrong use is answered with; {@code path}: its names, from the outermost on. */
+    /**
+     * Returns the usage page that accompanies a usage error.
+     *
+     * @param path command names, outermost first
+     */
     public String usage(List<String> path) {
         return helpRenderer.render(new ScannedCommandLine<>(root, path), false);
     }
@@ -112,7 +118,7 @@ public final class CommandLineParser<A> {
         return line.path().size() == 1 && line.command().name().equals(HELP);
     }
 
-    /** {@code help COMMAND…} is the page of that command. */
+    /** Handles {@code help COMMAND...}. */
     private ParseResult<A> helpForTopic(ScannedCommandLine<A> line) {
         List<String> topic =
                 line.arguments().stream().map(ScannedCommandLine.Match::value).toList();

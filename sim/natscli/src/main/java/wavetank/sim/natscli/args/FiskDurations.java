@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import wavetank.sim.gocompat.GoQuoting;
 
-/** Durations as the tool takes them: Go's units and d, w, M (30 days), y (365 days). Nanoseconds. */
+/** Parser of duration flags. It accepts Go's units plus d, w, M (30 days) and y (365 days). */
 public final class FiskDurations {
-    /** The complaint, for example {@code invalid duration}. */
+    /** Thrown for an invalid duration, with fisk's message. */
     public static final class InvalidDurationException extends Exception {
         InvalidDurationException(String message) {
             super(message);
@@ -21,7 +21,10 @@ public final class FiskDurations {
 
     private FiskDurations() {}
 
-    /** fisk {@code ParseDuration}; what stands between the parts is ignored, as there. */
+    /**
+     * Parses a duration to nanoseconds (fisk {@code ParseDuration}). As in fisk, characters between the components are
+     * ignored.
+     */
     public static long parse(String text) throws InvalidDurationException {
         if (text.equals("0")) {
             return 0;

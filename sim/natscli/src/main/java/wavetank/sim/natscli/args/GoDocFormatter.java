@@ -5,14 +5,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Text set the way Go's {@code go/doc/comment} sets it: paragraphs wrapped so that the ends of lines are even and lines
- * prefer to end at punctuation, indented lines kept as code.
+ * Text formatter that matches Go's {@code go/doc/comment}. It wraps paragraphs to minimize raggedness, prefers breaks
+ * after punctuation, and keeps indented lines as code.
  */
 final class GoDocFormatter {
-    /** Breaking elsewhere than after punctuation costs as much as eight blanks at the end of the line. */
+    /** Cost of a break that does not follow punctuation, equal to that of eight unused columns. */
     private static final long BREAK_PENALTY = 64;
 
-    /** From a capital to a letter or digit, with no other signs than commas, brackets, dashes, and dots inside words. */
+    /**
+     * A heading starts with a capital and ends with a letter or digit. Its only punctuation is commas, parentheses,
+     * hyphens, possessives and dots inside words.
+     */
     private static final Pattern HEADING =
             Pattern.compile("\\p{Lu}(?:[\\p{L}\\p{N} ,()\\-]|'s(?= )|\\.(?=\\S))*[\\p{L}\\p{N}]");
 
@@ -20,7 +23,7 @@ final class GoDocFormatter {
 
     private GoDocFormatter() {}
 
-    /** The lines of {@code text}, at most {@code width} characters where words allow. */
+    /** Formats text into lines of at most {@code width} characters, unless a single word is longer. */
     static List<String> format(String text, int width) {
         List<String> out = new ArrayList<>();
         List<String> block = new ArrayList<>();
@@ -42,7 +45,7 @@ final class GoDocFormatter {
         return out;
     }
 
-    /** A line alone between paragraphs that looks like a title (Go's {@code isOldHeading}). */
+    /** Returns whether a line stands alone between paragraphs and looks like a heading (Go {@code isOldHeading}). */
     private static boolean isHeading(List<String> lines, int i) {
         boolean standalone = i > 0
                 && i + 2 < lines.size()
@@ -77,7 +80,9 @@ final class GoDocFormatter {
         return n;
     }
 
-    /** Least sum of squared blanks at the ends of all lines but the last; lines too long count before all else. */
+    /**
+     * Wraps a paragraph. Minimizes overflow first, then the sum of squared unused columns of all lines but the last.
+     */
     private static List<String> wrap(String text, int width) {
         List<String> words = List.of(text.strip().split("\\s+"));
         int count = words.size();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Usage pages in the shape of fisk's compact template. */
+/** Renderer of help pages in the layout of fisk's compact template. */
 final class HelpRenderer<A> {
     private static final int INDENT = 2;
     private static final int GAP = 2;
@@ -21,7 +21,11 @@ final class HelpRenderer<A> {
         this.width = width;
     }
 
-    /** @param withGlobalFlags whether help was asked for: then the page ends with the global flags */
+    /**
+     * Renders the page of the innermost command.
+     *
+     * @param withGlobalFlags whether to list the global flags, as {@code --help} does
+     */
     String render(ScannedCommandLine<A> line, boolean withGlobalFlags) {
         StringBuilder out = new StringBuilder();
         boolean isRoot = line.path().isEmpty();
@@ -153,7 +157,7 @@ final class HelpRenderer<A> {
         return out.append(flag.repeatable() ? " ..." : "").toString();
     }
 
-    /** fisk {@code formatTwoColumns}: a left cell that is too wide stands on a line of its own. */
+    /** Appends a two-column table (fisk {@code formatTwoColumns}). A left cell that is too wide gets its own line. */
     private void appendTable(StringBuilder out, String title, List<Row> rows) {
         int limit = Math.max((int) (width * LEFT_SHARE), MIN_LEFT_COLUMN_LIMIT);
         int left = rows.stream()

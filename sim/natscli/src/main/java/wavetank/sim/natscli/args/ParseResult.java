@@ -2,22 +2,22 @@ package wavetank.sim.natscli.args;
 
 import java.util.List;
 
-/** What became of a command line; a {@code path} is the names of the commands, from the outermost on. */
+/** The result of parsing a command line. Each {@code path} lists the command names, outermost first. */
 public sealed interface ParseResult<A> {
-    /** It names a command that can run. */
+    /** A valid command line and the action to run. */
     record Run<A>(A action, ParsedArgs args, List<String> path) implements ParseResult<A> {}
 
-    /** Help was asked for, or no command was named. */
+    /** A request for help, or a command line without a command. */
     record Help<A>(String page, List<String> path) implements ParseResult<A> {}
 
-    /** {@code --version}. */
+    /** A request for the version. */
     record Version<A>() implements ParseResult<A> {}
 
     /**
-     * It cannot run.
+     * An invalid command line.
      *
-     * @param message the complaint
-     * @param usage the page that goes with it, or empty: then the complaint is printed as any other error is
+     * @param message the error message
+     * @param usage the usage page to print with it; empty to print only the error
      */
     record Invalid<A>(String message, String usage) implements ParseResult<A> {}
 }

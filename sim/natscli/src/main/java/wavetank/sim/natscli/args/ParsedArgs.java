@@ -5,30 +5,34 @@ import java.util.List;
 import java.util.Map;
 import wavetank.sim.gocompat.GoStrconv;
 
-/** What a command line said, defaults and environment filled in. Texts have been checked against their kinds. */
+/** The validated flags and arguments of a command line, including defaults and environment variables. */
 public final class ParsedArgs {
     private final Map<String, List<String>> flags;
     private final Map<String, String> arguments;
     private final List<String> explicitFlags;
 
-    /** @param explicitFlags names of the flags that the command line itself set */
+    /**
+     * Creates an instance.
+     *
+     * @param explicitFlags names of the flags set explicitly on the command line
+     */
     ParsedArgs(Map<String, List<String>> flags, Map<String, String> arguments, List<String> explicitFlags) {
         this.flags = new LinkedHashMap<>(flags);
         this.arguments = new LinkedHashMap<>(arguments);
         this.explicitFlags = List.copyOf(explicitFlags);
     }
 
-    /** An argument's word, empty when it was left out. */
+    /** Returns a positional argument, or an empty string if it was omitted. */
     public String argument(String name) {
         return arguments.getOrDefault(name, "");
     }
 
-    /** Whether an argument was there, be it an empty word. */
+    /** Returns whether a positional argument was given, even as an empty string. */
     public boolean hasArgument(String name) {
         return arguments.containsKey(name);
     }
 
-    /** A flag's last value, empty when it has none. */
+    /** Returns a flag's last value, or an empty string if it has none. */
     public String string(String name) {
         List<String> all = strings(name);
         return all.isEmpty() ? "" : all.get(all.size() - 1);
@@ -42,22 +46,22 @@ public final class ParsedArgs {
         return string(name).equals("true");
     }
 
-    /** Whether the command line itself set the flag. */
+    /** Returns whether the flag was set explicitly on the command line. */
     public boolean isExplicit(String name) {
         return explicitFlags.contains(name);
     }
 
-    /** The value of a flag of a number kind, 0 when it has none. */
+    /** Returns a numeric flag, or 0 if it has no value. */
     public long number(String name) {
         return parseNumber(string(name));
     }
 
-    /** The same of an argument. */
+    /** Returns a numeric positional argument, or 0 if it was omitted. */
     public long numberArgument(String name) {
         return parseNumber(argument(name));
     }
 
-    /** Nanoseconds, 0 when the flag has no value. */
+    /** Returns a duration flag (ns), or 0 if it has no value. */
     public long durationNanos(String name) {
         String text = string(name);
         try {

@@ -1,14 +1,14 @@
 package wavetank.sim.natscli.args;
 
 /**
- * A word that a command takes by position.
+ * A positional argument of a command.
  *
- * @param withPlaceholder what the argument table of help shows instead of {@code <name>}, or empty
- * @param variadic takes all words that follow
+ * @param withPlaceholder text that the help shows instead of {@code <name>}, or empty
+ * @param variadic whether it consumes all remaining words
  */
 public record PositionalArgument(
         String name, String help, ValueType type, String placeholder, boolean required, boolean variadic) {
-    /** A word that may be left out. */
+    /** Creates an optional string argument. */
     public static PositionalArgument string(String name, String help) {
         return new PositionalArgument(name, help, ValueType.STRING, "", false, false);
     }
@@ -25,7 +25,7 @@ public record PositionalArgument(
         return new PositionalArgument(name, help, type, value, required, variadic);
     }
 
-    /** Takes all words that follow. */
+    /** Returns a copy that consumes all remaining words. */
     public PositionalArgument asVariadic() {
         return new PositionalArgument(name, help, type, placeholder, required, true);
     }

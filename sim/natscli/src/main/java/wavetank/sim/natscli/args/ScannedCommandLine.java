@@ -7,9 +7,12 @@ import org.jspecify.annotations.Nullable;
 import wavetank.sim.gocompat.GoQuoting;
 import wavetank.sim.natscli.args.ArgTokenizer.ArgToken;
 
-/** One pass over the words of a command line (fisk {@code parse}): which command, which flags and arguments, what went wrong. */
+/**
+ * The result of one pass over a command line (fisk {@code parse}): the command path, the matched flags and arguments,
+ * and the first syntax error.
+ */
 final class ScannedCommandLine<A> {
-    /** A flag or an argument with its word. */
+    /** A flag or argument definition and the value given for it. */
     record Match<T>(T spec, String value) {}
 
     private final CliCommand<A> root;
@@ -29,12 +32,12 @@ final class ScannedCommandLine<A> {
         scan();
     }
 
-    /** The innermost command named, or the root. */
+    /** Returns the innermost command, or the root if none was named. */
     CliCommand<A> command() {
         return path.isEmpty() ? root : path.get(path.size() - 1);
     }
 
-    /** Command names from the outermost on, without the root. */
+    /** Returns the named commands, outermost first, without the root. */
     List<CliCommand<A>> path() {
         return path;
     }
@@ -43,7 +46,7 @@ final class ScannedCommandLine<A> {
         return path.stream().map(CliCommand::name).toList();
     }
 
-    /** Flags of the root and of each command on the path, in that order. */
+    /** Returns the flags of the root and of each command on the path, in that order. */
     List<CliFlag> knownFlags() {
         return knownFlags;
     }

@@ -1,15 +1,15 @@
 package wavetank.sim.natscli.args;
 
-/** What a flag or argument holds; decides how its text is checked and how help shows it. */
+/** The value type of a flag or argument, which determines its validation and its form in the help. */
 public enum ValueType {
-    /** A flag without a value. */
+    /** A boolean flag, which takes no value. */
     BOOL,
-    /** A flag without a value that {@code --no-} turns off. */
+    /** A boolean flag that the {@code --no-} prefix turns off. */
     NEGATABLE_BOOL,
     STRING,
-    /** One of a list of words. */
+    /** One of a fixed list of values. */
     CHOICE,
-    /** Go {@code int}, which the parser reads as a float. */
+    /** A Go {@code int}, which fisk parses as a float. */
     INT,
     INT64,
     UINT32,
@@ -19,10 +19,10 @@ public enum ValueType {
     KEY_VALUE,
     /** A regular expression. */
     PATTERN,
-    /** The path of a file that must be there. */
+    /** The path of an existing file. */
     FILE;
 
-    /** Whether it stands alone on the command line. */
+    /** Returns whether flags of this type take no value. */
     boolean isBool() {
         return this == BOOL || this == NEGATABLE_BOOL;
     }

@@ -1,8 +1,9 @@
 /**
- * A command line as the tool's own parser reads and explains it (choria-io/fisk, a descendant of kingpin): commands are data
- * ({@link wavetank.sim.natscli.args.CliCommand}, {@link wavetank.sim.natscli.args.CliFlag}, {@link wavetank.sim.natscli.args.PositionalArgument}),
- * {@link wavetank.sim.natscli.args.CommandLineParser} turns words into an {@link wavetank.sim.natscli.args.ParseResult}, and
- * {@link wavetank.sim.natscli.args.HelpRenderer} prints usage to the byte. Nothing here knows NATS.
+ * A command line parser that is compatible with choria-io/fisk, the kingpin fork that the real CLI uses. Commands are
+ * declared as data ({@link wavetank.sim.natscli.args.CliCommand}, {@link wavetank.sim.natscli.args.CliFlag},
+ * {@link wavetank.sim.natscli.args.PositionalArgument}), and {@link wavetank.sim.natscli.args.CommandLineParser} turns arguments into a
+ * {@link wavetank.sim.natscli.args.ParseResult}. Help pages and errors match fisk byte for byte. This package is independent of
+ * NATS.
  */
 @NullMarked
 package wavetank.sim.natscli.args;

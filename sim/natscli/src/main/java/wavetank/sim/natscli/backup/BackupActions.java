@@ -16,14 +16,19 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.common.ByteSizeParser;
 import wavetank.sim.natscli.format.Humanize;
 
-/** {@code stream backup} and {@code account backup}. */
+/** Implementations of {@code stream backup} and {@code account backup}. */
 final class BackupActions {
     static final String MEMORY_STREAM_ERROR = "memory streams do not support snapshots";
 
     private static final int DEFAULT_CHUNK_BYTES = 128 * 1024;
     private static final long MILLISECOND = 1_000_000;
 
-    /** {@code windowSize} 0: as the server likes. */
+    /**
+     * Options of one backup.
+     *
+     * @param chunkSize chunk size in bytes
+     * @param windowSize flow control window in bytes; 0 for the server's default
+     */
     record BackupOptions(boolean consumers, boolean checkMessages, int chunkSize, int windowSize) {}
 
     private BackupActions() {}
@@ -116,7 +121,7 @@ final class BackupActions {
         return 0;
     }
 
-    /** Backs up one stream of all; what went wrong, or empty. */
+    /** Backs up one stream of an account backup. Returns the error message, or an empty string on success. */
     private static String tryBackUp(CliSession session, StreamConfig stream, String target) {
         ParsedArgs args = session.args();
         BackupOptions options =

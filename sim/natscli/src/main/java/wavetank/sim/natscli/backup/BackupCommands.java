@@ -6,7 +6,7 @@ import wavetank.sim.natscli.args.PositionalArgument;
 import wavetank.sim.natscli.args.ValueType;
 import wavetank.sim.natscli.client.CliAction;
 
-/** Backups of one stream and of all: names, flags and help. */
+/** Command definitions (names, flags and help) for backing up and restoring a stream or an account. */
 public final class BackupCommands {
     private BackupCommands() {}
 

@@ -7,7 +7,7 @@ import wavetank.sim.json.natscli.BackupMetadata;
 import wavetank.sim.natscli.client.CliFileSystem;
 import wavetank.sim.natscli.client.CommandException;
 
-/** The directory of a stream's backup: an archive, and a file that tells of the stream. Errors are the real tool's. */
+/** The directory of one stream backup: an archive and a metadata file. Error messages match the real CLI. */
 final class BackupDirectory {
     private static final String METADATA_FILE = "backup.json";
     private static final String ARCHIVE_FILE = "stream.tar.s2";
@@ -20,12 +20,12 @@ final class BackupDirectory {
         this.path = path;
     }
 
-    /** The path of something in a directory. */
+    /** Returns the normalized path of an entry in a directory. */
     static String resolve(String directory, String name) {
         return Path.of(directory, name).normalize().toString();
     }
 
-    /** Refuses what is no directory, as the command line's parser does. */
+    /** Fails unless the path is a directory, with the messages of the real CLI's argument parser. */
     static void requireDirectory(CliFileSystem files, String path) throws CommandException {
         if (!files.exists(path)) {
             throw CommandException.of("path '" + path + "' does not exist");
@@ -46,7 +46,7 @@ final class BackupDirectory {
         }
     }
 
-    /** Makes it, and both files empty: so they stay where there is no backup. */
+    /** Creates the directory and both files, empty. They stay empty if the backup fails. */
     void initialize() throws CommandException {
         createDirectory(files, path);
         write(METADATA_FILE, new byte[0]);
@@ -86,7 +86,7 @@ final class BackupDirectory {
         }
     }
 
-    /** Ends the command where the file that tells of the stream is not there. */
+    /** Fails if the metadata file is missing. */
     void requireMetadata() throws CommandException {
         String file = resolve(path, METADATA_FILE);
         if (!files.exists(file)) {

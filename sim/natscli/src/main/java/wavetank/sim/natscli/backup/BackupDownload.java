@@ -11,7 +11,7 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 
-/** The archive of a stream as it comes from the server, in chunks (jsm.go {@code createSnapshot}). */
+/** Receiver of a stream archive that the server sends in chunks (jsm.go {@code createSnapshot}). */
 final class BackupDownload {
     private static final long IDLE_TIMEOUT_MICROS = 5 * Micros.SECOND;
     private static final String STATUS_COMPLETE = "204";
@@ -28,14 +28,14 @@ final class BackupDownload {
         this.inbox = session.newInbox();
     }
 
-    /** Asks for the backup of a stream. */
+    /** Requests the backup and returns the stream's configuration and state. */
     BackupMetadata start(JsmClient api, String stream, BackupActions.BackupOptions options) throws CommandException {
         ApiRequest.StreamBackup request =
                 new ApiRequest.StreamBackup(inbox, !options.consumers(), options.chunkSize(), options.windowSize());
         return api.startBackup(stream, request, options.checkMessages());
     }
 
-    /** Waits until all has come; whether it has, and did not just stop coming. */
+    /** Receives chunks until the archive is complete or the server goes idle. Returns whether it is complete. */
     boolean awaitCompletion() throws CommandException {
         CliConnection connection = session.connection();
         Runnable unsubscribe = connection.subscribe(inbox, "", this::onMessage);

@@ -6,11 +6,15 @@ import wavetank.sim.natscli.format.ColumnBlock;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** What {@code stream backup} and {@code account backup} say of what they do. On stdout. */
+/** Output of {@code stream backup} and {@code account backup}. */
 public final class BackupReport {
     private BackupReport() {}
 
-    /** That a backup begins. {@code progress}: whether a bar follows. */
+    /**
+     * Renders the opening lines of a stream backup.
+     *
+     * @param progress whether a progress bar follows
+     */
     public static String renderStart(String stream, long bytes, boolean progress, boolean checkMessages) {
         return "Starting backup of Stream \"" + stream + "\" with " + Humanize.bytes(bytes) + "\n"
                 + (progress ? "\n" : "")
@@ -19,7 +23,7 @@ public final class BackupReport {
                         : "");
     }
 
-    /** What there is to back up in an account. */
+    /** Renders the totals of an account backup. */
     public static String renderAccountSummary(String target, List<StreamInfo> streams, ReportContext context) {
         long bytes = streams.stream().mapToLong(s -> s.state().bytes()).sum();
         long consumers =
@@ -32,7 +36,7 @@ public final class BackupReport {
                 .render(context);
     }
 
-    /** Streams that were not backed up, and why; empty where there are none. */
+    /** Renders the list of warnings or failures; empty if there are none. */
     public static String renderProblems(String heading, List<String> problems) {
         return problems.isEmpty() ? "" : heading + ": \n  " + String.join("\n  ", problems) + "\n\n";
     }

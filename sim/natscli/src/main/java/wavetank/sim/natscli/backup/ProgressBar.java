@@ -5,12 +5,15 @@ import java.util.function.LongFunction;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.format.Humanize;
 
-/** A bar that shows how much has been transferred. It is first drawn when most transfers are over: only its last picture is shown here. */
+/**
+ * The progress bar of a backup or restore. Most transfers finish before the real bar is first drawn, so only its final
+ * frame is printed.
+ */
 final class ProgressBar {
-    /** After which the real bar is drawn first, and from which it counts the speed. */
+    /** Delay before the real bar is first drawn, and the minimum duration used to compute the speed. */
     private static final long FIRST_FRAME_NANOS = 250_000_000;
 
-    /** For which the tool shows the bar when all is done. */
+    /** Time for which the real CLI shows the finished bar. */
     private static final long FINAL_FRAME_MICROS = 300_000;
 
     private static final long MILLISECOND = 1_000_000;
@@ -18,7 +21,7 @@ final class ProgressBar {
 
     private ProgressBar() {}
 
-    /** What it shows in the end of so many bytes, transferred in so many ns. */
+    /** Prints the final frame for a transfer of {@code bytes} that took {@code nanos}. */
     static void printFinalFrame(CliSession session, long bytes, long nanos, LongFunction<String> format) {
         session.requireConnection().sleep(FINAL_FRAME_MICROS);
         double seconds = Math.max(nanos, FIRST_FRAME_NANOS) / 1e9;
@@ -26,12 +29,12 @@ final class ProgressBar {
                 + format.apply((long) (bytes / seconds)) + "/s]");
     }
 
-    /** A duration as the tool tells it after a transfer. */
+    /** Formats a duration (ns), rounded to a multiple of {@code unit}. */
     static String formatRounded(long nanos, long unit) {
         return Humanize.goDuration((nanos + unit / 2) / unit * unit);
     }
 
-    /** Bytes in units of 1,000. */
+    /** Formats a size in powers of 1,000. */
     static String formatDecimalBytes(long bytes) {
         double value = bytes;
         int unit = -1;

@@ -18,7 +18,7 @@ import wavetank.sim.natscli.client.NatsGoClient;
 import wavetank.sim.natscli.common.ConfigFiles;
 import wavetank.sim.natscli.stream.StreamInfoReport;
 
-/** {@code stream restore} and {@code account restore}. */
+/** Implementations of {@code stream restore} and {@code account restore}. */
 final class RestoreActions {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final String FAILED = "restore failed";
@@ -53,7 +53,7 @@ final class RestoreActions {
         show(session, withContext("could not request Stream info", () -> api.streamInfo(name)));
     }
 
-    /** What may fail. */
+    /** A step that may fail. */
     @FunctionalInterface
     private interface Step<T> {
         T run() throws CommandException;
@@ -105,7 +105,7 @@ final class RestoreActions {
                 .send(toRestore.config().name(), directory.archivePath());
     }
 
-    /** The real tool does not say the stream's name here. */
+    /** Prints the stream information with an empty name, as the real CLI does. */
     private static void show(CliSession session, StreamInfo stream) {
         StreamConfig.Builder nameless = stream.config().toBuilder();
         nameless.name = "";

@@ -12,14 +12,14 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 
-/** The archive of a stream on its way to the server, in chunks (jsm.go {@code restoreSnapshot}). */
+/** Sender of a stream archive to the server in chunks (jsm.go {@code restoreSnapshot}). */
 final class RestoreUpload {
     static final int CHUNK_BYTES = 64 * 1024;
 
-    /** In how many steps the log tells of a long transfer. */
+    /** Number of progress lines logged for a long transfer. */
     private static final int PROGRESS_STEPS = 20;
 
-    /** For which the tool waits until the server has unpacked an archive. */
+    /** Time allowed for the server to unpack the archive. */
     private static final long RESTORE_TIMEOUT_MICROS = 60 * Micros.MINUTE;
 
     private final CliSession session;
@@ -27,7 +27,11 @@ final class RestoreUpload {
     private final byte[] archive;
     private final int expectedChunks;
 
-    /** @param subject where the server wants it */
+    /**
+     * Creates an upload.
+     *
+     * @param subject delivery subject from the server's restore response
+     */
     RestoreUpload(CliSession session, String subject, byte[] archive) {
         this.session = session;
         this.subject = subject;
@@ -35,7 +39,7 @@ final class RestoreUpload {
         this.expectedChunks = 1 + archive.length / CHUNK_BYTES;
     }
 
-    /** Sends all; in how many chunks. Where there is no progress bar, the log tells of them. */
+    /** Sends the archive and returns the number of chunks. Logs the progress if the progress bar is disabled. */
     int send(String stream, String file) throws CommandException {
         log("Starting restore of \"" + stream + "\" from " + file + " using " + expectedChunks + " chunks");
         int step = (expectedChunks + PROGRESS_STEPS - 1) / PROGRESS_STEPS;

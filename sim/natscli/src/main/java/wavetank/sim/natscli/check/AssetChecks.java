@@ -20,7 +20,10 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 
-/** {@code server check} of streams, a consumer or a message. Thresholds may stand in the asset's metadata. */
+/**
+ * The {@code server check} commands for a stream, a consumer and a stored message. Asset metadata may override the
+ * threshold flags.
+ */
 final class AssetChecks {
     private static final String NO_INFO = "could not load info";
     private static final String NO_MESSAGE = "(10037)";
@@ -68,7 +71,7 @@ final class AssetChecks {
         }
     }
 
-    /** Whether there are peers to look at. */
+    /** Checks the leader and the replica count. Returns whether the individual peers should be checked next. */
     private static boolean checkCluster(CheckResult result, ParsedArgs args, StreamInfo info) {
         ClusterInfo cluster = info.cluster();
         long expected = CheckRunner.threshold(args, info.config().metadata(), "peer-expect");
@@ -121,7 +124,7 @@ final class AssetChecks {
         }
     }
 
-    /** Too few are wrong. */
+    /** Checks the message count against lower bounds. */
     private static void checkMessageCount(CheckResult result, long warning, long critical, StreamInfo info) {
         long messages = info.state().messages();
         if (warning <= 0 && critical <= 0) {
@@ -138,7 +141,9 @@ final class AssetChecks {
         }
     }
 
-    /** Too many are wrong, or too few where the critical number is not above the warning. */
+    /**
+     * Checks the subject count. The thresholds are upper bounds if {@code warning < critical}, otherwise lower bounds.
+     */
     private static void checkSubjectCount(CheckResult result, long warning, long critical, int subjects) {
         if (warning <= 0 && critical <= 0) {
             return;
@@ -222,7 +227,7 @@ final class AssetChecks {
 
     // ---- all streams of an account
 
-    /** How many of them have a leader and all their replicas, in good order. */
+    /** Counts the streams by replica health and reports any unhealthy ones as critical. */
     static void checkReplicas(CheckResult result, ParsedArgs args, List<StreamInfo> streams) {
         long lag = args.number("replica-lag-critical");
         double maxInactiveSeconds = CheckRunner.seconds(args, "replica-seen-critical");
@@ -278,7 +283,7 @@ final class AssetChecks {
         FAILED
     }
 
-    /** One for the stream, or one for each replica that is not well. */
+    /** Returns one state for the whole stream, or one for each unhealthy replica. */
     private static List<ReplicaHealth> classifyStream(StreamInfo stream, long lag, double maxInactiveSeconds) {
         ClusterInfo cluster = stream.cluster();
         if (stream.config().numReplicas() == 1) {

@@ -7,7 +7,7 @@ import wavetank.sim.natscli.args.ValueType;
 import wavetank.sim.natscli.client.CliAction;
 import wavetank.sim.natscli.common.UnsimulatedCommands;
 
-/** {@code nats server check …}: names, flags and help. */
+/** Command definitions (names, flags and help) of {@code nats server check}. */
 public final class CheckCommands {
     private static final String MULTIPLE_CHECKS_HELP =
             "Multiple checks and thresholds can be passed in one command\n\n";
@@ -16,13 +16,13 @@ public final class CheckCommands {
     private static final String INVERSION_HELP =
             "For most flags setting critical to a smaller value than warn will invert the check from >= to <=\n\n";
 
-    /** Checks that look at what every user of an account may see. */
+    /** Checks that need no system account privileges. */
     private static final List<String> ACCOUNT_CHECKS =
             List.of("connection", "stream", "consumer", "message", "request", "jetstream", "kv");
 
     private CheckCommands() {}
 
-    /** Whether that command, by its words, is not for those who run servers although it is one of {@code server …}. */
+    /** Returns whether a {@code server} command path names a check that runs as a regular account user. */
     public static boolean isAccountCheck(List<String> path) {
         return path.size() > 2 && path.get(1).equals("check") && ACCOUNT_CHECKS.contains(path.get(2));
     }

@@ -11,7 +11,10 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** What a {@code server check} found, told as monitoring systems want it. Natscli v0.4.0 in every style. */
+/**
+ * The findings and metrics of a {@code server check}, and their output formats. Every style uses the natscli v0.4.0
+ * layout.
+ */
 public final class CheckResult {
     private static final int MIN_PLAIN_EXPONENT = -4;
     private static final int MIN_SCIENTIFIC_EXPONENT = 6;
@@ -24,10 +27,10 @@ public final class CheckResult {
     private final List<Metric> metrics = new ArrayList<>();
 
     /**
-     * Nothing found yet.
+     * Creates an empty result.
      *
-     * @param suite the kind of check: {@code meta}
-     * @param name what was checked, as people read it
+     * @param suite type of check, for example {@code meta}
+     * @param name display name of the checked item
      */
     public CheckResult(String suite, String name) {
         this.suite = suite;
@@ -50,12 +53,12 @@ public final class CheckResult {
         return warnings.isEmpty() && criticals.isEmpty();
     }
 
-    /** A whole number without thresholds. */
+    /** Adds an integer metric without thresholds. */
     public void metric(String metric, long value, String unit, String help) {
         metric(metric, value, 0L, 0L, unit, help);
     }
 
-    /** Whole numbers; 0 = no threshold. */
+    /** Adds an integer metric. A threshold of 0 is omitted. */
     public void metric(String metric, long value, long warning, long critical, String unit, String help) {
         metric(metric, (double) value, (double) warning, (double) critical, unit, help);
     }
@@ -64,7 +67,7 @@ public final class CheckResult {
         metrics.add(new Metric(metric, value, warning, critical, unit, help));
     }
 
-    /** As plugins of Nagios end: 0 fine, 1 warning, 2 critical. */
+    /** Returns the Nagios exit code: 0 for OK, 1 for warning, 2 for critical. */
     public int exitCode() {
         return criticals.isEmpty() ? warnings.isEmpty() ? 0 : 1 : 2;
     }
@@ -74,10 +77,10 @@ public final class CheckResult {
     }
 
     /**
-     * The text with its last line end.
+     * Renders the result, ending with a newline.
      *
      * @param format {@code formatNagios}, {@code json}, {@code formatPrometheus} or {@code formatText}
-     * @param namespace what names of Prometheus metrics begin with
+     * @param namespace prefix of the Prometheus metric names
      */
     public String render(String format, String namespace, ReportContext context) {
         return switch (format) {
@@ -91,7 +94,7 @@ public final class CheckResult {
                 + "\n";
     }
 
-    // ---- a line for Nagios
+    // ---- Nagios
 
     private String formatNagios() {
         List<String> parts = new ArrayList<>(List.of(status(), name));
@@ -105,7 +108,7 @@ public final class CheckResult {
         return String.join(" ", parts);
     }
 
-    /** {@code peers=6;6;6}: value, warning, critical. */
+    /** Formats a metric as value, warning threshold and critical threshold: {@code peers=6;6;6}. */
     private static String formatNagios(Metric metric) {
         int decimals = metric.unit().equals("s") ? 4 : 0;
         StringBuilder text = new StringBuilder(metric.name())
@@ -121,7 +124,7 @@ public final class CheckResult {
         return text.toString();
     }
 
-    // ---- tables for people
+    // ---- text
 
     private String formatText(ReportContext context) {
         StringBuilder out = new StringBuilder(name + ": " + status() + "\n\n");
@@ -149,7 +152,7 @@ public final class CheckResult {
 
     // ---- Prometheus
 
-    /** Gauges by name, with the status among them. */
+    /** Formats the metrics and the status code as gauges, sorted by name. */
     private String formatPrometheus(String prefix) {
         TreeMap<String, String> gauges = new TreeMap<>();
         String item = "{item=\"" + name.replace('"', '.') + "\"";
@@ -173,7 +176,10 @@ public final class CheckResult {
         return "# HELP " + name + " " + help + "\n# TYPE " + name + " gauge\n" + name + value + "\n";
     }
 
-    /** Go's shortest form: {@code 2700}, {@code 2.4e+07} from a million on. */
+    /**
+     * Formats a number in Go's shortest form, which uses an exponent from one million up: {@code 2700},
+     * {@code 2.4e+07}.
+     */
     private static String formatGoFloat(double value) {
         BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         int exponent = exact.precision() - exact.scale() - 1;

@@ -8,9 +8,12 @@ import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 
-/** One {@code server check}: where thresholds come from, how it ends. What goes wrong on the way is critical, too. */
+/**
+ * Shared support for the {@code server check} commands: threshold lookup, output and exit status. Any error during a
+ * check is reported as critical.
+ */
 final class CheckRunner {
-    /** What is looked at. */
+    /** The body of a check, which adds its findings to the result. */
     interface Probe {
         void run(CheckResult result) throws CommandException;
     }
@@ -43,7 +46,7 @@ final class CheckRunner {
         return format.equals("prometheus") ? 0 : result.exitCode();
     }
 
-    /** A number that an asset's metadata sets, or else a flag; 0 where neither does. */
+    /** Returns a numeric threshold from the asset's metadata, else from the flag; 0 if neither sets it. */
     static long threshold(ParsedArgs args, SortedMap<String, String> metadata, String name) {
         String override = metadata.getOrDefault(METADATA_PREFIX + name, "");
         if (override.matches("\\d{1,18}")) {
@@ -52,7 +55,7 @@ final class CheckRunner {
         return Math.max(0, args.number(name));
     }
 
-    /** Seconds that an asset's metadata sets, or else a flag. */
+    /** Returns a threshold in seconds from the asset's metadata, else from the flag. */
     static double seconds(ParsedArgs args, SortedMap<String, String> metadata, String name) {
         String override = metadata.getOrDefault(METADATA_PREFIX + name, "");
         try {
@@ -62,7 +65,7 @@ final class CheckRunner {
         }
     }
 
-    /** Seconds of a flag. */
+    /** Returns a duration flag in seconds. */
     static double seconds(ParsedArgs args, String name) {
         return args.durationNanos(name) / NANOS_PER_SECOND;
     }
@@ -71,7 +74,7 @@ final class CheckRunner {
         return nanos / NANOS_PER_SECOND;
     }
 
-    /** Seconds as Go prints a duration of them. */
+    /** Formats seconds as a Go duration. */
     static String formatSeconds(double seconds) {
         return DurationStrings.format((long) (seconds * NANOS_PER_SECOND));
     }

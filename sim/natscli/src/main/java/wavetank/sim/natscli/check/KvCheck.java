@@ -6,7 +6,10 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.kv.KvBucket;
 
-/** {@code server check kv}: whether a bucket is there, how full it is, whether a key has a value. */
+/**
+ * Implementation of {@code server check kv}: checks that a bucket exists, its number of values and, optionally, one
+ * key.
+ */
 final class KvCheck {
     private KvCheck() {}
 
@@ -52,7 +55,9 @@ final class KvCheck {
         }
     }
 
-    /** Limits of which the critical one is lower mean too few values. */
+    /**
+     * Checks the value count. The thresholds are lower bounds if {@code critical < warn}; a negative one is disabled.
+     */
     private static void checkValueCount(CheckResult result, long stored, long warn, long critical) {
         String text = stored + " values";
         boolean tooFew = critical < warn;

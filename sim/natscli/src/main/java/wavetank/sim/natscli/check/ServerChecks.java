@@ -21,7 +21,7 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.pubsub.PublishAction;
 import wavetank.sim.natscli.server.MonitorReportActions;
 
-/** {@code server check} of what is no single asset: connection, service, meta group, account, server. */
+/** The {@code server check} commands for the connection, a service, the meta group, the account and a server. */
 final class ServerChecks {
     private static final long SECOND_MICROS = 1_000_000;
     private static final long NANOS_PER_MICRO = 1_000;
@@ -66,7 +66,7 @@ final class ServerChecks {
                 help);
     }
 
-    /** Until a message to oneself is back, µs. */
+    /** Publishes a message to the client's own subscription and returns the round-trip time (µs). */
     private static long measureEchoMicros(CliSession session, CliConnection connection) throws CommandException {
         Instant start = connection.now();
         boolean[] received = {false};
@@ -206,7 +206,7 @@ final class ServerChecks {
         });
     }
 
-    /** What is used of a limit; thresholds in percent, −1 = none. */
+    /** Checks the usage of one account limit. Thresholds are percentages; -1 disables them. */
     private static void checkUsage(
             CheckResult result, ParsedArgs args, String item, String flag, String unit, long limit, long used) {
         long warning = args.number(flag + "-warn");
@@ -303,7 +303,11 @@ final class ServerChecks {
         List.of(cpu, memory, connections, subscriptions).forEach(metric -> metric.checkThresholds(result, args));
     }
 
-    /** {@code invertible}: whether too little can be wrong, by a critical threshold below the warning. */
+    /**
+     * A server load figure with warning and critical thresholds.
+     *
+     * @param invertible whether a critical threshold below the warning threshold turns both into lower bounds
+     */
     private record LoadMetric(String name, String flag, double value, boolean invertible) {
         void addMetric(CheckResult result, ParsedArgs args, String metric, String unit, String help) {
             double warning = (double) args.number(flag + "-warn");

@@ -2,7 +2,7 @@ package wavetank.sim.natscli.client;
 
 import wavetank.sim.gocompat.GoQuoting;
 
-/** What the client itself accepts as a name (jsm.go {@code IsValidName}). */
+/** Client-side validation of stream and consumer names (jsm.go {@code IsValidName}). */
 public final class AssetNames {
     private static final String FORBIDDEN = ">*. /\\\0";
 
@@ -24,7 +24,7 @@ public final class AssetNames {
         }
     }
 
-    /** Go {@code %q}. */
+    /** Quotes a string like Go's {@code %q}. */
     public static String quote(String text) {
         return GoQuoting.quote(text);
     }

@@ -1,7 +1,13 @@
 package wavetank.sim.natscli.client;
 
-/** What a command does; gives the exit status. */
+/** The implementation of one CLI command. */
 @FunctionalInterface
 public interface CliAction {
+    /**
+     * Runs the command.
+     *
+     * @return the exit status
+     * @throws CommandException if the command fails
+     */
     int run(CliSession session) throws CommandException;
 }

@@ -8,29 +8,29 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 
 /**
- * One client connection as the tool uses it. Its calls block, in the time of the world that the connection lives in; the
- * simulator's is virtual.
+ * The CLI's client connection. Blocking calls wait on the connection's own clock, which is virtual in the simulator.
  */
 public interface CliConnection {
     /**
-     * A message that answers a request.
+     * A received message: a response or a subscription delivery.
      *
-     * @param subject where it was published; of a stream's message the subject it was stored under, else without meaning
-     * @param reply where its receiver may answer: the acknowledgment subject of a stream's message, else empty
-     * @param elapsedMicros time since the request was sent
+     * @param subject the subject it was published to, or stored under for a stream message; may be empty for a
+     *     response
+     * @param reply the reply subject, which is the ack subject for a consumer delivery; empty if there is none
+     * @param elapsedMicros time since the request was sent (µs)
      */
     record Message(Headers headers, Payload payload, String subject, String reply, long elapsedMicros) {
-        /** An answer of which only the content matters. */
+        /** Creates a message that has only headers and a payload. */
         public Message(Headers headers, Payload payload) {
             this(headers, payload, "", "", 0);
         }
     }
 
     /**
-     * What the server says of itself and of the connection when it is made.
+     * Server and connection details from the handshake.
      *
-     * @param url of the server, as a client would name it
-     * @param maxPayload bytes
+     * @param url server URL as a client would specify it
+     * @param maxPayload maximum payload size in bytes
      */
     record ConnectionInfo(
             String serverName,
@@ -45,22 +45,25 @@ public interface CliConnection {
             String clientIp,
             long maxPayload) {}
 
-    /** How a request ended. */
+    /** The outcome of a request. */
     sealed interface RequestResult {
         record Success(Message message) implements RequestResult {}
 
-        /** Nobody listens on the subject: status 503, at once. */
+        /** The subject has no subscribers (status 503). */
         record NoResponders() implements RequestResult {}
 
         record TimedOut() implements RequestResult {}
 
-        /** The connection broke before an answer came. */
+        /** The connection was lost before a response arrived. */
         record Disconnected() implements RequestResult {}
     }
 
     /**
-     * When to stop collecting answers: after {@code expected} of them (0: do not count), after {@code timeoutMicros}, or
-     * when {@code quietMicros} have passed since the last answer (0: do not mind).
+     * Conditions for ending the collection of responses; the first one met applies.
+     *
+     * @param expected number of responses to wait for; 0 for no limit
+     * @param timeoutMicros overall timeout (µs)
+     * @param quietMicros maximum gap after the latest response (µs); 0 for no limit
      */
     record GatherLimits(int expected, long timeoutMicros, long quietMicros) {
         public GatherLimits(int expected, long timeoutMicros) {
@@ -70,16 +73,23 @@ public interface CliConnection {
 
     ConnectionInfo info();
 
-    /** Time of a round trip to the connection's own server, µs. */
+    /** Measures the round-trip time to the connected server (µs). */
     long ping();
 
-    /** Sends a request and waits for its first answer. */
+    /** Sends a request and waits for the first response. */
     RequestResult request(String subject, Headers headers, Payload body, long timeoutMicros);
 
-    /** Sends a request and collects answers in order of arrival; no responders give an empty list, at once. */
+    /**
+     * Sends a request and collects the responses in arrival order. Returns an empty list immediately if there are no
+     * responders.
+     */
     List<Message> requestMany(String subject, Headers headers, Payload body, GatherLimits limits);
 
-    /** Publishes a message; {@code reply}: where answers are wanted, or empty. */
+    /**
+     * Publishes a message.
+     *
+     * @param reply reply subject, or empty
+     */
     void publish(String subject, String reply, Headers headers, Payload body);
 
     default void publish(String subject, Headers headers, Payload body) {
@@ -87,36 +97,36 @@ public interface CliConnection {
     }
 
     /**
-     * Listens on a subject, which may have wildcards, from now on.
+     * Subscribes to a subject, which may contain wildcards.
      *
-     * @param queue the group that shares its messages, or empty
-     * @param listener gets each message as it comes
-     * @return what ends it
+     * @param queue queue group, or empty
+     * @param listener called for each message
+     * @return an action that unsubscribes
      */
     Runnable subscribe(String subject, String queue, Consumer<Message> listener);
 
     /**
-     * The command does nothing but listen from now on, until somebody interrupts it. Where the world goes on by itself, this returns at once and the
-     * listeners live on.
+     * Keeps the subscriptions active until the user interrupts the command. If the caller drives the simulation, this
+     * method returns immediately and the listeners keep running in the background.
      *
-     * @param onDisconnect is told when the connection breaks; another is made
-     * @param onReconnect is told when it stands, and hears what was listened to
+     * @param onDisconnect called when the connection is lost; the client then reconnects
+     * @param onReconnect called after the client has reconnected and resubscribed
      */
     void runUntilInterrupted(Runnable onDisconnect, Runnable onReconnect);
 
-    /** Waits. */
+    /** Blocks for the given time (µs). */
     void sleep(long micros);
 
-    /** Waits while listeners hear, until it is so, for at most so many µs. */
+    /** Delivers messages to listeners until {@code done} is true or the timeout (µs) expires. */
     void await(BooleanSupplier done, long micros);
 
     /**
-     * Does something in so many µs, whatever the command does then. It must not wait for anything.
+     * Schedules a task after a delay (µs). The task must not block.
      *
-     * @return what calls it off
+     * @return an action that cancels the task
      */
     Runnable schedule(long micros, Runnable task);
 
-    /** The time of the client's machine. */
+    /** Returns the client's clock time. */
     Instant now();
 }

@@ -8,17 +8,17 @@ import java.util.function.UnaryOperator;
 import wavetank.sim.natscli.format.CliStyle;
 
 /**
- * What surrounds a command.
+ * The environment in which a CLI command runs.
  *
- * @param style generation of the tool whose texts are printed
+ * @param style CLI version whose output is printed
  * @param zone local time zone
- * @param variables environment: {@code NATS_*}, {@code COLUMNS}, {@code NOVALIDATE} and the like
- * @param dialer makes the connection, when the command needs one
- * @param defaultUser who runs a command when nobody is named
- * @param systemUser who runs a command of {@code server …} when nobody is named
- * @param programs runs what {@code --translate} names
- * @param context the one configuration context there is, named after the scenario; empty: none
- * @param tieBreakOrder where the real tool goes by chance: puts names into the order in which they are taken
+ * @param variables environment variables, such as {@code NATS_*}, {@code COLUMNS} and {@code NOVALIDATE}
+ * @param dialer opens the connection when the command needs one
+ * @param defaultUser credentials used if the command line has none
+ * @param systemUser credentials used instead for the {@code nats server} commands
+ * @param programs runs the {@code --translate} program and the editor
+ * @param context name of the only configuration context, which is the scenario's name; empty for none
+ * @param tieBreakOrder orders names for choices that the real CLI makes at random
  */
 public record CliEnvironment(
         CliStyle style,
@@ -31,12 +31,13 @@ public record CliEnvironment(
         ProgramRunner programs,
         String context,
         UnaryOperator<List<String>> tieBreakOrder) {
-    /** A user and password. */
+    /** A user name and password. */
     public record Credentials(String user, String password) {}
 
-    /** The users that every simulated cluster has. */
+    /** The application user that every simulated cluster has. */
     public static final Credentials APP = new Credentials("app", "app");
 
+    /** The system account user that every simulated cluster has. */
     public static final Credentials ADMIN = new Credentials("admin", "s3cr3t!");
 
     public CliEnvironment {
@@ -57,38 +58,38 @@ public record CliEnvironment(
                 names -> names);
     }
 
-    /** The same with another user for commands that name nobody. */
+    /** Returns a copy with other default credentials. */
     public CliEnvironment withDefaultUser(String user, String password) {
         Credentials replacement = new Credentials(user, password);
         return new CliEnvironment(
                 style, zone, variables, dialer, replacement, systemUser, files, programs, context, tieBreakOrder);
     }
 
-    /** The same with a context of that name, which {@code --context} may choose. */
+    /** Returns a copy with a configuration context that {@code --context} can select. */
     public CliEnvironment withContext(String name) {
         return new CliEnvironment(
                 style, zone, variables, dialer, defaultUser, systemUser, files, programs, name, tieBreakOrder);
     }
 
-    /** The same with other files than those of this machine. */
+    /** Returns a copy with another file system. */
     public CliEnvironment withFiles(CliFileSystem replacement) {
         return new CliEnvironment(
                 style, zone, variables, dialer, defaultUser, systemUser, replacement, programs, context, tieBreakOrder);
     }
 
-    /** The same where messages may be run through programs. */
+    /** Returns a copy with another program runner. */
     public CliEnvironment withPrograms(ProgramRunner replacement) {
         return new CliEnvironment(
                 style, zone, variables, dialer, defaultUser, systemUser, files, replacement, context, tieBreakOrder);
     }
 
-    /** The same with another order of what is left to chance. */
+    /** Returns a copy with another order for the choices that the real CLI makes at random. */
     public CliEnvironment withTieBreakOrder(UnaryOperator<List<String>> replacement) {
         return new CliEnvironment(
                 style, zone, variables, dialer, defaultUser, systemUser, files, programs, context, replacement);
     }
 
-    /** A variable's value, empty when unset. */
+    /** Returns an environment variable, or an empty string if it is unset. */
     public String getenv(String name) {
         return variables.getOrDefault(name, "");
     }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files that a command line names, for example with {@code --config}. */
+/** Access to the files that a command line names, for example with {@code --config}. */
 public interface CliFileSystem {
     boolean exists(String path);
 
@@ -17,18 +17,18 @@ public interface CliFileSystem {
 
     void writeBytes(String path, byte[] bytes) throws IOException;
 
-    /** The whole path from the root on. */
+    /** Returns the absolute, normalized path. */
     String absolutePath(String path);
 
     boolean isDirectory(String path);
 
-    /** Names of what is in a directory, by alphabet. */
+    /** Returns the names of a directory's entries, sorted. */
     List<String> list(String path) throws IOException;
 
-    /** Makes a directory, and those above it; one that is there already is welcome. */
+    /** Creates a directory and any missing parents. Succeeds if it already exists. */
     void createDirectories(String path) throws IOException;
 
-    /** The file system of this machine, relative to the working directory. */
+    /** Returns the local file system, with paths relative to the working directory. */
     static CliFileSystem local() {
         return new CliFileSystem() {
             @Override

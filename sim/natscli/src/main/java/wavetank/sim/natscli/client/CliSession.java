@@ -17,7 +17,7 @@ import wavetank.sim.natscli.prompt.PromptTheme;
 import wavetank.sim.natscli.prompt.Prompter;
 import wavetank.sim.natscli.pubsub.RateGraph;
 
-/** One run of the tool: what the command line said, where text goes, the connection once somebody needs it. */
+/** State of one CLI invocation: the parsed arguments, the console, the environment and the lazily opened connection. */
 public final class CliSession {
     private static final DateTimeFormatter LOG_TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final long NANOS_PER_MICRO = 1_000;
@@ -34,7 +34,11 @@ public final class CliSession {
     private @Nullable CliConnection connection;
     private long idCounter;
 
-    /** @param useSystemAccount whether the command is one of {@code server …}, which another user runs by default */
+    /**
+     * Creates a session.
+     *
+     * @param useSystemAccount whether the command defaults to the system account user
+     */
     public CliSession(CommandIo io, CliEnvironment environment, ParsedArgs args, boolean useSystemAccount) {
         this.io = io;
         this.environment = environment;
@@ -55,7 +59,7 @@ public final class CliSession {
         return style() == CliStyle.MODERN;
     }
 
-    /** The tool of 2021, which the documentation's page shows. */
+    /** Returns whether the style is one of the 2021 versions, which the NATS documentation shows. */
     public boolean isFirstGeneration() {
         return style() == CliStyle.CLASSIC || style() == CliStyle.DOCS;
     }
@@ -64,7 +68,7 @@ public final class CliSession {
         return environment.files();
     }
 
-    /** Of the environment; empty when unset. */
+    /** Returns an environment variable, or an empty string if it is unset. */
     public String getenv(String name) {
         return environment.getenv(name);
     }
@@ -77,12 +81,12 @@ public final class CliSession {
         return environment.zone();
     }
 
-    /** Names in the order in which they are taken where the real tool goes by chance; as they come, unless somebody says otherwise. */
+    /** Orders names for a choice that the real CLI makes at random. The default keeps the given order. */
     public List<String> inTieBreakOrder(List<String> candidates) {
         return environment.tieBreakOrder().apply(candidates);
     }
 
-    /** Whether {@code NOVALIDATE} switches the client's own checks off. */
+    /** Returns whether client-side validation is on; setting {@code NOVALIDATE} turns it off. */
     public boolean isValidationEnabled() {
         return environment.getenv("NOVALIDATE").isEmpty();
     }
@@ -91,7 +95,7 @@ public final class CliSession {
         return args.isTrue("trace");
     }
 
-    /** Option {@code --timeout}. */
+    /** Returns {@code --timeout} (µs). */
     public long timeoutMicros() {
         return args.durationNanos("timeout") / NANOS_PER_MICRO;
     }
@@ -107,9 +111,9 @@ public final class CliSession {
         return ColorScheme.forName(args.string("colors")).orElse(ColorScheme.ROUNDED);
     }
 
-    // Text.
+    // ---- output
 
-    /** To stdout as it is. */
+    /** Writes text to stdout. */
     public void print(String text) {
         io.out().accept(text);
     }
@@ -118,13 +122,16 @@ public final class CliSession {
         io.out().accept(line + "\n");
     }
 
-    /** A line on stderr after the time, as Go's log package writes it. */
+    /**
+     * Writes a timestamped line to stderr, like Go's log package. Connects first, because the connection provides the
+     * clock.
+     */
     public void log(String text) throws CommandException {
         connection();
         logConnected(text);
     }
 
-    /** The same where the connection stands already. */
+    /** Like {@link #log}, for callers that know the connection is open. */
     public void logConnected(String text) {
         String time = LOG_TIME.format(requireConnection().now().atZone(zone()));
         io.err().accept(time + " " + text + (text.endsWith("\n") ? "" : "\n"));
@@ -136,9 +143,13 @@ public final class CliSession {
         }
     }
 
-    // Connection.
+    // ---- connection
 
-    /** Connects when it has not yet; {@link CommandException} carries the client library's text. */
+    /**
+     * Returns the connection, opening it on first use.
+     *
+     * @throws CommandException with the nats.go error message if it cannot be opened
+     */
     public CliConnection connection() throws CommandException {
         if (connection == null) {
             connection = dial();
@@ -146,24 +157,31 @@ public final class CliSession {
         return connection;
     }
 
-    /** The connection, which stands already. */
+    /** Returns the connection, which must already be open. */
     public CliConnection requireConnection() {
         return Objects.requireNonNull(connection);
     }
 
-    /** The command only listens from now on. */
+    /** Keeps the subscriptions active until the user interrupts the command. */
     public void runUntilInterrupted() {
         runUntilInterrupted(() -> {});
     }
 
-    /** The same; {@code onReconnect} is told when there is a connection again after one broke. */
+    /**
+     * Keeps the subscriptions active until the user interrupts the command.
+     *
+     * @param onReconnect called after each reconnect
+     */
     public void runUntilInterrupted(Runnable onReconnect) {
         requireConnection()
                 .runUntilInterrupted(
                         () -> logConnected(">>> Disconnected due to: EOF, will attempt reconnect"), onReconnect);
     }
 
-    /** A name that nobody else has; clients draw them by chance, here moment and connection tell them apart. */
+    /**
+     * Returns a unique hexadecimal ID. Real clients generate random IDs; this one is a hash of the client ID, the time
+     * and a counter, so runs stay deterministic.
+     */
     public String uniqueId(int length) {
         CliConnection current = requireConnection();
         idCounter++;
@@ -171,12 +189,12 @@ public final class CliSession {
                 .substring(0, length);
     }
 
-    /** A subject where only this command gets answers. */
+    /** Returns a new, unique reply subject. */
     public String newInbox() {
         return "_INBOX." + uniqueId(INBOX_ID_LENGTH) + "." + uniqueId(INBOX_TOKEN_LENGTH);
     }
 
-    /** Connects, or ends with {@code setup failed: …} as the commands of ordinary users do. */
+    /** Connects and returns a JetStream client. A connection error is prefixed with {@code setup failed}. */
     public JsmClient jetStream() throws CommandException {
         return jetStream("setup failed");
     }
@@ -202,7 +220,7 @@ public final class CliSession {
         }
     }
 
-    /** Who runs the command. */
+    /** Returns the user name that the command connects with. */
     public String user() {
         return target().user();
     }
@@ -222,19 +240,19 @@ public final class CliSession {
         return new Dialer.Target(args.string("server"), user, password, args.string("connection-name"));
     }
 
-    // Questions.
+    // ---- input
 
-    /** Whether somebody can be asked. */
+    /** Returns whether prompts can be answered. */
     public boolean isInteractive() {
         return io.prompter().isInteractive();
     }
 
-    /** The next line of stdin with its end, empty when there is none. */
+    /** Reads the next line of stdin, including its terminator; empty at the end of the input. */
     public String readLine() {
         return io.prompter().readLine();
     }
 
-    /** Charts for the terminal that stdout is. */
+    /** Creates a rate graph sized for the terminal. */
     public RateGraph rateGraph(List<String> subjects) throws CommandException {
         if (io.terminalWidth() == 0 || io.terminalHeight() == 0) {
             throw CommandException.of("failed to get terminal dimensions: inappropriate ioctl for device");
@@ -248,7 +266,7 @@ public final class CliSession {
         return new RateGraph(subjects, io.terminalWidth(), io.terminalHeight());
     }
 
-    /** Whether stdout is a terminal. */
+    /** Returns whether stdout is a terminal. */
     public boolean hasTerminal() {
         return io.terminalWidth() > 0;
     }
@@ -269,7 +287,7 @@ public final class CliSession {
         }
     }
 
-    /** A question of one of some names, with nothing preset. */
+    /** Prompts the user to select one of the options. */
     public String choose(String message, List<String> options) throws CommandException {
         return prompt(new Prompter.Select(message, options, "", ""));
     }
@@ -283,14 +301,16 @@ public final class CliSession {
         }
     }
 
-    /** Ends the command where nobody can be asked; the oldest tool asks all the same. */
+    /** Fails if the session is not interactive. The 2021 versions skip this check and prompt anyway. */
     public void requireInteractive() throws CommandException {
         if (!isInteractive() && !isFirstGeneration()) {
             throw CommandException.of(NO_TERMINAL);
         }
     }
 
-    /** natscli 0.0.22 asks even where nobody is, and reads the end of its input. */
+    /**
+     * Converts an aborted prompt to a command error. Without a terminal, natscli 0.0.22 prompts anyway and reports EOF.
+     */
     private CommandException promptFailure(Prompter.AbortedException e) {
         return CommandException.of(isFirstGeneration() && !isInteractive() ? "EOF" : String.valueOf(e.getMessage()));
     }

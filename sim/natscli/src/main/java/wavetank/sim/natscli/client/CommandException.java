@@ -2,14 +2,17 @@ package wavetank.sim.natscli.client;
 
 import wavetank.core.api.common.ApiError;
 
-/** Why a command ends with an error; its message is what the tool prints after {@code nats: error: }. */
+/** Thrown when a command fails. The message is the text that the CLI prints after {@code nats: error: }. */
 public final class CommandException extends Exception {
-    /** What the client library says when a JetStream request is not answered in time. */
+    /** The message of nats.go when a JetStream request times out. */
     private static final String DEADLINE_EXCEEDED = "context deadline exceeded";
 
     private static final String NO_RESPONDERS = "nats: no responders available for request";
 
-    /** Whether the tool gave up on the spot, with a context before the text; the oldest tool ends other errors with a hint. */
+    /**
+     * Whether the real CLI exits immediately instead of returning the error. natscli 0.0.22 appends a help hint only to
+     * returned errors.
+     */
     private final boolean fatal;
 
     private final boolean usageError;
@@ -24,22 +27,22 @@ public final class CommandException extends Exception {
         this(message, fatal, false);
     }
 
-    /** An error that a command returns. */
+    /** Creates an error that the real command returns to its caller. */
     public static CommandException of(String message) {
         return new CommandException(message, false);
     }
 
-    /** An error at which a command stops at once. */
+    /** Creates an error on which the real command exits immediately. */
     public static CommandException fatal(String message) {
         return new CommandException(message, true);
     }
 
-    /** The command line was wrong: the command's usage goes with it. */
+    /** Creates a usage error, which is printed with the command's usage page. */
     public static CommandException usageError(String message) {
         return new CommandException(message, false, true);
     }
 
-    /** An error of the JetStream API in the client library's words, which the tool passes on for what it does through that. */
+    /** Creates an error from a JetStream API error, formatted as nats.go formats it. */
     public static CommandException fromClientLibrary(ApiError error) {
         return of("nats: API error: code=" + error.code() + " err_code=" + error.errCode() + " description="
                 + error.description());
@@ -57,7 +60,7 @@ public final class CommandException extends Exception {
         return of(NO_RESPONDERS);
     }
 
-    /** The same with what was being done before it: the command stops at once. */
+    /** Returns a fatal copy of this error with {@code context} and a colon prefixed to the message. */
     public CommandException withContext(String context) {
         return new CommandException(context + ": " + message(), true);
     }

@@ -4,13 +4,14 @@ import java.util.function.Consumer;
 import wavetank.sim.natscli.prompt.Prompter;
 
 /**
- * Where a command's text goes. Both sinks may be one, then lines of stdout and stderr mix as on a terminal.
+ * The standard streams and terminal properties of a command. If both sinks are the same, stdout and stderr interleave
+ * as on a terminal.
  *
  * @param out stdout
  * @param err stderr
- * @param terminalWidth columns of the terminal on stdout, 0 when it is none
- * @param terminalHeight its rows, 0 when there is none or it does not tell
- * @param color whether escape sequences are wanted
+ * @param terminalWidth terminal columns; 0 if stdout is not a terminal
+ * @param terminalHeight terminal rows; 0 if unknown
+ * @param color whether to write color escape sequences
  */
 public record CommandIo(
         Consumer<String> out,
@@ -19,12 +20,12 @@ public record CommandIo(
         int terminalWidth,
         int terminalHeight,
         boolean color) {
-    /** A terminal that does not tell how high it is. */
+    /** Creates an instance with an unknown terminal height. */
     public CommandIo(Consumer<String> out, Consumer<String> err, Prompter prompter, int terminalWidth, boolean color) {
         this(out, err, prompter, terminalWidth, 0, color);
     }
 
-    /** No terminal and nobody to ask. */
+    /** Returns a non-interactive instance without a terminal. */
     public static CommandIo piped(Consumer<String> out, Consumer<String> err) {
         return new CommandIo(out, err, Prompter.none(), 0, false);
     }

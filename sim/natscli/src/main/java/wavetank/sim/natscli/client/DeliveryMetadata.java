@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the acknowledgment subject of a message tells about its delivery. */
+/** Delivery details encoded in the ack subject of a JetStream message. */
 public record DeliveryMetadata(
         String stream, long deliveryCount, long streamSeq, long consumerSeq, Instant time, long pending) {
     private static final int SHORT_FORM_TOKENS = 9;
 
     /**
-     * Reads {@code $JS.ACK.<stream>.<consumer>.<tries>.<stream seq>.<consumer seq>.<time>.<pending>}, or the longer form
-     * with domain and account before the stream; null when the subject is neither.
+     * Parses {@code $JS.ACK.<stream>.<consumer>.<deliveries>.<stream seq>.<consumer seq>.<time>.<pending>}, or the
+     * longer form with domain and account before the stream. Returns null for any other subject.
      */
     public static @Nullable DeliveryMetadata parse(String reply) {
         List<String> tokens = List.of(reply.split("\\."));

@@ -1,16 +1,19 @@
 package wavetank.sim.natscli.client;
 
-/** Makes connections. */
+/** Factory of client connections. */
 public interface Dialer {
     /**
-     * Where to connect, and as whom.
+     * Server addresses and credentials for a connection.
      *
-     * @param servers comma-separated URLs or names, empty for the default
-     * @param user empty for the default user of the command
+     * @param servers comma-separated URLs or server names; empty for the default
+     * @param user user name; empty for the command's default user
      */
     record Target(String servers, String user, String password, String name) {}
 
-    /** No connection: {@link #getMessage()} is the client library's text, for example {@code nats: Authorization Violation}. */
+    /**
+     * Thrown when the connection cannot be established. The message is that of nats.go, for example
+     * {@code nats: Authorization Violation}.
+     */
     final class RefusedException extends Exception {
         public RefusedException(String message) {
             super(message);

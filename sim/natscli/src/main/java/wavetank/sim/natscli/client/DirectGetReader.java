@@ -9,15 +9,20 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.json.RequestWriter;
 
-/** Messages of a stream without a consumer, got one by one. Where there is none yet, the real tool asks again at once, this one a little later. */
+/**
+ * Reader that fetches stream messages one at a time with direct gets instead of a consumer. At the end of the stream it
+ * retries after a short delay; the real CLI retries immediately.
+ */
 public final class DirectGetReader {
     private static final long RETRY_DELAY_MICROS = Micros.SECOND / 10;
 
     /**
-     * Where it begins.
+     * The position of the first message.
      *
-     * @param since of the first message, if that is how it is found; all others are found by sequence
-     * @param lastForSubjects the last message of each of these subjects up to that sequence; empty: all messages from there on
+     * @param since start time of the first request, or null to start by sequence; later requests always use
+     *     sequences
+     * @param lastForSubjects subjects whose last message up to {@code sequence} is read; empty to read all messages from
+     *     {@code sequence} on
      */
     public record StartPosition(long sequence, @Nullable Instant since, List<String> lastForSubjects) {}
 
@@ -32,7 +37,11 @@ public final class DirectGetReader {
     private Runnable unsubscribe = () -> {};
     private Runnable cancelRetry = () -> {};
 
-    /** @param onCaughtUp is told when there is no message to get for now */
+    /**
+     * Creates a reader.
+     *
+     * @param onCaughtUp called whenever no message is available yet
+     */
     public DirectGetReader(
             CliSession session,
             JsmClient api,

@@ -27,7 +27,7 @@ import wavetank.sim.json.ResponseReader;
 import wavetank.sim.json.natscli.BackupMetadata;
 import wavetank.sim.json.natscli.EventMessage;
 
-/** The calls of the JetStream API as the tool's library makes them (jsm.go {@code Manager}). */
+/** JetStream API client that sends the same requests as jsm.go's {@code Manager}. */
 public final class JsmClient {
     private static final String PREFIX = "$JS.API";
 
@@ -42,20 +42,20 @@ public final class JsmClient {
                 .info();
     }
 
-    // Streams.
+    // ---- streams
 
-    /** A stream's information, asked for with an empty body, as when a stream is loaded. */
+    /** Requests stream information with an empty body, as jsm.go does when it loads a stream. */
     public StreamInfo streamInfo(String name) throws CommandException {
         AssetNames.checkStream(name);
         return toStreamInfo(call("STREAM.INFO." + name, new ApiRequest.Empty()));
     }
 
-    /** The same, asked for with paging, as when a stream that is already known is looked at again. */
+    /** Requests stream information with a paging body, as jsm.go does when it refreshes a loaded stream. */
     public StreamInfo refreshStreamInfo(String name) throws CommandException {
         return toStreamInfo(call("STREAM.INFO." + name, new ApiRequest.StreamDetails(0, false, "")));
     }
 
-    /** Messages by subject, of the subjects that match. */
+    /** Returns the message count of each subject that matches the filter. */
     public SortedMap<String, Long> streamSubjects(String name, String filter) throws CommandException {
         SortedMap<String, Long> subjects = new TreeMap<>();
         fetchAllPages(
@@ -67,14 +67,18 @@ public final class JsmClient {
         return subjects;
     }
 
-    /** Sequences that are missing inside a stream. */
+    /** Returns the sequences of the stream's interior deletes. */
     public List<Long> deletedMessages(String name) throws CommandException {
         return toStreamInfo(call("STREAM.INFO." + name, new ApiRequest.StreamDetails(0, true, "")))
                 .state()
                 .deleted();
     }
 
-    /** Names by alphabet; {@code subject} empty: all. */
+    /**
+     * Returns the sorted stream names.
+     *
+     * @param subject subject filter, or empty for all streams
+     */
     public List<String> streamNames(String subject) throws CommandException {
         List<String> names = new ArrayList<>();
         fetchAllPages(offset -> new ApiRequest.StreamPage(offset, subject), "STREAM.NAMES", response -> {
@@ -86,7 +90,11 @@ public final class JsmClient {
         return names;
     }
 
-    /** All streams, of each page by name; {@code subject} empty: no filter. */
+    /**
+     * Returns all streams, sorted by name within each page.
+     *
+     * @param subject subject filter, or empty for all streams
+     */
     public ApiResponse.StreamList listStreams(String subject) throws CommandException {
         List<StreamInfo> streams = new ArrayList<>();
         List<String> missing = new ArrayList<>();
@@ -117,13 +125,17 @@ public final class JsmClient {
         call("STREAM.DELETE." + name, new ApiRequest.Empty());
     }
 
-    /** Gives the number of messages removed. */
+    /** Purges a stream and returns the number of messages removed. */
     public long purge(String stream, ApiRequest request) throws CommandException {
         return expect(call("STREAM.PURGE." + stream, request), ApiResponse.Purged.class)
                 .purged();
     }
 
-    /** @param lastBySubject empty: the message of that sequence; else the last one of the subject */
+    /**
+     * Gets a stored message.
+     *
+     * @param lastBySubject subject whose last message is returned; empty to get by sequence
+     */
     public ApiResponse.StoredMessage getMessage(String stream, long sequence, String lastBySubject)
             throws CommandException {
         return expect(
@@ -135,7 +147,11 @@ public final class JsmClient {
         call("STREAM.MSG.DELETE." + stream, new ApiRequest.MessageDelete(sequence, false));
     }
 
-    /** Asks for a backup; what is to be kept beside it. {@code checkMessages}: whether the server checks the messages first. */
+    /**
+     * Starts a backup and returns the metadata to store with the archive.
+     *
+     * @param checkMessages whether the server verifies the messages first
+     */
     public BackupMetadata startBackup(String stream, ApiRequest.StreamBackup request, boolean checkMessages)
             throws CommandException {
         ApiResponse.Backup response = expect(
@@ -144,7 +160,7 @@ public final class JsmClient {
         return new BackupMetadata(response.config(), response.state());
     }
 
-    /** Asks for a stream to come back; where its archive is to be sent. */
+    /** Starts a restore and returns the subject to send the archive to. */
     public String startRestore(BackupMetadata backup) throws CommandException {
         String endpoint = "STREAM.RESTORE." + backup.config().name();
         return expect(call(endpoint, backup.toRestoreRequest()), ApiResponse.Restore.class)
@@ -159,7 +175,7 @@ public final class JsmClient {
         call("STREAM.PEER.REMOVE." + stream, new ApiRequest.PeerRemove(peer));
     }
 
-    // Consumers.
+    // ---- consumers
 
     public ConsumerInfo consumerInfo(String stream, String name) throws CommandException {
         AssetNames.checkStream(stream);
@@ -168,7 +184,7 @@ public final class JsmClient {
                 .info();
     }
 
-    /** Names by alphabet. */
+    /** Returns the sorted consumer names. */
     public List<String> consumerNames(String stream) throws CommandException {
         AssetNames.checkStream(stream);
         List<String> names = new ArrayList<>();
@@ -181,7 +197,7 @@ public final class JsmClient {
         return names;
     }
 
-    /** All consumers of a stream by name. */
+    /** Returns all consumers of a stream, sorted by name. */
     public ApiResponse.ConsumerList listConsumers(String stream) throws CommandException {
         AssetNames.checkStream(stream);
         List<ConsumerInfo> consumers = new ArrayList<>();
@@ -210,7 +226,7 @@ public final class JsmClient {
                 .info();
     }
 
-    /** Pauses until then, or goes on. */
+    /** Pauses the consumer until the given time, or resumes it if the time is empty. */
     public EventMessage pauseConsumer(String stream, String name, Optional<Instant> until) throws CommandException {
         Payload body = until.map(RequestWriter::pauseUntil).orElse(Payload.EMPTY);
         EventMessage response =
@@ -222,7 +238,11 @@ public final class JsmClient {
         return response;
     }
 
-    /** @param sequence 0: the first message that is not acknowledged */
+    /**
+     * Resets a consumer.
+     *
+     * @param sequence stream sequence to reset to; 0 for the first unacknowledged message
+     */
     public ConsumerInfo resetConsumer(String stream, String name, long sequence) throws CommandException {
         return expect(
                         call("CONSUMER.RESET." + stream + "." + name, new ApiRequest.Reset(sequence)),
@@ -244,7 +264,7 @@ public final class JsmClient {
         call("CONSUMER.LEADER.STEPDOWN." + stream + "." + name, new ApiRequest.StepDown(placement));
     }
 
-    // The meta group; of the system account only.
+    // ---- meta group (system account only)
 
     public void stepDownMeta(Placement placement) throws CommandException {
         call("META.LEADER.STEPDOWN", new ApiRequest.StepDown(placement));
@@ -254,9 +274,9 @@ public final class JsmClient {
         call("SERVER.REMOVE", new ApiRequest.ServerRemove("", peerId));
     }
 
-    // How a call is made.
+    // ---- transport
 
-    /** The full subject of a call, {@code --js-domain} and {@code --js-api-prefix} heeded. */
+    /** Returns the full subject of an API endpoint, honoring {@code --js-domain} and {@code --js-api-prefix}. */
     public String apiSubject(String endpoint) {
         String domain = session.args().string("js-domain");
         if (domain.isEmpty()) {
@@ -269,13 +289,13 @@ public final class JsmClient {
         return (prefix.isEmpty() ? PREFIX : prefix) + "." + endpoint;
     }
 
-    /** One page of an answer: takes it in, gives its paging. */
+    /** Consumes one page of a response and returns its paging fields. */
     @FunctionalInterface
     private interface PageHandler {
         Page handle(ApiResponse response) throws CommandException;
     }
 
-    /** jsm.go {@code iterableRequest}: asks until the last page; gives the last one's paging. */
+    /** Requests all pages and returns the paging fields of the last (jsm.go {@code iterableRequest}). */
     private Page fetchAllPages(Function<Integer, ApiRequest> requestForOffset, String endpoint, PageHandler handler)
             throws CommandException {
         int offset = 0;
@@ -301,12 +321,12 @@ public final class JsmClient {
         return parseResponse(response);
     }
 
-    /** The content of the first answer to a request. */
+    /** Sends a request and returns the payload of the first response. */
     Payload requestPayload(String subject, Payload body) throws CommandException {
         return request(subject, body).payload();
     }
 
-    /** The first answer to a request, as it came. */
+    /** Sends a request and returns the first response. */
     CliConnection.Message request(String subject, Payload body) throws CommandException {
         CliConnection connection = session.connection();
         Instant start = connection.now();
@@ -324,7 +344,7 @@ public final class JsmClient {
         throw failure;
     }
 
-    /** The client reconnects, but the answer is lost: the request ends when its time is over. */
+    /** Sleeps for the rest of the timeout. After a disconnect the real client reconnects, but the response is lost. */
     private void awaitTimeout(CliConnection connection, Instant start) {
         long remainingMicros = session.timeoutMicros() - SystemClient.microsSince(start, connection);
         if (remainingMicros > 0) {
@@ -332,7 +352,7 @@ public final class JsmClient {
         }
     }
 
-    /** What an answer says, unless it is an error. */
+    /** Parses an API response, and fails if it is an error. */
     public static ApiResponse parseResponse(Payload answer) throws CommandException {
         ApiResponse response;
         try {

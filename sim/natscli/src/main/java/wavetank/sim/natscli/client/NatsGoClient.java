@@ -16,7 +16,10 @@ import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.json.RequestWriter;
 import wavetank.sim.json.ResponseReader;
 
-/** Calls of the JetStream API that the tool leaves to its client library (nats.go {@code jetstream}): other bodies, other words for errors. */
+/**
+ * JetStream API client that behaves like the nats.go {@code jetstream} package, which the real CLI uses for some
+ * commands. Its request bodies and error messages differ from those of {@link JsmClient}.
+ */
 public final class NatsGoClient {
     private static final int CONSUMER_NOT_FOUND = 10014;
     private static final int STREAM_NOT_FOUND = 10059;
@@ -35,12 +38,12 @@ public final class NatsGoClient {
         this.api = api;
     }
 
-    /** Where an answer would make no difference. */
+    /** Sends an API request and ignores the response. */
     public void sendWithoutWaiting(String endpoint, Payload body) {
         session.requireConnection().publish(api.apiSubject(endpoint), session.newInbox(), Headers.NONE, body);
     }
 
-    /** Asks what the account may do, as the library does before it makes or changes a stream. */
+    /** Requests the account information, as nats.go does before it creates or updates a stream. */
     public void checkAccount() throws CommandException {
         expect(call("INFO", Payload.EMPTY), ApiResponse.Account.class);
     }
@@ -52,13 +55,13 @@ public final class NatsGoClient {
                 .info();
     }
 
-    /** Empty: there is none of that name. */
+    /** Returns the information, or empty if no asset has that name. */
     public Optional<StreamInfo> findStreamInfo(String name) throws CommandException {
         return expectUnlessError(STREAM_NOT_FOUND, call("STREAM.INFO." + name, Payload.EMPTY), ApiResponse.Stream.class)
                 .map(ApiResponse.Stream::info);
     }
 
-    /** The error is the caller's to tell. */
+    /** Creates a stream. Returns the API error, if any, for the caller to report. */
     public Optional<ApiError> createStream(StreamConfig config) throws CommandException {
         ApiResponse response = call("STREAM.CREATE." + config.name(), RequestWriter.natsGoStreamConfig(config));
         return response instanceof ApiResponse.Failed failed ? Optional.of(failed.error()) : Optional.empty();
@@ -70,19 +73,19 @@ public final class NatsGoClient {
                 ApiResponse.Stream.class);
     }
 
-    /** Gives whether there was one. */
+    /** Deletes a stream and returns whether it existed. */
     public boolean deleteStream(String name) throws CommandException {
         return expectUnlessError(STREAM_NOT_FOUND, call("STREAM.DELETE." + name, Payload.EMPTY), ApiResponse.class)
                 .isPresent();
     }
 
-    /** Removes the messages of a subject but for the last so many. */
+    /** Purges a subject, keeping its last {@code keep} messages. */
     public void purge(String stream, String subject, long keep) throws CommandException {
         Payload body = RequestWriter.write(new ApiRequest.StreamPurge(0, subject, keep));
         expect(call("STREAM.PURGE." + stream, body), ApiResponse.Purged.class);
     }
 
-    /** The stream that holds a subject. */
+    /** Returns the name of the stream that captures a subject. */
     public String streamNameBySubject(String subject) throws CommandException {
         return findStreamBySubject(subject).orElseThrow(() -> CommandException.fromClientLibrary(NO_STREAM));
     }
@@ -96,7 +99,8 @@ public final class NatsGoClient {
     // ---- messages
 
     /**
-     * Gives why the stream refuses a message, or nothing. Tries again where no stream listens, as a new leader may be about to.
+     * Publishes a message and returns the stream's error, if any. Retries if there are no responders, since an election
+     * may be in progress.
      */
     public Optional<ApiError> publish(String subject, Headers headers, Payload body) throws CommandException {
         for (int attempt = 1; attempt <= PUBLISH_ATTEMPTS; attempt++) {
@@ -116,7 +120,7 @@ public final class NatsGoClient {
         throw CommandException.of("nats: no response from stream");
     }
 
-    /** The message of that sequence, or (0) the last one of the subject, from the stream's leader. */
+    /** Gets a message from the stream leader by sequence or, if the sequence is 0, the last one on a subject. */
     public Optional<ApiResponse.StoredMessage> findMessage(String stream, long sequence, String lastForSubject)
             throws CommandException {
         ApiRequest request = new ApiRequest.MessageGet(sequence, sequence == 0 ? lastForSubject : "", "");
@@ -124,7 +128,7 @@ public final class NatsGoClient {
         return expectUnlessError(MESSAGE_NOT_FOUND, response, ApiResponse.StoredMessage.class);
     }
 
-    /** The same from any replica or mirror. */
+    /** Like {@link #findMessage}, but uses a direct get, which any replica or mirror may serve. */
     public Optional<ApiResponse.StoredMessage> findMessageDirect(String stream, long sequence, String lastForSubject)
             throws CommandException {
         String endpoint = "DIRECT.GET." + stream;
@@ -145,14 +149,14 @@ public final class NatsGoClient {
 
     // ---- consumers
 
-    /** Empty: there is none of that name. */
+    /** Returns the information, or empty if no asset has that name. */
     public Optional<ConsumerInfo> findConsumer(String stream, String name) throws CommandException {
         ApiResponse response = call("CONSUMER.INFO." + stream + "." + name, Payload.EMPTY);
         return expectUnlessError(CONSUMER_NOT_FOUND, response, ApiResponse.Consumer.class)
                 .map(ApiResponse.Consumer::info);
     }
 
-    /** One that pushes, of no name of its own: the library's older part makes it, and tells errors shorter. */
+    /** Creates an ephemeral push consumer through the legacy nats.go API, which has shorter error messages. */
     ConsumerInfo createPushConsumer(String stream, String name, ConsumerConfig config) throws CommandException {
         ApiResponse response = call(
                 "CONSUMER.CREATE." + stream + "." + name + "." + config.filterSubject(),
@@ -167,7 +171,11 @@ public final class NatsGoClient {
         call("CONSUMER.DELETE." + stream + "." + name, Payload.EMPTY);
     }
 
-    /** @param name in the request's subject; the configuration may leave it out */
+    /**
+     * Creates a consumer.
+     *
+     * @param name consumer name for the request subject; the configuration may omit it
+     */
     public ConsumerInfo createConsumer(String stream, String name, ConsumerConfig config, String action)
             throws CommandException {
         String filter = config.filterSubject().isEmpty() ? "" : "." + config.filterSubject();
@@ -184,7 +192,7 @@ public final class NatsGoClient {
         }
     }
 
-    /** Empty for an error of that code. */
+    /** Casts the response to the expected type, or returns empty if it is an error with the given code. */
     private static <T extends ApiResponse> Optional<T> expectUnlessError(int code, ApiResponse response, Class<T> type)
             throws CommandException {
         boolean missing =

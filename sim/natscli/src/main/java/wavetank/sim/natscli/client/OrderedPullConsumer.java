@@ -7,7 +7,10 @@ import wavetank.core.api.consumer.DeliverPolicy;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.json.RequestWriter;
 
-/** All messages of a stream in order, through consumers of its own: when one is lost, the next goes on after the last message. */
+/**
+ * Reader of all messages of a stream in order, using ephemeral pull consumers. If a consumer is lost, a new one resumes
+ * after the last message received.
+ */
 public final class OrderedPullConsumer {
     private static final long INACTIVE_THRESHOLD_NANOS = 5 * Micros.MINUTE * Micros.NANOS_PER_MICRO;
     private static final long RETRY_DELAY_MICROS = 5 * Micros.SECOND;
@@ -43,7 +46,7 @@ public final class OrderedPullConsumer {
         subscription.start();
     }
 
-    /** Whether everything has come that was there when it began. */
+    /** Returns whether all messages that existed at the start have been received. */
     public boolean isCaughtUp() {
         return caughtUp;
     }
@@ -78,7 +81,10 @@ public final class OrderedPullConsumer {
         }
     }
 
-    /** Goes on with another consumer. Nothing can wait here; where it is not made, or not in time, there will be one more. */
+    /**
+     * Replaces the consumer. It runs in a callback and must not block, so it schedules a retry in case the create
+     * request gets no response.
+     */
     public void restart() {
         PullSubscription previous = subscription;
         Runnable unsubscribePrevious = unsubscribeCreateResponse;

@@ -10,8 +10,8 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.json.RequestWriter;
 
 /**
- * Messages of a stream in order (nats.go's ordered push consumers, of which buckets and object stores are made): a consumer pushes them, and is replaced
- * where it skips one or falls silent.
+ * An ordered push consumer as in nats.go, used to read key-value buckets and object stores. It recreates the
+ * server-side consumer after a sequence gap or missed heartbeats.
  */
 public final class OrderedPushConsumer {
     private static final int NAME_LENGTH = 8;
@@ -20,10 +20,10 @@ public final class OrderedPushConsumer {
     private static final long ACK_WAIT_MICROS = 22 * 60 * Micros.MINUTE;
 
     /**
-     * What is wanted.
+     * The messages to read.
      *
-     * @param subject of the messages
-     * @param sequence where to begin, if it is {@link DeliverPolicy#BY_START_SEQUENCE}
+     * @param subject subject filter
+     * @param sequence start sequence for {@link DeliverPolicy#BY_START_SEQUENCE}
      */
     public record WatchOptions(
             String stream, String subject, DeliverPolicy deliverPolicy, long sequence, boolean headersOnly) {
@@ -40,7 +40,7 @@ public final class OrderedPushConsumer {
         }
     }
 
-    /** Hears each message. */
+    /** Callback for each message, in stream order. */
     @FunctionalInterface
     public interface Listener {
         void onMessage(CliConnection.Message message, DeliveryMetadata delivery);
@@ -82,25 +82,28 @@ public final class OrderedPushConsumer {
         scheduleWatchdog();
     }
 
-    /** Goes on until somebody interrupts the command. What there was is heard before this returns. */
+    /** Delivers the existing messages, then keeps watching until the user interrupts the command. */
     public void runUntilInterrupted() {
         catchUp();
         session.runUntilInterrupted(this::restart);
     }
 
-    /** Ends with what there was. */
+    /** Delivers the existing messages, then deletes the consumer. */
     public void drainAndDelete() throws CommandException {
         drain();
         library.deleteConsumer(options.stream(), consumer);
     }
 
-    /** The same without waiting for the server's word. */
+    /** Like {@link #drainAndDelete}, but does not wait for the response to the delete request. */
     public void drainAndDeleteAsync() throws CommandException {
         drain();
         library.sendWithoutWaiting("CONSUMER.DELETE." + options.stream() + "." + consumer, Payload.EMPTY);
     }
 
-    /** The real tool waits for the rest as long as it takes; here a command ends when nothing comes any more. */
+    /**
+     * Delivers the existing messages and unsubscribes. The real CLI has no timeout here; this method fails if messages
+     * stop arriving.
+     */
     private void drain() throws CommandException {
         catchUp();
         unsubscribe.run();
@@ -151,7 +154,10 @@ public final class OrderedPushConsumer {
         }
     }
 
-    /** Flow control wants an answer; a heartbeat says how many messages should have come, and that there are no others. */
+    /**
+     * Responds to flow control requests. A heartbeat carries the last consumer sequence, which shows either that the
+     * reader has caught up or that it missed a message.
+     */
     private void onControlMessage(CliConnection.Message message) {
         if (!message.reply().isEmpty()) {
             session.requireConnection().publish(message.reply(), Headers.NONE, Payload.EMPTY);
@@ -175,7 +181,10 @@ public final class OrderedPushConsumer {
         });
     }
 
-    /** Goes on with another consumer. Nothing can wait here: where it is not made, silence will tell. */
+    /**
+     * Replaces the consumer. It runs in a callback and must not block; if the create request fails, the watchdog
+     * triggers another restart.
+     */
     private void restart() {
         cancelWatchdog.run();
         Runnable unsubscribePrevious = unsubscribe;
@@ -184,7 +193,7 @@ public final class OrderedPushConsumer {
         inbox = session.newInbox();
         lastConsumerSeq = 0;
         unsubscribe = session.requireConnection().subscribe(inbox, "", this::onMessage);
-        // A connection ends with its last listener.
+        // Unsubscribe only now, because the connection closes with its last subscription.
         unsubscribePrevious.run();
         String create = "CONSUMER.CREATE." + options.stream() + "." + consumer + "." + options.subject();
         WatchOptions remaining = lastStreamSeq == 0 ? options : options.startingAt(lastStreamSeq + 1);

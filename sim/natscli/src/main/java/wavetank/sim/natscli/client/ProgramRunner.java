@@ -3,29 +3,29 @@ package wavetank.sim.natscli.client;
 import java.io.IOException;
 import wavetank.core.api.common.Payload;
 
-/** Other programs: those through which a command may run messages ({@code --translate}), and the user's editor. */
+/** Launcher of external programs: the {@code --translate} filter and the user's editor. */
 public interface ProgramRunner {
     /**
-     * How a program ended.
+     * The result of a finished program.
      *
-     * @param output what it wrote on stdout and stderr
+     * @param output its combined stdout and stderr
      */
     record ProcessResult(int status, Payload output) {}
 
     /**
-     * Runs a command line, without a shell, until it ends.
+     * Runs a command line without a shell and waits for it to exit.
      *
-     * @param input its stdin
-     * @throws IOException when it cannot be run; the message says why, as Go's {@code exec} does
+     * @param input the program's stdin
+     * @throws IOException if it cannot be started; the message matches that of Go's {@code exec}
      */
     ProcessResult run(String commandLine, Payload input) throws IOException;
 
-    /** A text as it is when the user has closed the editor. */
+    /** Opens the text in an editor and returns the edited text. */
     default String edit(String editor, String text) throws IOException {
         throw new IOException("no editor can be opened here");
     }
 
-    /** None may be run. */
+    /** Returns a runner that refuses to start any program. */
     static ProgramRunner none() {
         return (commandLine, input) -> {
             throw new IOException("a scenario runs no other programs; ./wavetank nats and the shell do");

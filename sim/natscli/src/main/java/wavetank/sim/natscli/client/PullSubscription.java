@@ -8,11 +8,11 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.json.RequestWriter;
 
 /**
- * The messages of a pull consumer, as long as they are wanted (nats.go {@code Consume}): asks for more when half of what it asked for has come, when the
- * server gives up, and when nothing has been heard for two heartbeats.
+ * A continuous subscription to a pull consumer (nats.go {@code Consume}). It sends a new pull request when half of the
+ * batch has arrived, when a request expires, and after two missed heartbeats.
  */
 public final class PullSubscription {
-    /** After which no pull will ever be answered. */
+    /** Status descriptions after which no pull request can succeed. */
     private static final Pattern TERMINAL_STATUS = Pattern.compile("Consumer Deleted|Consumer is push based|Exceeded");
 
     private static final int BATCH_SIZE = 500;
@@ -41,7 +41,7 @@ public final class PullSubscription {
         this.listener = listener;
     }
 
-    /** What is done when the consumer is silent although it should say at least that it lives; else it is asked again. */
+    /** Sets the action to run after two missed heartbeats. The default sends a new pull request. */
     PullSubscription onHeartbeatsMissed(Runnable action) {
         onHeartbeatsMissed = action;
         return this;
@@ -58,7 +58,7 @@ public final class PullSubscription {
         unsubscribe.run();
     }
 
-    /** Nothing of what was asked for will come. */
+    /** Abandons the outstanding pull requests and requests a full batch. */
     public void restartPull() {
         outstanding = 0;
         sendPullRequest();

@@ -16,14 +16,14 @@ import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.json.RequestWriter;
 import wavetank.sim.json.ResponseReader;
 
-/** What the tool asks servers over the system account (natscli {@code doReq}). */
+/** Client of the system account's monitoring endpoints (natscli {@code doReq}). */
 public final class SystemClient {
     public static final String PING = "$SYS.REQ.SERVER.PING";
     static final String JSZ = PING + ".JSZ";
     public static final JszOptions LEADER_ONLY =
             new JszOptions("", false, false, false, false, false, true, 0, 0, false, false);
 
-    /** After the first answer, the tool waits no longer than this for another. */
+    /** Maximum wait for a further response when the number of servers is unknown. */
     public static final long QUIET_MICROS = 300_000;
 
     private static final Payload EMPTY_OBJECT = Payload.of("{}");
@@ -36,23 +36,34 @@ public final class SystemClient {
         this.session = session;
     }
 
-    /** Answers of all servers, or of {@code expected} of them (0: as many as come). */
+    /**
+     * Requests STATSZ from all servers.
+     *
+     * @param expected number of responses to wait for; 0 to collect until they stop
+     */
     public List<CliConnection.Message> ping(int expected) throws CommandException {
         return gather(PING, EMPTY_OBJECT, expected);
     }
 
-    /** JSZ of all servers that match. */
+    /** Requests JSZ from all servers that match the filter. */
     public List<CliConnection.Message> jsz(JszOptions options, EventFilter filter, int expected)
             throws CommandException {
         return gather(JSZ, RequestWriter.write(new ApiRequest.Jsz(options, filter)), expected);
     }
 
-    /** Answers to a request on any subject. */
+    /**
+     * Sends a request and collects the responses.
+     *
+     * @param expected number of responses to wait for; 0 to collect until they stop
+     */
     public List<CliConnection.Message> requestAll(String subject, Payload body, int expected) throws CommandException {
         return gather(subject, body, expected);
     }
 
-    /** How many servers the first one to answer knows, 0 when none does (natscli {@code currentActiveServers}). */
+    /**
+     * Returns the number of active servers according to the first responder, or 0 if none responds (natscli
+     * {@code currentActiveServers}).
+     */
     public int activeServers() throws CommandException {
         List<CliConnection.Message> replies;
         try {
@@ -63,7 +74,7 @@ public final class SystemClient {
         return replies.isEmpty() ? 0 : parseStatsz(replies.get(0)).stats().activeServers();
     }
 
-    /** A STATSZ answer, read. */
+    /** Parses a STATSZ response. */
     public static ApiResponse.Statsz parseStatsz(CliConnection.Message reply) throws CommandException {
         try {
             if (ResponseReader.read(reply.payload()) instanceof ApiResponse.Statsz statsz) {
@@ -79,7 +90,7 @@ public final class SystemClient {
         return Duration.between(start, connection.now()).toNanos() / 1_000;
     }
 
-    /** JSZ of the meta leader, by a plain request; the client library's text when there is no answer. */
+    /** Requests JSZ from the meta leader. Fails with the nats.go error message if there is no response. */
     public JetStreamInfo leaderInfo() throws CommandException {
         return leaderInfo(session.timeoutMicros());
     }
@@ -97,7 +108,7 @@ public final class SystemClient {
                 : CommandException.of("nats: timeout");
     }
 
-    /** A JSZ answer, read. */
+    /** Parses a JSZ response. */
     static ApiResponse.Jsz parseJsz(CliConnection.Message reply) throws CommandException {
         try {
             if (ResponseReader.read(reply.payload()) instanceof ApiResponse.Jsz jsz) {
@@ -117,7 +128,7 @@ public final class SystemClient {
         return parsed;
     }
 
-    /** natscli {@code doReqAsync}. */
+    /** Sends a request and collects the responses (natscli {@code doReqAsync}). */
     private List<CliConnection.Message> gather(String subject, Payload body, int expected) throws CommandException {
         session.trace(">>> " + subject + ": " + body.text() + "\n");
         CliConnection connection = session.connection();

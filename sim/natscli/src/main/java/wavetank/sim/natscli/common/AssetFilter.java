@@ -16,7 +16,7 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.expr.ExpressionException;
 import wavetank.sim.natscli.expr.FilterExpression;
 
-/** Which streams or consumers the flags choose: those that pass every test. {@code --invert} turns tests around. */
+/** A filter for streams or consumers, built from flags. An asset matches if it passes every predicate. */
 public final class AssetFilter<T> {
     final ParsedArgs args;
     public final boolean invert;
@@ -33,7 +33,7 @@ public final class AssetFilter<T> {
         return predicates.stream().allMatch(predicate -> predicate.test(asset));
     }
 
-    /** Those for which {@code --expression} holds; {@code --invert} leaves it as it is. */
+    /** Returns the assets for which {@code --expression} is true. {@code --invert} does not affect it. */
     public List<T> applyExpression(List<T> assets, Function<T, Map<String, Object>> bindings) throws CommandException {
         String source = args.string("expression");
         if (source.isEmpty()) {
@@ -49,17 +49,17 @@ public final class AssetFilter<T> {
         }
     }
 
-    /** One that {@code --invert} leaves as it is, or that looks after it itself. */
+    /** Adds a predicate that is not negated by {@code --invert}. */
     public void add(Predicate<T> predicate) {
         predicates.add(predicate);
     }
 
-    /** One that {@code --invert} turns around. */
+    /** Adds a predicate that is negated by {@code --invert}. */
     public void addInvertible(Predicate<T> predicate) {
         predicates.add(invert ? predicate.negate() : predicate);
     }
 
-    // ---- what streams and consumers share
+    // ---- flags shared by streams and consumers
 
     public void addCreatedFilter(Function<T, Instant> time) throws CommandException {
         if (!args.string("created").isEmpty()) {

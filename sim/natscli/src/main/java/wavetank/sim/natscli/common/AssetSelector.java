@@ -12,14 +12,14 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.stream.StreamListReport;
 
 /**
- * How a command finds the stream and the consumer it works on (natscli {@code selectStream}, {@code selectConsumer}): asks for the
- * one that was named; on any failure looks for names, and lets the user choose.
+ * Resolver of the stream or consumer that a command acts on (natscli {@code selectStream}, {@code selectConsumer}). It
+ * first requests the named asset. If that fails for any reason, it lists the names and prompts the user to choose.
  */
 public final class AssetSelector {
-    /** A stream by its name, and its information if that is already known. */
+    /** A stream name, and the stream's information if it was fetched during selection. */
     public record SelectedStream(String name, Optional<StreamInfo> info) {}
 
-    /** A consumer, likewise. */
+    /** A consumer name, and the consumer's information if it was fetched during selection. */
     public record SelectedConsumer(String stream, String name, Optional<ConsumerInfo> info) {}
 
     private final CliSession session;
@@ -27,7 +27,12 @@ public final class AssetSelector {
     private final boolean includeInternal;
     private final boolean force;
 
-    /** @param force {@code --force} or {@code --no-select}: an unknown name is an error even where somebody could choose */
+    /**
+     * Creates a selector.
+     *
+     * @param force whether an unknown name is an error even in an interactive session ({@code --force} or
+     *     {@code --no-select})
+     */
     public AssetSelector(CliSession session, JsmClient api, boolean force) {
         this.session = session;
         this.api = api;
@@ -35,7 +40,7 @@ public final class AssetSelector {
         this.force = force;
     }
 
-    /** The stream of a {@code stream …} command. */
+    /** Selects the stream for a stream command. */
     public SelectedStream selectStream(String name) throws CommandException {
         try {
             return resolveStream(name);
@@ -44,7 +49,7 @@ public final class AssetSelector {
         }
     }
 
-    /** The stream of a {@code consumer …} command. */
+    /** Selects the stream for a consumer command. */
     public SelectedStream selectStreamForConsumer(String name) throws CommandException {
         try {
             return resolveStream(name);
@@ -53,7 +58,7 @@ public final class AssetSelector {
         }
     }
 
-    /** Stream and consumer of a {@code consumer …} command. */
+    /** Selects the stream and the consumer for a consumer command. */
     public SelectedConsumer selectConsumer(String stream, String name) throws CommandException {
         Optional<ConsumerInfo> found = findConsumer(stream, name);
         if (found.isPresent()) {
@@ -67,7 +72,7 @@ public final class AssetSelector {
         }
     }
 
-    /** Asks for the consumer when both names were given; what goes wrong is dropped. */
+    /** Requests the consumer if both names are set. Returns empty otherwise, and on any error. */
     public Optional<ConsumerInfo> findConsumer(String stream, String consumer) {
         if (stream.isEmpty() || consumer.isEmpty()) {
             return Optional.empty();

@@ -9,12 +9,12 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.ProgramRunner;
 import wavetank.sim.natscli.format.MessageFormatter;
 
-/** Bodies of messages as they are shown: what the program of {@code --translate} makes of them, when one is named. */
+/** Formatter of message bodies, which pipes them through the {@code --translate} program if one is set. */
 public final class BodyFormatter {
     private static final Pattern SUBJECT = Pattern.compile("\\{\\{\\s*Subject\\s*}}");
     private static final Pattern STREAM = Pattern.compile("\\{\\{\\s*Stream\\s*}}");
 
-    /** The program failed; its message is ready to be printed. */
+    /** Thrown when the translation program fails. The message is ready to print. */
     public static final class TranslationException extends Exception {
         TranslationException(Payload output, String reason) {
             super(AssetNames.quote(output.text()) + "\nError while translating msg body: " + reason + "\n\n");
@@ -29,7 +29,7 @@ public final class BodyFormatter {
         this.command = session.args().string("translate");
     }
 
-    /** With the empty lines after it. */
+    /** Formats a body, followed by blank lines. */
     public String formatBlock(Payload body, String subject, String stream) {
         try {
             return isNilBody(body)
@@ -41,7 +41,7 @@ public final class BodyFormatter {
         }
     }
 
-    /** In lines of its own. */
+    /** Formats a body, ending with a newline. */
     public String formatLines(Payload body) {
         try {
             return isNilBody(body)

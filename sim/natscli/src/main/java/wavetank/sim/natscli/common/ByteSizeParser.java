@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.format.Humanize;
 
-/** Sizes as the tool reads them: {@code 1024}, {@code 10MB}, {@code 2GiB}; units are powers of 1,024. */
+/** Parser of sizes such as {@code 1024}, {@code 10MB} and {@code 2GiB}. All units are powers of 1,024. */
 public final class ByteSizeParser {
     private static final Pattern WITH_UNIT = Pattern.compile("(\\d+)(\\w+).*");
     private static final Map<String, Integer> SHIFTS = Map.ofEntries(
@@ -29,10 +29,10 @@ public final class ByteSizeParser {
     private ByteSizeParser() {}
 
     /**
-     * natscli {@code ParseStringAsBytes}.
+     * Parses a size (natscli {@code ParseStringAsBytes}).
      *
-     * @param bits of the number before its unit, 32 or 64
-     * @return −1 for an empty text and anything negative
+     * @param bits width of the number before the unit, 32 or 64
+     * @return the size in bytes, or -1 if the text is empty or negative
      */
     public static long parse(String text, int bits) throws CommandException {
         String size = text.strip();

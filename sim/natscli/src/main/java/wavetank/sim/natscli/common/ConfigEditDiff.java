@@ -13,12 +13,14 @@ import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.format.Humanize;
 
 /**
- * What an edit changes, as lines {@code - Field: old} and {@code + Field: new} with the field names of NATS's Go structure.
- * The real tool prints a structure diff with context lines and a metadata line that never goes away; here only differences
- * are shown.
+ * The changes of an edit, as {@code - Field: old} and {@code + Field: new} lines that use the field names of the NATS
+ * Go structs.
+ *
+ * <p>The real CLI prints a struct diff with context lines and always reports a metadata change. This class prints only
+ * the fields that differ.
  */
 public final class ConfigEditDiff {
-    /** A field of a configuration, and how its value is shown. */
+    /** A configuration field and the function that extracts its display value. */
     public record Field<C>(String name, Function<C, Object> value) {}
 
     private static final List<Field<StreamConfig>> FIELDS = List.of(
@@ -63,7 +65,7 @@ public final class ConfigEditDiff {
 
     private ConfigEditDiff() {}
 
-    /** Two lines a field that differs; subjects in another order are the same. */
+    /** Returns two lines for each field that differs. The order of subjects is ignored. */
     public static List<String> between(StreamConfig old, StreamConfig changed) {
         return between(FIELDS, old, changed);
     }
@@ -89,7 +91,7 @@ public final class ConfigEditDiff {
         return Humanize.goDuration(nanos);
     }
 
-    /** An enumeration's word as Go prints it: {@code WorkQueue}. */
+    /** Formats an enum constant as Go does, for example {@code WorkQueue}. */
     private static String goEnumName(Enum<?> value) {
         StringBuilder out = new StringBuilder();
         for (String part : value.name().split("_", -1)) {

@@ -13,7 +13,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 
-/** {@code --interactive}: a configuration as YAML in the editor that {@code EDITOR} names. */
+/** Support for {@code --interactive}: opens a configuration as YAML in {@code $EDITOR}. */
 public final class ConfigEditor {
     private static final DumpSettings YAML =
             DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build();

@@ -20,26 +20,30 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.format.JsonIndent;
 import wavetank.sim.natscli.stream.StreamConfigWizard;
 
-/** Option {@code --config}: a file that holds a configuration, or what {@code info --json} printed. */
+/**
+ * Reader and writer of {@code --config} files, which hold either a configuration or the output of {@code info --json}.
+ */
 public final class ConfigFiles {
     private static final JsonFactory JSON = JsonFactory.builder().build();
 
     private ConfigFiles() {}
 
-    /** A configuration as the tool writes it to a file. */
+    /** Serializes a stream configuration as indented JSON. */
     public static String toJson(StreamConfig config) {
         return JsonIndent.of(
                 RequestWriter.write(new ApiRequest.StreamCreate(config, false)).text(), "  ");
     }
 
-    /** The same of a consumer. */
+    /** Serializes a consumer configuration as indented JSON. */
     public static String toJson(ConsumerConfig config) {
         String request = RequestWriter.write(new ApiRequest.ConsumerCreate("", config, "", false))
                 .text();
         return JsonIndent.of(String.valueOf(extractField(request, "config")), "  ");
     }
 
-    /** The stream of {@code --config}, with what arguments and flags say otherwise (natscli {@code prepareConfig}). */
+    /**
+     * Reads the {@code --config} file and applies the overriding arguments and flags (natscli {@code prepareConfig}).
+     */
     public static StreamConfig streamConfig(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         StreamConfig.Builder config;
@@ -67,7 +71,7 @@ public final class ConfigFiles {
         return config.build();
     }
 
-    /** The file as it is, but for the name given on the command line. */
+    /** Reads the {@code --config} file, overriding only the stream name with the command's argument. */
     public static StreamConfig readStreamConfig(CliSession session) throws CommandException {
         StreamConfig config = streamConfig(read(session));
         String name = session.args().argument("stream");
@@ -116,7 +120,7 @@ public final class ConfigFiles {
         }
     }
 
-    /** The text of a member of the outermost object, null when there is none or the text is no object. */
+    /** Returns the JSON text of a top-level field, or null if it is absent or the input is not a JSON object. */
     private static @Nullable String extractField(String json, String name) {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {

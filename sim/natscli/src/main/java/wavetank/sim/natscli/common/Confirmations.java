@@ -3,7 +3,7 @@ package wavetank.sim.natscli.common;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 
-/** Asks before something is done that cannot be undone. */
+/** Confirmation prompts for irreversible operations. */
 public final class Confirmations {
     private static final String BUCKET_PREFIX = "KV_";
 
@@ -21,7 +21,7 @@ public final class Confirmations {
 
     private Confirmations() {}
 
-    /** Default No; without anybody to ask the command ends. */
+    /** Asks a yes/no question that defaults to no. Fails if the session is not interactive. */
     public static boolean confirm(CliSession session, String question) throws CommandException {
         try {
             return session.confirm(question, false);
@@ -30,7 +30,7 @@ public final class Confirmations {
         }
     }
 
-    /** Warns before a stream is changed that a Key-Value bucket is made of. */
+    /** Prints a warning and requires confirmation if the stream backs a key-value bucket. */
     public static void confirmIfKvStream(CliSession session, String stream) throws CommandException {
         if (!stream.startsWith(BUCKET_PREFIX)) {
             return;

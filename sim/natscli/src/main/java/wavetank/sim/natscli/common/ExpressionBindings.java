@@ -28,9 +28,9 @@ import wavetank.core.kernel.DurationStrings;
 import wavetank.sim.json.natscli.ServerConnection;
 import wavetank.sim.natscli.expr.StructSchema;
 
-/** What expressions can say of streams, consumers and connections, in the names that natscli v0.4.0 gives them. */
+/** The variables that filter expressions can use for streams, consumers and connections, named as in natscli v0.4.0. */
 public final class ExpressionBindings {
-    /** Of which expressions on streams and consumers speak. */
+    /** The variables of stream and consumer expressions. */
     static final Set<String> ASSET_VARIABLES = Set.of("config", "state", "info", "Info");
 
     private static final StructSchema<Placement> PLACEMENT = new StructSchema<Placement>("*api.Placement")
@@ -194,7 +194,7 @@ public final class ExpressionBindings {
             .field("Stream", SequenceInfo::streamSeq)
             .field("Last", s -> nullIfZero(s.lastActive()));
 
-    /** Without the text names that streams have. */
+    /** Unlike for streams, the map keys are the lowercase Go field names instead of the JSON names. */
     private static final StructSchema<ConsumerInfo> CONSUMER = new StructSchema<ConsumerInfo>("api.ConsumerInfo")
             .field("Stream", ConsumerInfo::streamName)
             .field("Name", ConsumerInfo::name)
@@ -267,7 +267,7 @@ public final class ExpressionBindings {
                 "Info", STREAM.toStruct(stream));
     }
 
-    /** The state of a consumer is all that is known of it. */
+    /** Returns the variables for a consumer, whose {@code state} is the same as its {@code info}. */
     public static Map<String, Object> bind(ConsumerInfo consumer) {
         Map<String, Object> info = CONSUMER.toMap(consumer);
         return Map.of(

@@ -6,11 +6,11 @@ import wavetank.sim.natscli.args.FiskDurations;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CommandException;
 
-/** What the flags say by which the tool's queries choose assets (jsm.go): the helpers that streams and consumers share. */
+/** Flag parsing and threshold tests shared by the stream and consumer queries (jsm.go). */
 public final class FilterFlags {
     private FilterFlags() {}
 
-    /** Nanoseconds of a flag whose text is looked at only when the command runs. */
+    /** Parses a string flag as a duration (ns). */
     public static long parseDuration(ParsedArgs args, String flag) throws CommandException {
         try {
             return FiskDurations.parse(args.string(flag));
@@ -19,7 +19,7 @@ public final class FilterFlags {
         }
     }
 
-    /** A pattern that may match anywhere. */
+    /** Compiles a string flag as a regular expression. */
     public static Pattern parsePattern(ParsedArgs args, String flag) throws CommandException {
         try {
             return Pattern.compile(args.string(flag));
@@ -28,12 +28,15 @@ public final class FilterFlags {
         }
     }
 
-    /** At most so many; inverted at least so many. */
+    /** Returns whether {@code value <= limit} or, if inverted, {@code value >= limit}. */
     public static boolean isAtMost(long value, long limit, boolean invert) {
         return invert ? value >= limit : value <= limit;
     }
 
-    /** Some, but fewer than that; inverted more than that. A limit of 0 is none. */
+    /**
+     * Returns whether {@code 0 < value < limit} or, if inverted, {@code value > limit}. A limit of 0 matches
+     * everything.
+     */
     public static boolean isFewerThan(long value, long limit, boolean invert) {
         return limit == 0 || (invert ? value > limit : value > 0 && value < limit);
     }

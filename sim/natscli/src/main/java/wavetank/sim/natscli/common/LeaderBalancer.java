@@ -14,18 +14,20 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 
 /**
- * Steps leaders down until each server of a cluster leads about as many assets as the others (jsm.go balancer). What the real tool
- * leaves to chance, which asset to move next and to whom, is settled by names here: assets by alphabet, to the server that leads the
- * fewest. An asset that nobody leads counts for its replicas alone.
+ * Requests leader step-downs until all servers of a cluster lead about the same number of assets (jsm.go balancer).
+ *
+ * <p>The real CLI picks the next asset and its new leader at random. This class takes assets in alphabetical order and
+ * moves each to the server that leads the fewest. A leaderless asset contributes only its replicas to the set of
+ * servers.
  */
 public final class LeaderBalancer {
     private static final int ROUNDS = 5;
     private static final int MAX_CONSECUTIVE_FAILURES = 1;
 
-    /** What has a leader: a stream or a consumer. */
+    /** A replicated asset: a stream or a consumer. */
     public record Entity(String name, ClusterInfo cluster) {}
 
-    /** How an entity's leader is asked to step down. */
+    /** Sends the step-down request for one entity. */
     @FunctionalInterface
     public interface StepDown {
         void request(String name, Placement placement) throws CommandException;
@@ -46,14 +48,18 @@ public final class LeaderBalancer {
     private final StepDown stepDown;
     private int failures;
 
-    /** @param kind what the entities are called, for example {@code stream} */
+    /**
+     * Creates a balancer.
+     *
+     * @param kind entity type used in log lines, for example {@code stream}
+     */
     public LeaderBalancer(CliSession session, String kind, StepDown stepDown) {
         this.session = session;
         this.kind = kind;
         this.stepDown = stepDown;
     }
 
-    /** Gives the number of leaders that stepped down. */
+    /** Balances every cluster and returns the number of leaders that stepped down. */
     public int balance(List<Entity> entities) throws CommandException {
         SortedMap<String, List<Entity>> clusters = new TreeMap<>();
         for (Entity entity : entities) {
@@ -91,7 +97,7 @@ public final class LeaderBalancer {
         return moved;
     }
 
-    /** All that lead or follow, in the order of their visits. */
+    /** Returns all servers that host one of the entities, in the order in which they are balanced. */
     private List<Server> serversOf(List<Entity> entities) {
         NavigableSet<String> names = new TreeSet<>();
         for (Entity entity : entities) {
@@ -117,14 +123,17 @@ public final class LeaderBalancer {
         return entities.stream().filter(e -> e.name().equals(name)).findFirst().orElseThrow();
     }
 
-    /** What each server should lead: the mean, or where that is none the next whole number from half of one above it. */
+    /**
+     * Returns the target number of leaders per server: the mean if it is an integer, otherwise
+     * {@code ceil(mean + 0.5)}.
+     */
     private static int fairShare(int entities, int servers) {
         return entities % servers == 0 ? entities / servers : (int) Math.ceil((double) entities / servers + 0.5);
     }
 
     /**
-     * Moves leaders away until the server has its share. Each try counts as a move; after one without a server to move to, the
-     * others have their turn.
+     * Moves leaders off the server until it is down to its share, and returns how many moved. Stops at the first entity
+     * without an eligible target, which still reduces the server's offset.
      */
     private int moveLeadersFrom(Server server, List<Server> servers, String cluster) throws CommandException {
         session.log("Rebalancing server '" + server.name + "' with offset of " + server.offset);
@@ -146,7 +155,7 @@ public final class LeaderBalancer {
         return moved;
     }
 
-    /** Who could lead one more: the entity's own peers with less than their share, those with the least first. */
+    /** Returns the entity's replicas that lead less than their share, least loaded first. */
     private static List<Server> eligibleTargets(Entity entity, List<Server> servers) {
         List<String> peers =
                 entity.cluster().replicas().stream().map(PeerInfo::name).toList();

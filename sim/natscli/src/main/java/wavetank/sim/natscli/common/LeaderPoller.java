@@ -5,11 +5,11 @@ import java.time.Instant;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 
-/** The tool's wait for a new leader: a look every half second, a limited number of times. */
+/** Polls for a new leader every 500 ms, a limited number of times. */
 public final class LeaderPoller {
     private static final long TICK_MICROS = 500_000;
 
-    /** One look; says whether to stop. */
+    /** The condition that ends the polling. */
     @FunctionalInterface
     public interface Condition {
         boolean isMet() throws CommandException;
@@ -24,10 +24,11 @@ public final class LeaderPoller {
     }
 
     /**
-     * Ticks like Go's {@code time.Ticker}: ticks missed during a look are dropped, but for one.
+     * Polls until the condition is met. Like Go's {@code time.Ticker}, it keeps at most one tick that was missed during
+     * a poll.
      *
-     * @param maxPolls after so many the next tick ends the wait
-     * @param timeoutMessage the error then
+     * @param maxPolls number of polls after which the next tick fails the command
+     * @param timeoutMessage message of that failure
      */
     public void pollUntil(int maxPolls, String timeoutMessage, Condition condition) throws CommandException {
         long next = TICK_MICROS;

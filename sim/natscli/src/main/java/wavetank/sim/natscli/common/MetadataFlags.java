@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** {@code --metadata k=v}. */
+/** Parser of the {@code --metadata key=value} flag. */
 public final class MetadataFlags {
-    /** Keys that servers set. */
+    /** Prefix of the keys that the server sets. */
     private static final String RESERVED_PREFIX = "_nats.";
 
     private MetadataFlags() {}
@@ -20,7 +20,7 @@ public final class MetadataFlags {
         return withoutReservedKeys(metadata);
     }
 
-    /** Without what servers set. */
+    /** Returns a copy without the keys that the server sets. */
     public static SortedMap<String, String> withoutReservedKeys(SortedMap<String, String> metadata) {
         SortedMap<String, String> userEntries = new TreeMap<>(metadata);
         userEntries.keySet().removeIf(key -> key.startsWith(RESERVED_PREFIX));

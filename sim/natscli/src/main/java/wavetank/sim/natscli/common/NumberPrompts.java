@@ -5,11 +5,11 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.prompt.Prompter;
 
-/** Questions whose answers are numbers. */
+/** Prompts for numeric input. */
 public final class NumberPrompts {
     private NumberPrompts() {}
 
-    /** natscli {@code askOneInt}. */
+    /** Prompts for an integer (natscli {@code askOneInt}). */
     public static long promptNumber(CliSession session, String message, String defaultValue, String help)
             throws CommandException {
         session.requireInteractive();
@@ -22,9 +22,10 @@ public final class NumberPrompts {
     }
 
     /**
-     * natscli {@code askOneBytes}: 0 stands for unlimited.
+     * Prompts for a size in bytes; 0 means unlimited (natscli {@code askOneBytes}).
      *
-     * @param requiredMessage what to say before asking again when a size must be given; empty: none need be
+     * @param requiredMessage message printed before prompting again if the size is not positive; empty if unlimited is
+     *     allowed
      */
     public static long promptBytes(
             CliSession session, String message, String defaultValue, String help, String requiredMessage)

@@ -5,9 +5,9 @@ import wavetank.sim.natscli.args.PositionalArgument;
 import wavetank.sim.natscli.client.CliAction;
 import wavetank.sim.natscli.client.CommandException;
 
-/** Commands of the real tool that the simulator lists but does not play. */
+/** Placeholders for commands of the real CLI that appear in help but are not simulated. */
 public final class UnsimulatedCommands {
-    /** The last line of their help, whose text is in {@code unplayed-help.txt}. */
+    /** The line that their help prints. */
     public static final String NOTE = "The simulator does not play this command.\n";
 
     private UnsimulatedCommands() {}

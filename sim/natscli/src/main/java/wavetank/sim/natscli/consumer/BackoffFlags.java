@@ -5,11 +5,11 @@ import java.util.List;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CommandException;
 
-/** {@code --backoff}: how long a consumer waits before each further delivery. */
+/** The {@code --backoff} flags, which set the delay before each redelivery. */
 final class BackoffFlags {
     private BackoffFlags() {}
 
-    /** What the flags say; {@code none} takes a policy away. */
+    /** Returns the delays (ns) that the flags select; empty for {@code none}. */
     static List<Long> parse(ParsedArgs args) throws CommandException {
         return args.string("backoff").equals("linear")
                 ? linear(
@@ -19,7 +19,7 @@ final class BackoffFlags {
                 : List.of();
     }
 
-    /** jsm.go {@code LinearBackoffPeriods}: equal steps from the shorter one on. */
+    /** Returns evenly spaced delays (ns), starting at the smaller bound (jsm.go {@code LinearBackoffPeriods}). */
     static List<Long> linear(long min, long max, long steps) throws CommandException {
         if (steps < 1 || min == 0 || max == 0) {
             throw CommandException.of("could not determine backoff policy: required policy properties not supplied");

@@ -13,7 +13,7 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReplicaFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** A consumer in words, as natscli 0.0.23 and v0.0.35 tell it. */
+/** Renderer of consumer information in the layouts of natscli 0.0.23 and v0.0.35. */
 final class ClassicConsumerInfoRenderer {
     private static final int CONFIG_LABEL_END = 20;
     private static final int STATE_LABEL_END = 25;
@@ -86,7 +86,7 @@ final class ClassicConsumerInfoRenderer {
                 .line("");
     }
 
-    /** The first generation has a label for each policy. */
+    /** Adds the deliver policy. The ASCII styles use a different label for each policy. */
     private void addDeliverPolicy(FixedLabelBlock lines) {
         if (!style.isAscii()) {
             lines.row("Deliver Policy", deliverPolicy());
@@ -159,7 +159,7 @@ final class ClassicConsumerInfoRenderer {
         return config.deliverGroup().isEmpty() ? "Active" : "Active using Queue Group " + config.deliverGroup();
     }
 
-    /** The first generation has no commas here. */
+    /** Formats a number. The ASCII styles use no thousands separators here. */
     private String formatNumber(long value) {
         return style.isAscii() ? Long.toString(value) : Humanize.commas(value);
     }

@@ -12,7 +12,7 @@ import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.ConfigFiles;
 import wavetank.sim.natscli.common.MetadataFlags;
 
-/** {@code consumer add}. */
+/** Implementation of {@code consumer add}. */
 final class ConsumerAddAction {
     private static final int GENERATED_NAME_LENGTH = 8;
 
@@ -86,7 +86,10 @@ final class ConsumerAddAction {
         }
     }
 
-    /** The durable's name is the consumer's; a nameless one gets a name made of the clock, as nothing here is random. */
+    /**
+     * Sets the consumer name to the durable name. An unnamed consumer gets a name derived from the clock, which keeps
+     * runs deterministic.
+     */
     private static ConsumerConfig withName(CliSession session, ConsumerConfig config) throws CommandException {
         ConsumerConfig.Builder builder = config.toBuilder();
         if (!config.durableName().isEmpty()) {

@@ -12,7 +12,9 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.LeaderBalancer;
 
-/** {@code consumer cluster balance}: chooses consumers of a stream by the flags and spreads their leaders. */
+/**
+ * Implementation of {@code consumer cluster balance}: spreads the leaders of the matching consumers over the servers.
+ */
 final class ConsumerBalanceAction {
     private ConsumerBalanceAction() {}
 

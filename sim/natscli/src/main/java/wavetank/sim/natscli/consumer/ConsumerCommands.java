@@ -8,9 +8,9 @@ import wavetank.sim.natscli.args.ValueType;
 import wavetank.sim.natscli.client.CliAction;
 import wavetank.sim.natscli.common.UnsimulatedCommands;
 
-/** {@code nats consumer …}: names, flags and help. */
+/** Command definitions (names, flags and help) of {@code nats consumer}. */
 public final class ConsumerCommands {
-    /** Flags of {@code consumer add} that an edit knows, too. */
+    /** Flags of {@code consumer add} that {@code consumer edit} also accepts. */
     private static final List<String> EDITABLE_FLAGS = List.of(
             "backoff",
             "backoff-steps",
@@ -31,7 +31,7 @@ public final class ConsumerCommands {
             "replicas",
             "metadata");
 
-    /** Flags of {@code consumer add} that a copy does not know. */
+    /** Flags of {@code consumer add} that {@code consumer copy} does not accept. */
     private static final List<String> ADD_ONLY_FLAGS = List.of("config", "validate", "output", "defaults");
 
     private ConsumerCommands() {}
@@ -175,7 +175,11 @@ public final class ConsumerCommands {
                 .action(ConsumerQuery::find);
     }
 
-    /** What consumers can be chosen by. {@code verb}: what is done to them, as help says it. */
+    /**
+     * Returns the flags that filter consumers.
+     *
+     * @param verb first word of each help text
+     */
     private static List<CliFlag> filterFlags(String verb) {
         String pinned = verb.equals("Display") ? "Finds" : verb;
         return List.of(

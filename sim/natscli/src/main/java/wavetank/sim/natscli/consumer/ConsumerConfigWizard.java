@@ -25,8 +25,9 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.prompt.Prompter;
 
 /**
- * The configuration of a new consumer: from flags, from {@code --defaults}, and from questions in the order of natscli
- * {@code prepareConfig}. Style {@code classic} asks what 0.0.22 asks, all others what v0.4.0 asks.
+ * Builder of a new consumer's configuration from flags, {@code --defaults} and prompts, in the order of natscli
+ * {@code prepareConfig}. The {@code classic} style uses the prompts of natscli 0.0.22; all other styles use those of
+ * v0.4.0.
  */
 final class ConsumerConfigWizard {
     private static final String UNSET_GROUP = "_unset_";
@@ -188,7 +189,7 @@ final class ConsumerConfigWizard {
         return name.equals("original") ? ReplayPolicy.ORIGINAL : ReplayPolicy.INSTANT;
     }
 
-    /** {@code --sample}: empty where nothing is sampled. */
+    /** Returns the {@code --sample} percentage as a string, or empty if sampling is off. */
     static String sampleFrequency(ParsedArgs args) throws CommandException {
         long sample = args.number("sample");
         if (sample > 100) {
@@ -304,7 +305,7 @@ final class ConsumerConfigWizard {
         applyPriorityFlags();
     }
 
-    /** A time, or a duration from now. */
+    /** Parses a UTC timestamp, or a duration relative to now. */
     static Instant parsePauseDeadline(CliSession session, String until) throws CommandException {
         try {
             return LocalDateTime.parse(until, DATE_TIME).toInstant(ZoneOffset.UTC);
@@ -341,7 +342,7 @@ final class ConsumerConfigWizard {
         }
     }
 
-    // Asking, with what to say when it fails.
+    // ---- prompts that add context to their errors
 
     private String prompt(String context, Prompter.Input question) throws CommandException {
         try {
@@ -385,7 +386,7 @@ final class ConsumerConfigWizard {
         }
     }
 
-    /** What the questions say when they are asked for help. */
+    /** Help texts of the prompts, as in the real CLI. */
     private static final class PromptHelp {
         static final String NAME = "This will be used for the name to be used when referencing this Consumer later. "
                 + "Settable using 'name' CLI argument";

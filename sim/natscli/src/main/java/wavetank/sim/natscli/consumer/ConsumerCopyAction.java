@@ -11,8 +11,8 @@ import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.FilterFlags;
 
 /**
- * {@code consumer copy}. Like natscli v0.4.0 it takes all flags of {@code consumer add} and passes over some of them: queue and
- * priority groups, waiting pulls, replicas, storage, metadata, pause.
+ * Implementation of {@code consumer copy}. Like natscli v0.4.0, it accepts the flags of {@code consumer add} but
+ * ignores those for queue and priority groups, waiting pulls, replicas, storage, metadata and pausing.
  */
 final class ConsumerCopyAction {
     private ConsumerCopyAction() {}

@@ -7,7 +7,7 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.Confirmations;
 
-/** {@code consumer rm}. */
+/** Implementation of {@code consumer rm}. */
 final class ConsumerDeleteAction {
     private ConsumerDeleteAction() {}
 

@@ -17,9 +17,12 @@ import wavetank.sim.natscli.common.Confirmations;
 import wavetank.sim.natscli.common.MetadataFlags;
 import wavetank.sim.natscli.format.Humanize;
 
-/** {@code consumer edit}: the changed configuration, its differences, the question, the request. */
+/**
+ * Implementation of {@code consumer edit}: builds the new configuration, prints the diff, asks for confirmation and
+ * sends the update.
+ */
 final class ConsumerEditAction {
-    /** What can be changed, by the names of NATS's Go structure. */
+    /** The editable fields, named as in the NATS Go struct. */
     private static final List<Field<ConsumerConfig>> FIELDS = List.of(
             new Field<>("AckWait", c -> Humanize.goDuration(c.ackWaitNanos())),
             new Field<>("DeliverSubject", c -> AssetNames.quote(c.deliverSubject())),
@@ -78,7 +81,7 @@ final class ConsumerEditAction {
         return 0;
     }
 
-    /** The consumer that a command is about, as it is now. */
+    /** Selects the consumer that the command names and returns its current information. */
     static ConsumerInfo selectConsumer(CliSession session, JsmClient api) throws CommandException {
         ParsedArgs args = session.args();
         AssetSelector.SelectedConsumer selected = new AssetSelector(session, api, args.isTrue("force"))
@@ -110,7 +113,7 @@ final class ConsumerEditAction {
         return config.build();
     }
 
-    /** What an edit and a copy change alike: only what was given. */
+    /** Applies the explicitly set flags that {@code consumer edit} and {@code consumer copy} share. */
     static void applyLimitFlags(ConsumerConfig.Builder config, ParsedArgs args) throws CommandException {
         config.description = args.isExplicit("description") ? args.string("description") : config.description;
         config.deliverSubject = args.isExplicit("target") ? args.string("target") : config.deliverSubject;

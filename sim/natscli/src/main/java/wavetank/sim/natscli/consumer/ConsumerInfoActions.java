@@ -13,7 +13,9 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.stream.StreamListReport;
 
-/** {@code consumer info}, {@code state}, {@code ls} and {@code report}. */
+/**
+ * Implementations of {@code consumer info}, {@code consumer state}, {@code consumer ls} and {@code consumer report}.
+ */
 final class ConsumerInfoActions {
     private ConsumerInfoActions() {}
 

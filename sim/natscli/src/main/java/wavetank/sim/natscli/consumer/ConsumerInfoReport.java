@@ -4,15 +4,16 @@ import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.sim.natscli.format.ReportContext;
 
 /**
- * {@code consumer info}, {@code consumer state} and the block that follows {@code consumer add}, {@code edit} and
- * {@code cluster step-down}. All on stdout.
+ * Output of {@code consumer info} and {@code consumer state}, also printed after a consumer is created, edited or
+ * stepped down.
  */
 public final class ConsumerInfoReport {
     private ConsumerInfoReport() {}
 
     /**
-     * Heading to last row; in the older styles an empty line follows. {@code stateOnly}: option {@code --state}. Ages count from
-     * the answer's {@code ts}.
+     * Renders the report; the older styles add a trailing blank line. Ages are relative to the response's {@code ts}.
+     *
+     * @param stateOnly whether to omit the configuration
      */
     public static String render(ConsumerInfo info, boolean stateOnly, ReportContext context) {
         return context.style().isModern()

@@ -10,13 +10,13 @@ import wavetank.sim.natscli.format.MissingAssetsReport;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code consumer ls}: the consumers of a stream. All on stdout. */
+/** Output of {@code consumer ls}. */
 public final class ConsumerListReport {
     private ConsumerListReport() {}
 
     /**
-     * The table, by name, followed by two empty lines. Last Delivery counts from each answer's {@code ts}. The older styles need only
-     * names: {@link #renderNames}.
+     * Renders the table, sorted by name and followed by two blank lines. Last Delivery is relative to each consumer's
+     * {@code ts}. The older styles print only names; see {@link #renderNames}.
      */
     public static String render(String stream, ApiResponse.ConsumerList list, ReportContext context) {
         List<ConsumerInfo> consumers = new ArrayList<>(list.consumers());
@@ -46,7 +46,10 @@ public final class ConsumerListReport {
         return table.render(context) + "\n" + missing + "\n";
     }
 
-    /** The older tools' list, by name: a heading, an empty line, names after a tab, an empty line. */
+    /**
+     * Renders the list of the older styles: a heading and the sorted, tab-indented names, each part followed by a blank
+     * line.
+     */
     public static String renderNames(String stream, List<String> names) {
         if (names.isEmpty()) {
             return emptyMessage();

@@ -18,7 +18,7 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.format.Humanize;
 
-/** {@code consumer next}: pulls messages one by one, prints and acknowledges them. */
+/** Implementation of {@code consumer next}: pulls messages one at a time, then prints and acknowledges each. */
 final class ConsumerNextAction {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
@@ -66,7 +66,7 @@ final class ConsumerNextAction {
         show(success.message());
     }
 
-    /** A push consumer gives nothing to those who pull. */
+    /** Fails if the consumer is a push consumer, which does not serve pull requests. */
     private void requirePullConsumer(JsmClient api, Optional<ConsumerInfo> cachedInfo) throws CommandException {
         ConsumerInfo info;
         try {

@@ -12,7 +12,7 @@ import wavetank.sim.natscli.common.Confirmations;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.prompt.Prompter;
 
-/** {@code consumer pause} and {@code resume}. */
+/** Implementations of {@code consumer pause} and {@code consumer resume}. */
 final class ConsumerPauseActions {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 

@@ -13,7 +13,7 @@ import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.ExpressionBindings;
 import wavetank.sim.natscli.common.FilterFlags;
 
-/** The consumers that the flags of {@code consumer find} and {@code consumer cluster balance} choose. */
+/** The consumer filter of {@code consumer find} and {@code consumer cluster balance}. */
 final class ConsumerQuery {
     static final String PINNED = "pinned_client";
 
@@ -25,7 +25,7 @@ final class ConsumerQuery {
         this.filter = new AssetFilter<>(session);
     }
 
-    /** {@code consumer find}: their names. */
+    /** Runs {@code consumer find}, which prints the names of the matching consumers. */
     static int find(CliSession session) throws CommandException {
         JsmClient api = session.jetStream();
         String stream = new AssetSelector(session, api, false)
@@ -36,7 +36,7 @@ final class ConsumerQuery {
         return 0;
     }
 
-    /** Those of a stream, by name. */
+    /** Returns the stream's consumers that match the flags, sorted by name. */
     static List<ConsumerInfo> findMatching(CliSession session, JsmClient api, String stream) throws CommandException {
         ConsumerQuery query = new ConsumerQuery(session);
         query.addPredicates();
@@ -46,7 +46,10 @@ final class ConsumerQuery {
         return query.filter.applyExpression(found, ExpressionBindings::bind);
     }
 
-    /** As natscli v0.4.0 was seen to choose; that {@code --idle} finds those that are not is its own way. */
+    /**
+     * Adds a predicate for each flag, following the observed behavior of natscli v0.4.0. As there, {@code --idle}
+     * selects the consumers that are not idle.
+     */
     private void addPredicates() throws CommandException {
         if (args.isTrue("pull")) {
             filter.addInvertible(c -> !isPush(c));
@@ -73,7 +76,7 @@ final class ConsumerQuery {
         }
     }
 
-    /** The server tells of the first group only. */
+    /** Returns whether every priority group has a pinned client. The server reports only the first group. */
     private static boolean isFullyPinned(ConsumerInfo consumer) {
         return !consumer.pinned().client().isEmpty()
                 && consumer.config().priorityGroups().size() == 1;

@@ -15,14 +15,19 @@ import wavetank.sim.natscli.format.PeerListFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code consumer report}: how far the consumers of a stream are. All on stdout. */
+/** Output of {@code consumer report}: the progress of each consumer of a stream. */
 public final class ConsumerReport {
-    /** Flags of the command: numbers without commas and units; the {@link LeaderReport} as well. */
+    /**
+     * The command's flags.
+     *
+     * @param raw whether to print numbers without separators and units
+     * @param leaders whether to append the {@link LeaderReport}
+     */
     public record Options(boolean raw, boolean leaders) {
         public static final Options DEFAULT = new Options(false, false);
     }
 
-    /** The stream as the tool knows it by then: its name, consumers and messages, from {@code STREAM.INFO}. */
+    /** The stream's name, consumer count and message count, from {@code STREAM.INFO}. */
     public record StreamSummary(String name, int consumers, long messages) {}
 
     private final StreamSummary stream;
@@ -37,7 +42,9 @@ public final class ConsumerReport {
         this.style = context.style();
     }
 
-    /** The table, by name of consumer, and an empty line; then leaders and what was missing. */
+    /**
+     * Renders the table, sorted by consumer name, and a blank line; then the leader report and any missing consumers.
+     */
     public static String render(
             StreamSummary stream, ApiResponse.ConsumerList list, Options options, ReportContext context) {
         return new ConsumerReport(stream, options, context).renderTables(list);
@@ -108,7 +115,10 @@ public final class ConsumerReport {
         return options.raw() ? (Object) value : Humanize.commas(value);
     }
 
-    /** {@code 1,381 / 99%}: what is left and how much of the stream that is; the first generation can say more than 100. */
+    /**
+     * Formats the pending count and its share of the stream: {@code 1,381 / 99%}. The ASCII styles do not cap the share
+     * at 100.
+     */
     private Object unprocessed(ConsumerInfo consumer) {
         long pending = consumer.numPending();
         if (options.raw() || pending == 0) {

@@ -9,11 +9,11 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.Confirmations;
 
-/** {@code consumer reset} and {@code unpin}. */
+/** Implementations of {@code consumer reset} and {@code consumer unpin}. */
 final class ConsumerResetActions {
     private ConsumerResetActions() {}
 
-    /** Begins again, with the first message that is not acknowledged or with {@code --sequence}. */
+    /** Resets the consumer to {@code --sequence}, or to its first unacknowledged message. */
     static int reset(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         JsmClient api = session.jetStream();
@@ -26,7 +26,7 @@ final class ConsumerResetActions {
         return 0;
     }
 
-    /** Takes a consumer from the client that has it for itself. */
+    /** Unpins the pinned client of a priority group. */
     static int unpin(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         JsmClient api = session.jetStream();
@@ -39,7 +39,7 @@ final class ConsumerResetActions {
         if (current.pinned().client().isEmpty()) {
             throw CommandException.of("no priority groups have pinned clients");
         }
-        // The server tells of the first group only.
+        // The server reports only the first group.
         String pinned = current.config().priorityGroups().get(0);
         String group = args.argument("group");
         if (group.isEmpty()) {

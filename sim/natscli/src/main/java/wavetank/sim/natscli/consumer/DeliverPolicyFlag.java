@@ -6,11 +6,11 @@ import wavetank.sim.natscli.args.FiskDurations;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 
-/** {@code --deliver}: with which message a consumer starts. */
+/** The {@code --deliver} flag, which selects a consumer's first message. */
 final class DeliverPolicyFlag {
     private DeliverPolicyFlag() {}
 
-    /** A word, a sequence, or how long ago. */
+    /** Sets the deliver policy from a policy name, a stream sequence or a duration before now. */
     static void apply(CliSession session, ConsumerConfig.Builder config, String policy) throws CommandException {
         switch (policy) {
             case "all" -> config.deliverPolicy = DeliverPolicy.ALL;

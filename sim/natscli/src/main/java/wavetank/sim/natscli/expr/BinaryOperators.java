@@ -8,13 +8,16 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.LongStream;
 
-/** What operators make of two values. Values are Long, Double, Boolean, String, List, Map, {@link StructValue}, Instant, Duration and {@link Nil}. */
+/**
+ * The binary operators of the expression language. Operands are Long, Double, Boolean, String, List, Map,
+ * {@link StructValue}, Instant, Duration or {@link Nil}.
+ */
 final class BinaryOperators {
     private static final long MAX_RANGE_SIZE = 1_000_000;
 
     private BinaryOperators() {}
 
-    /** Text of what is wrong, without the place. */
+    /** An evaluation error without a source position, which the parser adds. */
     static final class EvaluationException extends Exception {
         EvaluationException(String message) {
             super(message);
@@ -163,7 +166,7 @@ final class BinaryOperators {
         return new EvaluationException("invalid operation: " + typeOf(a) + " " + operator + " " + typeOf(b));
     }
 
-    /** As Go names it. */
+    /** Returns the Go type name of a value. */
     static String typeOf(Object value) {
         if (value instanceof Long) {
             return "int";

@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 import wavetank.sim.natscli.args.FiskDurations;
 import wavetank.sim.natscli.expr.BinaryOperators.EvaluationException;
 
-/** What expressions can call. */
+/** The built-in functions of the expression language. */
 final class BuiltinFunctions {
-    /** Those that take a list and what to do with each of its items. */
+    /** Functions that take a list and a closure. */
     static final Set<String> HIGHER_ORDER = Set.of("all", "any", "count", "filter", "map", "none", "one");
 
     private static final int VARIADIC = -1;
 
-    /** The others, each with how many arguments it takes. */
+    /** Argument counts of the other functions. */
     private static final Map<String, Integer> ARITIES = Map.ofEntries(
             Map.entry("abs", 1),
             Map.entry("date", 1),

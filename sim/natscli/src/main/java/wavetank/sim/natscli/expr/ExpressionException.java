@@ -1,6 +1,6 @@
 package wavetank.sim.natscli.expr;
 
-/** What is wrong with an expression, and where: its message has the line and a mark below it. */
+/** Thrown for an invalid expression. The message includes the source line and a caret at the error position. */
 public final class ExpressionException extends RuntimeException {
     private ExpressionException(String message) {
         super(message);

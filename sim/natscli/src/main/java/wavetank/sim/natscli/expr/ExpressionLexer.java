@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Splits an expression into words. */
+/** Tokenizer of the expression language. */
 final class ExpressionLexer {
     private static final Pattern SPACE = Pattern.compile("(?:\\s|//.*|/\\*(?s:.*?)\\*/)+");
     private static final Pattern NUMBER =
@@ -29,7 +29,7 @@ final class ExpressionLexer {
         this.matcher = SPACE.matcher(source);
     }
 
-    /** The last one is the end. */
+    /** Returns the tokens of an expression, ending with an {@code END} token. */
     static List<ExpressionToken> tokenize(String source) {
         ExpressionLexer lexer = new ExpressionLexer(source);
         while (lexer.position < source.length()) {

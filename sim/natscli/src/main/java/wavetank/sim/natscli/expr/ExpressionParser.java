@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import wavetank.sim.natscli.expr.BinaryOperators.EvaluationException;
 import wavetank.sim.natscli.expr.FilterExpression.Node;
 
-/** Reads an expression by the precedence of its operators. */
+/** Precedence-climbing parser of the expression language. */
 final class ExpressionParser {
     private static final int TERNARY = 0;
     private static final int NOT = 50;
@@ -63,7 +63,7 @@ final class ExpressionParser {
         return root;
     }
 
-    /** Lets it speak of names that nobody knows. */
+    /** Parses the expression without rejecting unknown names. */
     Node parseAllowingUnknownNames() {
         Node root = parseExpression(TERNARY);
         if (peek().kind() != ExpressionToken.Kind.END) {
@@ -124,7 +124,10 @@ final class ExpressionParser {
         };
     }
 
-    /** {@code list | len()}: the value is the function's first argument. */
+    /**
+     * Parses the right side of a pipe such as {@code list | len()}. The left side becomes the function's first
+     * argument.
+     */
     private Node parsePipe(Node first) {
         ExpressionToken name = next();
         expect("(");
@@ -211,12 +214,12 @@ final class ExpressionParser {
         };
     }
 
-    /** What else is wrong is said first. */
+    /** Records the first unknown name. It is reported after parsing, because syntax errors take precedence. */
     private void recordIfUnknown(ExpressionToken name, boolean known) {
         firstUnknownName = firstUnknownName == null && !known ? name : firstUnknownName;
     }
 
-    // ---- members
+    // ---- field and index access
 
     private Node parsePostfix(Node target) {
         Node value = target;
@@ -343,7 +346,7 @@ final class ExpressionParser {
         return items;
     }
 
-    // ---- words
+    // ---- tokens
 
     private ExpressionToken peek() {
         return tokens.get(position);

@@ -1,10 +1,10 @@
 package wavetank.sim.natscli.expr;
 
 /**
- * One word of an expression.
+ * A token of an expression.
  *
- * @param text as written; of a string what it stands for
- * @param offset where it begins
+ * @param text the source text, or the unescaped value of a string literal
+ * @param offset start position in the source
  */
 record ExpressionToken(Kind kind, String text, int offset) {
     enum Kind {

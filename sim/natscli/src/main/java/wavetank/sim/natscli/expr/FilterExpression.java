@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 
-/** An expression that is true or false of a row. */
+/** A parsed boolean expression that filters streams, consumers or connections. */
 public final class FilterExpression {
     private final String source;
     private final Node root;
@@ -14,13 +14,17 @@ public final class FilterExpression {
         this.root = root;
     }
 
-    /** What a part of an expression gives. */
+    /** A node of the syntax tree. */
     @FunctionalInterface
     interface Node {
         Object evaluate(Scope scope);
     }
 
-    /** What an expression can speak of; {@code item}: what {@code #} stands for. */
+    /**
+     * The evaluation context.
+     *
+     * @param item the current list element, written {@code #}
+     */
     record Scope(Map<String, Object> variables, Instant now, Object item) {
         Scope withItem(Object other) {
             return new Scope(variables, now, other);
@@ -28,30 +32,30 @@ public final class FilterExpression {
     }
 
     /**
-     * Reads it.
+     * Parses an expression.
      *
-     * @param variables of which it may speak
-     * @throws ExpressionException when it is none, or speaks of something else
+     * @param variables the variables that it may use
+     * @throws ExpressionException if the syntax is invalid or a variable is unknown
      */
     public static FilterExpression parse(String source, Set<String> variables) {
         return new FilterExpression(source, new ExpressionParser(source, variables).parse());
     }
 
-    /** One that may speak of anything; what is not there is nil. */
+    /** Parses an expression that may use any variable. Unknown variables evaluate to nil. */
     public static FilterExpression of(String source) {
         return new FilterExpression(source, new ExpressionParser(source, Set.of()).parseAllowingUnknownNames());
     }
 
     /**
-     * Whether it holds.
+     * Evaluates the expression.
      *
-     * @throws ExpressionException when it makes no sense of these values
+     * @throws ExpressionException on a type error or another evaluation error
      */
     public boolean test(Map<String, Object> bindings, Instant now) {
         return toBoolean(source, root.evaluate(new Scope(bindings, now, Nil.NIL)));
     }
 
-    /** Nothing is false. */
+    /** Converts a value to a boolean; nil is false. */
     static boolean toBoolean(String source, Object value) {
         if (value instanceof Boolean bool) {
             return bool;

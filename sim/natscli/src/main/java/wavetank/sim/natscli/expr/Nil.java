@@ -1,6 +1,6 @@
 package wavetank.sim.natscli.expr;
 
-/** The value of what is not there. */
+/** The {@code nil} value of the expression language. */
 public enum Nil {
     NIL
 }

@@ -11,17 +11,24 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.DurationStrings;
 
-/** The members of a Go structure by both names that expressions know: that of its text form and Go's own. */
+/**
+ * Mapping from a Java value to the fields of a Go struct. Expressions can access each field by its JSON name or its Go
+ * name.
+ */
 public final class StructSchema<T> {
     private record Field<T>(String name, String goName, Function<T, @Nullable Object> value) {}
 
-    /** A value that has a shape itself. */
+    /** A field value with its own schema. */
     private record Nested<T>(StructSchema<T> schema, T value) {}
 
     private final String type;
     private final List<Field<T>> fields = new ArrayList<>();
 
-    /** @param type Go's name of it, as errors tell it */
+    /**
+     * Creates an empty schema.
+     *
+     * @param type Go type name, used in error messages
+     */
     public StructSchema(String type) {
         this.type = type;
     }
@@ -31,12 +38,12 @@ public final class StructSchema<T> {
         return this;
     }
 
-    /** A member whose text name is Go's in small letters. */
+    /** Adds a field whose JSON name is its Go name in lowercase. */
     public StructSchema<T> field(String goName, Function<T, @Nullable Object> value) {
         return field(goName.toLowerCase(Locale.ROOT), goName, value);
     }
 
-    /** A value of this shape as a member of another one. */
+    /** Wraps a value for use as a field of another schema; null stays null. */
     public @Nullable Object nested(@Nullable T value) {
         return value == null ? null : new Nested<>(this, value);
     }
@@ -45,7 +52,7 @@ public final class StructSchema<T> {
         return items.stream().map(value -> new Nested<>(this, value)).toList();
     }
 
-    /** By the names of the text form, with durations as text. */
+    /** Converts a value to a map keyed by JSON names, with durations as strings. */
     public Map<String, Object> toMap(T value) {
         Map<String, Object> map = new LinkedHashMap<>();
         fields.forEach(
@@ -53,7 +60,7 @@ public final class StructSchema<T> {
         return map;
     }
 
-    /** By Go's names. */
+    /** Converts a value to a struct keyed by Go names. */
     public StructValue toStruct(T value) {
         Map<String, Object> map = new LinkedHashMap<>();
         fields.forEach(

@@ -2,5 +2,9 @@ package wavetank.sim.natscli.expr;
 
 import java.util.Map;
 
-/** A value of a Go structure: unlike a map it refuses members that it does not have. {@code type}: its name in errors. */
+/**
+ * A Go struct value. Unlike with a map, accessing an unknown field is an error.
+ *
+ * @param type Go type name, used in error messages
+ */
 public record StructValue(String type, Map<String, Object> fields) {}

@@ -1,6 +1,6 @@
 /**
- * The expressions with which the tool's users choose rows: the part of the expr language (expr-lang.org) that tells true from false.
- * No library of the Java world reads it: JEXL and CEL have other words for {@code in}, {@code matches} and {@code nil}.
+ * The subset of the expr language (expr-lang.org) that the CLI's boolean filter flags need. No Java library parses it:
+ * JEXL and CEL differ in {@code in}, {@code matches} and {@code nil}. The subset is frozen.
  */
 @NullMarked
 package wavetank.sim.natscli.expr;

@@ -14,7 +14,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTransform;
 
-/** The tool's words for values of the API. */
+/** Display strings for JetStream API values, as in the real CLI. */
 public final class ApiValueFormatter {
     private ApiValueFormatter() {}
 
@@ -50,14 +50,14 @@ public final class ApiValueFormatter {
         return policy == ReplayPolicy.INSTANT ? "Instant" : "Original";
     }
 
-    /** {@code a to b}, or {@code a untransformed} where it only filters. */
+    /** Formats a transform as {@code a to b}, or as {@code a untransformed} if it only filters. */
     public static String format(SubjectTransform transform) {
         return transform.dest().isEmpty()
                 ? transform.src() + " untransformed"
                 : transform.src() + " to " + transform.dest();
     }
 
-    /** A stream mirrored or sourced from, and where it starts. */
+    /** Formats the origin and start position of a mirror or source. */
     public static String format(StreamSource source) {
         List<String> parts = new ArrayList<>();
         parts.add(source.name());
@@ -76,7 +76,10 @@ public final class ApiValueFormatter {
         return String.join(", ", parts);
     }
 
-    /** {@code cluster: c1 tags: a, b}; the blank after the cluster is the real tool's. */
+    /**
+     * Formats the placement as {@code cluster: c1 tags: a, b}. The trailing space after the cluster matches the real
+     * CLI.
+     */
     public static String placement(StreamConfig config) {
         Placement placement = config.placement();
         if (placement == null) {
@@ -90,7 +93,7 @@ public final class ApiValueFormatter {
         return value ? "yes" : "";
     }
 
-    /** A limit in words; {@code unlimited} below zero. */
+    /** Formats a limit; a negative one is {@code unlimited}. */
     public static String limit(long limit) {
         return limit < 0 ? "unlimited" : Humanize.commas(limit);
     }
@@ -99,7 +102,7 @@ public final class ApiValueFormatter {
         return limit < 0 ? "unlimited" : Humanize.bytes(limit);
     }
 
-    /** Whether a message's time is worth showing: neither the zero time nor the epoch. */
+    /** Returns whether a message time is set, that is, neither Go's zero time nor the Unix epoch. */
     public static boolean isKnownTime(Instant time) {
         return time.getEpochSecond() > 0;
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What servers write into the metadata of streams and consumers, told apart from what users wrote. */
+/** The metadata of a stream or consumer, separated into server entries ({@code _nats.*}) and user entries. */
 public final class AssetMetadata {
     private static final String PREFIX = "_nats.";
 
@@ -15,28 +15,28 @@ public final class AssetMetadata {
         this.metadata = metadata;
     }
 
-    /** Version of the server that hosts the asset, empty when unknown. */
+    /** Returns the version of the hosting server, or an empty string if it is unknown. */
     public String hostVersion() {
         return value("_nats.ver");
     }
 
-    /** API level that the asset requires; empty when unknown. */
+    /** Returns the API level that the asset requires, or an empty string if it is unknown. */
     public String requiredLevel() {
         return value("_nats.req.level");
     }
 
-    /** {@code 0 hosted at level 4}; empty when the server did not tell its level. */
+    /** Formats the API levels as {@code 0 hosted at level 4}; empty if the server's level is unknown. */
     public String apiLevels() {
         String hosted = value("_nats.level");
         return hosted.isEmpty() ? "" : requiredLevelOrZero() + " hosted at level " + hosted;
     }
 
-    /** The required API level as reports show it. */
+    /** Returns the required API level, or {@code "0"} if it is unknown. */
     public String requiredLevelOrZero() {
         return requiredLevel().isEmpty() ? "0" : requiredLevel();
     }
 
-    /** The users' own entries, by key. */
+    /** Returns the user entries, sorted by key. */
     public SortedMap<String, String> userEntries() {
         SortedMap<String, String> entries = new TreeMap<>();
         for (Map.Entry<String, String> entry : metadata.entrySet()) {

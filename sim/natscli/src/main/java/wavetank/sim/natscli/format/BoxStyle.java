@@ -1,6 +1,6 @@
 package wavetank.sim.natscli.format;
 
-/** The characters of a table's frame. A line of joints is left end, crossing, right end. */
+/** The characters of a table's border. Each horizontal rule has a left end, a crossing and a right end. */
 record BoxStyle(String horizontal, String vertical, Joints top, Joints middle, Joints bottom) {
     record Joints(String left, String crossing, String right) {}
 
@@ -11,7 +11,7 @@ record BoxStyle(String horizontal, String vertical, Joints top, Joints middle, J
     static final BoxStyle DOUBLE =
             new BoxStyle("═", "║", new Joints("╔", "╦", "╗"), new Joints("╠", "╬", "╣"), new Joints("╚", "╩", "╝"));
 
-    /** Joints of the line between a title and the columns below it. */
+    /** Returns the joints of the rule between the title and the columns. */
     Joints belowTitle() {
         return new Joints(middle.left(), top.crossing(), middle.right());
     }

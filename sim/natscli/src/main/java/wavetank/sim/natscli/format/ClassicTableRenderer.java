@@ -6,8 +6,8 @@ import wavetank.sim.natscli.format.TextTable.Cell;
 import wavetank.sim.natscli.format.TextTable.Row;
 
 /**
- * Draws tables as the older tools do (xlab/tablewriter): everything left-aligned, a footer is one more row below a separator. ASCII
- * up to natscli 0.0.23, rounded boxes from 0.0.24.
+ * Table renderer of the older CLI versions (xlab/tablewriter). All cells are left-aligned, and the footer is an
+ * ordinary row below a separator. Borders are ASCII up to natscli 0.0.23 and rounded from 0.0.24.
  */
 final class ClassicTableRenderer {
     private final TextTable table;
@@ -21,7 +21,7 @@ final class ClassicTableRenderer {
         this.widths = new int[table.columns()];
     }
 
-    /** The table with one line end after its last line. */
+    /** Renders a table, ending with a newline. */
     static String render(TextTable table, CliStyle style) {
         return new ClassicTableRenderer(table, style.isAscii() ? BoxStyle.ASCII : BoxStyle.ROUNDED).draw();
     }
@@ -75,7 +75,7 @@ final class ClassicTableRenderer {
         }
     }
 
-    /** Columns between the outer borders. */
+    /** Returns the width between the outer borders. */
     private int innerWidth() {
         int width = widths.length - 1;
         for (int column : widths) {
@@ -88,7 +88,7 @@ final class ClassicTableRenderer {
         return box.horizontal().repeat(innerWidth());
     }
 
-    /** The odd space goes to the right. */
+    /** Appends the centered title. An odd space of padding goes to the right. */
     private void appendTitle() {
         int free = innerWidth() - DisplayWidth.of(table.title());
         int left = free / 2;

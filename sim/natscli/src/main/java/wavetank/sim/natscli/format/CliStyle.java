@@ -2,13 +2,13 @@ package wavetank.sim.natscli.format;
 
 import java.util.Optional;
 
-/** A generation of the {@code nats} tool, as far as its texts are concerned. */
+/** The version of the {@code nats} CLI whose output is reproduced. */
 public enum CliStyle {
-    /** What the NATS documentation shows: development snapshots of early 2021, hand-trimmed. */
+    /** The samples in the NATS documentation: hand-trimmed output of development builds from early 2021. */
     DOCS("docs"),
     /** natscli 0.0.22 and 0.0.23: ASCII tables. */
     CLASSIC("classic"),
-    /** natscli 0.0.24 to v0.0.35: the same tables in rounded boxes. */
+    /** natscli 0.0.24 to v0.0.35: the same tables with rounded borders. */
     CLASSIC_UTF8("classic-utf8"),
     /** natscli v0.4.0. */
     MODERN("modern");
@@ -19,12 +19,12 @@ public enum CliStyle {
         this.optionName = optionName;
     }
 
-    /** The name that {@code --style} takes. */
+    /** Returns the value of {@code --style} that selects this style. */
     public String optionName() {
         return optionName;
     }
 
-    /** The style of that option name. */
+    /** Returns the style for a value of {@code --style}. */
     public static Optional<CliStyle> forName(String optionName) {
         for (CliStyle style : values()) {
             if (style.optionName.equals(optionName)) {
@@ -38,7 +38,7 @@ public enum CliStyle {
         return this == MODERN;
     }
 
-    /** Draws with {@code +-|} and prints what the first generation prints. */
+    /** Returns whether this is one of the 2021 versions, which draw tables with ASCII characters. */
     public boolean isAscii() {
         return this == DOCS || this == CLASSIC;
     }

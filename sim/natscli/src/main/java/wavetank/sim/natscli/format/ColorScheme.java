@@ -3,7 +3,7 @@ package wavetank.sim.natscli.format;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Look of boxes on a terminal: option {@code --colors} of the tool. */
+/** The table color schemes of the CLI's {@code --colors} flag. */
 public enum ColorScheme {
     ROUNDED(0),
     BLUE(34),
@@ -22,7 +22,7 @@ public enum ColorScheme {
         this.sgr = sgr;
     }
 
-    /** The scheme that {@code --colors} or {@code NATS_COLOR} names. */
+    /** Returns the scheme for a value of {@code --colors} or {@code NATS_COLOR}. */
     public static Optional<ColorScheme> forName(String name) {
         for (ColorScheme scheme : values()) {
             if (scheme.optionName().equals(name)) {
@@ -36,12 +36,12 @@ public enum ColorScheme {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Which of the terminal's eight colours it is, as a digit; empty where it is none. */
+    /** Returns the ANSI color number (0 to 7) as a string, or an empty string if the scheme has no color. */
     public String colorDigit() {
         return sgr == 0 ? "" : Integer.toString(sgr - SGR_FIRST_COLOR);
     }
 
-    /** The text in the scheme's colour; unchanged where the scheme has none. */
+    /** Wraps the text in the scheme's color, if it has one. */
     String colorize(String text) {
         return sgr == 0 ? text : "\u001b[" + sgr + "m" + text + "\u001b[0m";
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block of labels and values whose colons stand in one column (natscli v0.4.0 columns): rows, section titles and plain lines, in the
- * order in which they were added.
+ * A block of labeled values with aligned colons (the natscli v0.4.0 {@code columns} package). Rows, section titles and
+ * plain lines appear in insertion order.
  */
 public final class ColumnBlock {
     private enum Kind {
@@ -22,12 +22,12 @@ public final class ColumnBlock {
     private final List<Item> items = new ArrayList<>();
     private int indent;
 
-    /** A block with that heading; an empty one is none. */
+    /** Creates a block. An empty heading is omitted. */
     public ColumnBlock(String heading) {
         this.heading = heading;
     }
 
-    /** An empty label continues the row above. */
+    /** Adds a row. An empty label continues the previous row. */
     public ColumnBlock row(String label, String value) {
         items.add(new Item(Kind.ROW, label, value, indent));
         return this;
@@ -51,18 +51,20 @@ public final class ColumnBlock {
         return this;
     }
 
-    /** What follows stands that many columns further to the right. */
+    /** Sets the indentation, in columns, of the items added later. */
     public ColumnBlock indent(int columns) {
         indent = columns;
         return this;
     }
 
-    /** An empty line, if there is anything before it. A section title that follows brings none of its own, except in Markdown. */
+    /**
+     * Adds a blank line unless the block is empty. A following section title adds no second one, except in Markdown.
+     */
     public ColumnBlock blankLine() {
         return items.isEmpty() ? this : line("");
     }
 
-    /** The block, each line ended. */
+    /** Renders the block, ending with a newline. */
     public String render(ReportContext context) {
         if (context.format() == TableFormat.LLM) {
             return renderMarkdown();
@@ -128,7 +130,7 @@ public final class ColumnBlock {
                 .append(item.label().endsWith(":") ? "\n\n" : ":\n\n");
     }
 
-    /** Whether an empty line goes before a section title. */
+    /** Returns whether a section title after this item needs a blank line before it. */
     private static boolean needsBlankLineAfter(@Nullable Item previous) {
         return previous != null
                 && previous.kind() != Kind.SECTION
@@ -145,7 +147,7 @@ public final class ColumnBlock {
         return longest;
     }
 
-    /** The real tool counts bytes. */
+    /** Measures a label in bytes, as the real CLI does. */
     private static int utf8Length(String label) {
         return label.getBytes(StandardCharsets.UTF_8).length;
     }

@@ -2,7 +2,7 @@ package wavetank.sim.natscli.format;
 
 import java.util.regex.Pattern;
 
-/** How many terminal columns a text takes; escape sequences take none, East Asian wide characters two. */
+/** Measures the terminal width of a string. */
 final class DisplayWidth {
     private static final Pattern ESCAPES = Pattern.compile("\u001b\\[[0-9;]*[A-Za-z]");
 

@@ -1,11 +1,15 @@
 package wavetank.sim.natscli.format;
 
-/** A block of the older tools: labels that end in a fixed column, sections between them, all written by hand. */
+/** A block of labeled values in the layout of the older CLI versions, with labels right-aligned to a fixed width. */
 public final class FixedLabelBlock {
     private final StringBuilder out = new StringBuilder();
     private int labelWidth;
 
-    /** {@code labelWidth}: columns that a label takes, its colon not counted. */
+    /**
+     * Creates a block.
+     *
+     * @param labelWidth label width in columns, excluding the colon
+     */
     public FixedLabelBlock(int labelWidth) {
         this.labelWidth = labelWidth;
     }

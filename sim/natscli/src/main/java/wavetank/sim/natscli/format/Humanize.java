@@ -14,11 +14,11 @@ import wavetank.core.api.common.ApiTime;
 import wavetank.core.kernel.DurationStrings;
 
 /**
- * Numbers, bytes, durations and times as the {@code nats} tool writes them (natscli columns.F and HumanizeDuration, go-humanize
- * Comma and IBytes). Durations are nanoseconds.
+ * Formatting of numbers, sizes, durations and times as in the {@code nats} CLI (natscli {@code columns.F} and
+ * {@code HumanizeDuration}; go-humanize {@code Comma} and {@code IBytes}). Durations are in nanoseconds.
  */
 public final class Humanize {
-    /** Stands for "never": Go's longest duration, to which differences with the zero time saturate. */
+    /** The duration printed as "never": Go's maximum duration, at which differences from the zero time saturate. */
     public static final long NEVER = Long.MAX_VALUE;
 
     private static final long MICROSECOND = 1_000;
@@ -43,7 +43,7 @@ public final class Humanize {
 
     private Humanize() {}
 
-    /** {@code 1385} → {@code 1,385}. */
+    /** Adds thousands separators: {@code 1385} becomes {@code 1,385}. */
     public static String commas(long value) {
         String digits = Long.toString(value);
         int first = value < 0 ? 1 : 0;
@@ -54,7 +54,7 @@ public final class Humanize {
         return grouped.toString();
     }
 
-    /** Comma groups and at most three decimals, cut off rather than rounded: {@code 1234.5678} → {@code 1,234.567}. */
+    /** Adds thousands separators and truncates to three decimals: {@code 1234.5678} becomes {@code 1,234.567}. */
     public static String commas(double value) {
         BigDecimal truncated =
                 BigDecimal.valueOf(value).setScale(3, RoundingMode.DOWN).stripTrailingZeros();
@@ -64,7 +64,10 @@ public final class Humanize {
         return sign + integerPart + decimals;
     }
 
-    /** Bytes in units of 1024, the value taken as unsigned: {@code 13610256} → {@code 13 MiB} (go-humanize IBytes). */
+    /**
+     * Formats an unsigned size in powers of 1,024: {@code 13610256} becomes {@code 13 MiB} (go-humanize
+     * {@code IBytes}).
+     */
     public static String bytes(long value) {
         int unit = 0;
         for (long rest = value; Long.compareUnsigned(rest, 1024) >= 0; rest >>>= 10) {
@@ -78,7 +81,7 @@ public final class Humanize {
         return (rounded < 10 ? fixed(rounded, 1) : fixed(rounded, 0)) + " " + BYTE_UNITS[unit];
     }
 
-    /** A duration as reports show it; the modern style alone knows milli- and microseconds. */
+    /** Formats a duration for reports. Only the modern style uses milliseconds and microseconds. */
     public static String duration(CliStyle style, long nanos) {
         if (nanos == NEVER) {
             return "never";
@@ -114,32 +117,37 @@ public final class Humanize {
         return fixed(total + nanos % SECOND / 1e9, 2) + "s";
     }
 
-    /** A duration as Go's own {@code Duration.String} writes it: {@code 1.5s}, {@code 2m0s}, {@code 152.3ms}, {@code 0s}. */
+    /**
+     * Formats a duration like Go's {@code Duration.String}: {@code 1.5s}, {@code 2m0s}, {@code 152.3ms}, {@code 0s}.
+     */
     public static String goDuration(long nanos) {
         return DurationStrings.format(nanos);
     }
 
-    /** {@code 2026-11-23 06:09:39} in the reader's zone. */
+    /** Formats a time in the given zone as {@code 2026-11-23 06:09:39}. */
     public static String localTime(Instant time, ZoneId zone) {
         return LOCAL_TIME.format(time.atZone(zone));
     }
 
-    /** {@code 2021-02-05T12:07:34+01:00} in the reader's zone. */
+    /** Formats a time in the given zone as {@code 2021-02-05T12:07:34+01:00}. */
     public static String rfc3339(Instant time, ZoneId zone) {
         return RFC_3339.format(time.atZone(zone));
     }
 
-    /** {@code 2026-11-23T06:10:43 UTC}. */
+    /** Formats a time as {@code 2026-11-23T06:10:43 UTC}. */
     public static String utcTime(Instant time) {
         return UTC_TIME.format(time.atZone(ZoneOffset.UTC));
     }
 
-    /** A time that came as UTC, as Go's own {@code Time.String} writes it: {@code 2026-11-20 01:02:03.5 +0000 UTC}. */
+    /** Formats a time in UTC like Go's {@code Time.String}: {@code 2026-11-20 01:02:03.5 +0000 UTC}. */
     public static String goTime(Instant time) {
         return GO_TIME.format(time.atZone(ZoneOffset.UTC));
     }
 
-    /** Nanoseconds from {@code from} to {@code now}; {@link #NEVER} from the zero time or beyond 292 years, as in Go. */
+    /**
+     * Returns the nanoseconds between two times. As in Go, the result saturates at {@link #NEVER} for the zero time and
+     * beyond 292 years.
+     */
     public static long nanosBetween(Instant from, Instant now) {
         if (ApiTime.isZero(from)) {
             return NEVER;
@@ -151,19 +159,19 @@ public final class Humanize {
         return difference.toNanos();
     }
 
-    /** C's {@code %.nf}: the exact binary value, ties to even. */
+    /** Formats like C's {@code %.nf}: rounds the exact binary value, with ties to even. */
     public static String fixed(double value, int decimals) {
         return new BigDecimal(value).setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
     }
 
-    /** Comma groups and two decimals: {@code 1,300.00}. */
+    /** Formats with thousands separators and two decimals: {@code 1,300.00}. */
     public static String commasWithTwoDecimals(double value) {
         String text = fixed(value, 2);
         int point = text.length() - 3;
         return commas(Long.parseLong(text.substring(0, point))) + text.substring(point);
     }
 
-    /** Half away from zero, as Go's {@code Duration.Round}. */
+    /** Rounds half away from zero, like Go's {@code Duration.Round}. */
     private static long round(long nanos, long unit) {
         long half = nanos < 0 ? -unit / 2 : unit / 2;
         return (nanos + half) / unit * unit;

@@ -1,10 +1,10 @@
 package wavetank.sim.natscli.format;
 
-/** JSON on several lines, as Go's {@code json.Indent} sets it; numbers and texts stay as they are. */
+/** JSON indenter equivalent to Go's {@code json.Indent}. */
 public final class JsonIndent {
     private JsonIndent() {}
 
-    /** @param json compact and correct */
+    /** Indents valid JSON. */
     public static String of(String json, String indent) {
         StringBuilder out = new StringBuilder(json.length() * 2);
         int depth = 0;

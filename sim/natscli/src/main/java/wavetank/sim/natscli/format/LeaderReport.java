@@ -8,26 +8,33 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.ClusterInfo;
 
-/** The table {@code RAFT Leader Report}: how many groups each server leads, and the share of its cluster in stars. */
+/**
+ * The {@code RAFT Leader Report} table: the number of groups that each server leads, and its share of the cluster as
+ * asterisks.
+ */
 public final class LeaderReport {
     private record Leader(String cluster, String server, int groups) {}
 
     private final String countHeader;
     private final Map<String, Leader> leaders = new TreeMap<>();
 
-    /** {@code countHeader}: head of the column of counts, {@code Streams}, {@code Consumer Leaders} … */
+    /**
+     * Creates an empty report.
+     *
+     * @param countHeader header of the count column, for example {@code Streams}
+     */
     public LeaderReport(String countHeader) {
         this.countHeader = countHeader;
     }
 
-    /** Counts one more group for its leader, if it has one. */
+    /** Counts a group for its leader. Ignores a null or leaderless group. */
     public void add(@Nullable ClusterInfo group) {
         if (group != null && !group.leader().isEmpty()) {
             add(group.leader(), group.name(), 1);
         }
     }
 
-    /** Counts {@code groups} more, possibly none, for a server. */
+    /** Adds to a server's count. The server gets a row even if the count is 0. */
     public void add(String server, String cluster, int groups) {
         Leader previous = leaders.get(server);
         leaders.put(server, new Leader(cluster, server, groups + (previous == null ? 0 : previous.groups())));
@@ -37,7 +44,7 @@ public final class LeaderReport {
         return leaders.isEmpty();
     }
 
-    /** The table alone, one line end after its last line; by cluster, then count, then name. */
+    /** Renders the table, sorted by cluster, count and name, and ending with a newline. */
     public String render(ReportContext context) {
         TextTable table =
                 TextTable.titled("RAFT Leader Report").header("Server", "Cluster", countHeader, "Distribution");
@@ -60,7 +67,10 @@ public final class LeaderReport {
         return table.render(context);
     }
 
-    /** One star per started tenth of the cluster's groups, rounded; v0.0.35 draws one even for none. */
+    /**
+     * Returns one asterisk per tenth of the cluster's groups, rounded, and at least one. For a count of 0, only the
+     * older styles print one.
+     */
     private String stars(Leader leader, CliStyle style) {
         if (leader.groups() == 0) {
             return style.isModern() ? "" : "*";

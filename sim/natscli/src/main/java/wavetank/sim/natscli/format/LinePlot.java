@@ -3,13 +3,13 @@ package wavetank.sim.natscli.format;
 import java.util.Arrays;
 import java.util.function.DoubleFunction;
 
-/** A line drawn with characters, as the real tool draws its charts: an axis with labels at its left. */
+/** A line chart drawn with box characters and a labeled vertical axis, as in the real CLI. */
 public final class LinePlot {
     /**
-     * How it is drawn.
+     * The dimensions of a chart.
      *
-     * @param offset characters up to the axis, the axis counted, where labels are short
-     * @param label of a value
+     * @param offset columns up to and including the axis, if the labels fit
+     * @param label formats an axis value
      */
     public record Layout(int width, int height, int offset, DoubleFunction<String> label) {}
 
@@ -30,18 +30,22 @@ public final class LinePlot {
         this.rows = span == 0 ? layout.height() : span;
     }
 
-    /** The lines of the chart, the last is its caption. {@code samples}: at least one, none below 0. */
+    /**
+     * Renders a chart with the caption as its last line.
+     *
+     * @param samples at least one value, none negative
+     */
     public static String render(double[] samples, String caption, Layout layout) {
         double[] all = interpolate(samples, layout.width());
         return new LinePlot(all, Arrays.stream(all).min().orElse(0), layout).draw(caption);
     }
 
-    /** The same with an axis that begins at 0, whatever the values are. */
+    /** Renders a chart whose axis starts at 0 instead of the minimum value. */
     public static String renderFromZero(double[] samples, String caption, Layout layout) {
         return new LinePlot(interpolate(samples, layout.width()), 0, layout).draw(caption);
     }
 
-    /** As many values as there are columns, on straight lines between the given ones. */
+    /** Resamples the values to one per column by linear interpolation. */
     private static double[] interpolate(double[] samples, int width) {
         double[] all = new double[width];
         double step = (double) (samples.length - 1) / (width - 1);
@@ -62,7 +66,7 @@ public final class LinePlot {
         return (int) Math.floor(value + 0.5);
     }
 
-    /** The row of a value, from the top. */
+    /** Returns the row of a value, counted from the top. */
     private int row(double value) {
         return rows - (round(value * ratio()) - lowest);
     }
@@ -88,7 +92,10 @@ public final class LinePlot {
         return out.append(" ".repeat(before)).append(caption).append('\n').toString();
     }
 
-    /** Gives the length of a label. Where all values are equal, all labels are, and there are fewer the higher the values. */
+    /**
+     * Draws the axis labels and returns their width. If all values are equal, all labels are too, and higher values get
+     * fewer labels.
+     */
     private int drawLabels(String[][] cells) {
         int offset = layout.offset();
         int length = layout.label().apply(max).length() + 1;

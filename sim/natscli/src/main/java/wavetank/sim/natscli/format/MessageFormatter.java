@@ -11,9 +11,12 @@ import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 
-/** Messages as {@code stream get} and {@code request} show them. On stdout; natscli v0.4.0 in every style. */
+/**
+ * Formatter of messages for {@code stream get}, {@code request} and {@code subscribe}. Every style uses the natscli
+ * v0.4.0 layout.
+ */
 public final class MessageFormatter {
-    /** Go's {@code Time.String} in UTC: as many digits of a second as there are. */
+    /** Go's {@code Time.String} in UTC, without trailing zeros in the fraction. */
     private static final DateTimeFormatter GO_TIME = new DateTimeFormatterBuilder()
             .appendPattern("yyyy-MM-dd HH:mm:ss")
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
@@ -23,22 +26,22 @@ public final class MessageFormatter {
 
     private MessageFormatter() {}
 
-    /** A body and the empty lines after it: two, unless it ends with a line. */
+    /** Formats a body followed by two blank lines, or by one if the body ends with a newline. */
     public static String formatBody(Payload payload) {
         return payload.size() == 0 ? "nil body\n\n\n" : withTrailingBlankLines(payload.text());
     }
 
-    /** The same of any text. */
+    /** Appends blank lines to a string, as {@link #formatBody} does. */
     public static String withTrailingBlankLines(String text) {
         return withTrailingNewline(text) + (text.endsWith("\n") ? "\n" : "\n\n");
     }
 
-    /** A text that ends with a line. */
+    /** Appends a newline unless the string ends with one. */
     public static String withTrailingNewline(String text) {
         return text.endsWith("\n") ? text : text + "\n";
     }
 
-    /** What comes before the body of a message that a stream keeps, of that age. */
+    /** Formats the heading and the headers of a stored message. */
     public static String formatStoredHeading(String stream, ApiResponse.StoredMessage message, Duration age) {
         return "Item: " + stream + "#" + message.seq() + " received " + GO_TIME.format(message.time()) + " ("
                 + Humanize.duration(CliStyle.MODERN, age.toNanos())
@@ -49,7 +52,7 @@ public final class MessageFormatter {
         return headers.isEmpty() ? "" : "Headers:\n" + formatHeaders("  ", headers);
     }
 
-    /** Lines of headers with an empty one after them; nothing for none. */
+    /** Formats headers, sorted by name and followed by a blank line; empty if there are none. */
     public static String formatHeaders(String indent, Headers headers) {
         StringBuilder block = new StringBuilder();
         headers.fields().stream()

@@ -6,13 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** What a list could not tell: assets whose servers did not answer and assets that servers have put offline. Modern style only. */
+/** Tables of the assets that a list response reports as inaccessible or offline. Only the modern style prints them. */
 public final class MissingAssetsReport {
     private static final int NAME_COLUMNS = 4;
 
     private MissingAssetsReport() {}
 
-    /** Tables, each after an empty line; empty when nothing is missing. {@code kind}: {@code Streams} or {@code Consumers}. */
+    /**
+     * Renders the tables, each preceded by a blank line; empty if no asset is missing.
+     *
+     * @param kind {@code Streams} or {@code Consumers}
+     */
     public static String render(
             String kind, List<String> missing, SortedMap<String, String> offline, ReportContext context) {
         if (!context.style().isModern()) {
@@ -28,7 +32,7 @@ public final class MissingAssetsReport {
         return out.toString();
     }
 
-    /** Names sorted, filled column by column. */
+    /** Builds a table of the sorted names, filled column by column. */
     private static TextTable inaccessibleTable(String kind, List<String> missing) {
         List<String> names = new ArrayList<>(missing);
         Collections.sort(names);

@@ -9,8 +9,8 @@ import wavetank.sim.natscli.format.TextTable.Cell;
 import wavetank.sim.natscli.format.TextTable.Row;
 
 /**
- * Draws tables as natscli v0.4.0 does (go-pretty v6 with its rounded style): columns of numbers to the right, a footer of its own,
- * lines cut to the terminal. Other formats than boxes are {@link PlainTableRenderer}'s.
+ * Table renderer of natscli v0.4.0 (go-pretty v6, rounded style). Numeric columns are right-aligned, and lines are
+ * truncated to the terminal width. {@link PlainTableRenderer} renders the formats without borders.
  */
 final class ModernTableRenderer {
     private static final String TRUNCATION_MARK = " ≈";
@@ -30,14 +30,14 @@ final class ModernTableRenderer {
         this.rightAligned = numberColumns(table);
     }
 
-    /** The table with one line end after its last line. */
+    /** Renders a table, ending with a newline. */
     static String render(TextTable table, ReportContext context) {
         return context.format() == TableFormat.BOXES
                 ? new ModernTableRenderer(table, context).draw()
                 : PlainTableRenderer.render(table, context.format());
     }
 
-    /** Columns whose every data cell was given as a number; a column without data counts as one. */
+    /** Returns, for each column, whether all its data cells are numeric. A column without data counts as numeric. */
     static boolean[] numberColumns(TextTable table) {
         boolean[] numbers = new boolean[table.columns()];
         Arrays.fill(numbers, true);
@@ -70,7 +70,7 @@ final class ModernTableRenderer {
         return out.toString();
     }
 
-    /** A separator after the last row is dropped. */
+    /** Appends the data rows, dropping a separator after the last one. */
     private void appendRows() {
         boolean separate = false;
         for (Row row : table.rows()) {
@@ -124,7 +124,7 @@ final class ModernTableRenderer {
         }
     }
 
-    /** A title that is too long is cut, in the middle of words if need be. */
+    /** Splits a title into lines that fit, breaking inside words if necessary. */
     private static List<String> wrapTitle(String title, int available) {
         List<String> pieces = new ArrayList<>();
         String rest = title.strip();
@@ -150,7 +150,12 @@ final class ModernTableRenderer {
         }
     }
 
-    /** {@code cells}: the lines of each. */
+    /**
+     * Appends one output line of a row.
+     *
+     * @param cells the lines of each cell
+     * @param number index of the line
+     */
     private void appendLine(List<List<String>> cells, int number) {
         LineBuilder text = new LineBuilder();
         for (int column = 0; column < widths.length; column++) {
@@ -196,7 +201,7 @@ final class ModernTableRenderer {
         out.append(line).append('\n');
     }
 
-    /** One line in the making. Where the terminal ends, nothing is left of its pieces but their colour. */
+    /** Builder of one output line. Pieces beyond the terminal width lose their text but keep their color codes. */
     private final class LineBuilder {
         private final List<String> pieces = new ArrayList<>();
         private final IntArrayList pieceWidths = new IntArrayList();

@@ -7,13 +7,16 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.ClusterInfo;
 import wavetank.core.api.common.PeerInfo;
 
-/** The members of a group in one cell: {@code n1-c1, n2-c1!, n3-c1*} (natscli renderCluster). */
+/**
+ * Formatter of a Raft group's peers as one table cell, such as {@code n1-c1, n2-c1!, n3-c1*} (natscli
+ * {@code renderCluster}).
+ */
 public final class PeerListFormatter {
     private PeerListFormatter() {}
 
     /**
-     * Leader starred, replicas that are offline or not current marked {@code !} (not in the first generation), sorted with their marks.
-     * Empty without a cluster.
+     * Formats the peers, sorted after marking. The leader is marked {@code *}; offline or outdated replicas are marked
+     * {@code !}, except in the {@code docs} style. Returns an empty string if the cluster is null.
      */
     public static String render(@Nullable ClusterInfo cluster, CliStyle style) {
         if (cluster == null) {
@@ -42,8 +45,8 @@ public final class PeerListFormatter {
     }
 
     /**
-     * The names without the end that they have in common, in whole labels between dots; the first label always stays (natscli
-     * CompactStrings).
+     * Strips the dot-separated suffix that all names share, always keeping the first label (natscli
+     * {@code CompactStrings}).
      */
     public static List<String> compact(List<String> names) {
         if (names.isEmpty()) {

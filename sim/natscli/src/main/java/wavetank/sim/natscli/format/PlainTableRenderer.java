@@ -6,11 +6,11 @@ import java.util.function.UnaryOperator;
 import wavetank.sim.natscli.format.TextTable.Cell;
 import wavetank.sim.natscli.format.TextTable.Row;
 
-/** Tables without boxes: Markdown, comma or tab separated values, as {@code NATS_TABLE_FORMAT} asks for them. */
+/** Table renderer for the Markdown, CSV and TSV values of {@code NATS_TABLE_FORMAT}. */
 final class PlainTableRenderer {
     private PlainTableRenderer() {}
 
-    /** The table with one line end after its last line. */
+    /** Renders a table, ending with a newline. */
     static String render(TextTable table, TableFormat format) {
         return switch (format) {
             case MARKDOWN, LLM -> renderMarkdown(table);
@@ -74,12 +74,12 @@ final class PlainTableRenderer {
         return out.toString();
     }
 
-    /** Lines of tabs lose the white space at their end. */
+    /** Strips trailing whitespace from TSV lines. */
     private static String trimLine(String line, String separator) {
         return separator.equals("\t") ? line.stripTrailing() : line;
     }
 
-    /** Fields with commas are quoted and their commas escaped, quotes doubled by a backslash (go-pretty). */
+    /** Escapes commas and quotes with a backslash, and quotes the field if it contains any (go-pretty). */
     private static String quoteCsv(String text) {
         String escaped = text.replace(",", "\\,").replace("\"", "\\\"");
         return escaped.equals(text) ? text : '"' + escaped + '"';

@@ -2,11 +2,13 @@ package wavetank.sim.natscli.format;
 
 import wavetank.core.api.common.PeerInfo;
 
-/** The value of a {@code Replica} row: {@code n2-c1, outdated, OFFLINE, seen 13.23s ago, 2 operations behind}. */
+/**
+ * Formatter of {@code Replica} rows, such as {@code n2-c1, outdated, OFFLINE, seen 13.23s ago, 2 operations behind}.
+ */
 public final class ReplicaFormatter {
     private ReplicaFormatter() {}
 
-    /** A stream's replica, all that is known of it. */
+    /** Formats a stream replica. */
     public static String formatStreamReplica(PeerInfo replica, CliStyle style) {
         return replica.name()
                 + state(replica)
@@ -15,7 +17,7 @@ public final class ReplicaFormatter {
                 + lag(replica);
     }
 
-    /** A consumer's replica: the real tool tells neither offline nor lag here. */
+    /** Formats a consumer replica. The real CLI omits the offline flag and the lag here. */
     public static String formatConsumerReplica(PeerInfo replica, CliStyle style) {
         return replica.name() + state(replica) + seen(replica, style);
     }

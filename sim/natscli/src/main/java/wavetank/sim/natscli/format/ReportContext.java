@@ -4,18 +4,18 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /**
- * Where a text will be read.
+ * Output settings for rendering a report.
  *
- * @param zone local time zone of the reader
- * @param terminalWidth columns of the terminal on stdout; 0 when stdout is no terminal
- * @param color whether escape sequences are wanted: a terminal, no {@code NO_COLOR}, {@code TERM} not {@code dumb}
- * @param scheme look of boxes, applied on terminals only
- * @param format how tables are written; modern style only
+ * @param zone local time zone
+ * @param terminalWidth terminal columns; 0 if stdout is not a terminal
+ * @param color whether to write color escape sequences
+ * @param scheme color scheme of borders, applied only on terminals
+ * @param format table format (modern style only)
  */
 public record ReportContext(
         CliStyle style, ZoneId zone, int terminalWidth, boolean color, ColorScheme scheme, TableFormat format) {
 
-    /** A pipe or file, read in UTC. */
+    /** Returns the settings for output to a pipe or file, in UTC. */
     public static ReportContext of(CliStyle style) {
         return new ReportContext(style, ZoneOffset.UTC, 0, false, ColorScheme.ROUNDED, TableFormat.BOXES);
     }
@@ -24,7 +24,7 @@ public record ReportContext(
         return new ReportContext(style, zone, terminalWidth, color, scheme, format);
     }
 
-    /** The same on a terminal of that many columns. */
+    /** Returns a copy for a terminal of the given width. */
     public ReportContext onTerminal(int width, boolean color) {
         return new ReportContext(style, zone, width, color, scheme, format);
     }
@@ -37,7 +37,7 @@ public record ReportContext(
         return new ReportContext(style, zone, terminalWidth, color, scheme, format);
     }
 
-    /** For reports that only the tool of today has. */
+    /** Returns a copy with the modern style, for reports that only natscli v0.4.0 has. */
     public ReportContext withModernStyle() {
         return new ReportContext(CliStyle.MODERN, zone, terminalWidth, color, scheme, format);
     }

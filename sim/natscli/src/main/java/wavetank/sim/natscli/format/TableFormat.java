@@ -2,17 +2,17 @@ package wavetank.sim.natscli.format;
 
 import java.util.Locale;
 
-/** How the modern tool writes tables: {@code NATS_TABLE_FORMAT}, and {@code LLMFORMAT=1}. */
+/** The table formats of the modern style, selected by {@code NATS_TABLE_FORMAT} or {@code LLMFORMAT=1}. */
 public enum TableFormat {
     BOXES,
-    /** {@code md}: tables only. */
+    /** Markdown for tables only. */
     MARKDOWN,
-    /** {@code LLMFORMAT}: blocks of label and value as well. */
+    /** Markdown for tables and for blocks of labeled values. */
     LLM,
     CSV,
     TSV;
 
-    /** The format that a value of {@code NATS_TABLE_FORMAT} asks for; anything unknown draws boxes. */
+    /** Returns the format for a value of {@code NATS_TABLE_FORMAT}; {@link #BOXES} if the value is unknown. */
     public static TableFormat forName(String value) {
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "md", "markdown" -> MARKDOWN;

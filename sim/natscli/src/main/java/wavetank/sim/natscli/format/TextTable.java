@@ -4,13 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a table says, before an engine draws it: title, header, rows with separators between them, a footer of totals.
+ * The content of a table, independent of its rendering: a title, a header, rows with optional separators, and a footer.
  *
- * <p>Cells are given as text, or as {@link Long}, {@link Integer} or {@link Cell} numbers; the modern engine aligns columns of
- * numbers to the right. Short rows end in empty cells.
+ * <p>A cell value is a string, a {@link Long}, an {@link Integer} or a {@link Cell}. The modern style right-aligns
+ * numeric columns. Short rows are padded with empty cells.
  */
 public final class TextTable {
-    /** One cell. {@code number}: it was given as a number, not as a text that looks like one. */
+    /**
+     * One cell.
+     *
+     * @param number whether the value was a number rather than a string
+     */
     public record Cell(String text, boolean number) {
         static Cell of(Object value) {
             if (value instanceof Cell cell) {
@@ -20,7 +24,7 @@ public final class TextTable {
         }
     }
 
-    /** A row of cells; one without any cell is a separator. */
+    /** A row of cells. A row without cells is a separator. */
     record Row(List<Cell> cells) {
         boolean isSeparator() {
             return cells.isEmpty();
@@ -38,7 +42,7 @@ public final class TextTable {
         this.title = title;
     }
 
-    /** A table with that title; an empty one is none. */
+    /** Creates a table. An empty title is omitted. */
     public static TextTable titled(String title) {
         return new TextTable(title);
     }
@@ -91,7 +95,7 @@ public final class TextTable {
         return footer;
     }
 
-    /** Columns of the widest row. */
+    /** Returns the number of cells in the widest row. */
     int columns() {
         int columns = Math.max(header.size(), footer.size());
         for (Row row : rows) {
@@ -100,7 +104,7 @@ public final class TextTable {
         return columns;
     }
 
-    /** Drawn by the engine of the style, with one line end after the last line. */
+    /** Renders the table in the context's style, ending with a newline. */
     public String render(ReportContext context) {
         return context.style().isModern()
                 ? ModernTableRenderer.render(this, context)

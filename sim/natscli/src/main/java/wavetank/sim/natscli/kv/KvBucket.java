@@ -24,7 +24,7 @@ import wavetank.sim.natscli.client.NatsGoClient;
 import wavetank.sim.natscli.client.OrderedPushConsumer;
 import wavetank.sim.natscli.kv.KvEntry.Operation;
 
-/** A Key-Value bucket as the client library uses it (nats.go {@code KeyValue}): a stream with a subject for each key. */
+/** Client of a key-value bucket (nats.go {@code KeyValue}): a stream with one subject per key. */
 public final class KvBucket {
     public static final String NOT_FOUND = "nats: bucket not found";
     public static final String KEY_NOT_FOUND = "nats: key not found";
@@ -44,7 +44,7 @@ public final class KvBucket {
     private static final Map<String, Operation> OPERATIONS =
             Map.of("DEL", Operation.DELETE, "PURGE", Operation.PURGE, "", Operation.PUT);
 
-    /** Why the server ended a value: by its age or a purge, or because somebody removed it. */
+    /** Operation implied by each {@code Nats-Marker-Reason} of a marker that the server wrote. */
     private static final Map<String, Operation> MARKER_OPERATIONS =
             Map.of("MaxAge", Operation.PURGE, "Purge", Operation.PURGE, "Remove", Operation.DELETE);
 
@@ -63,7 +63,7 @@ public final class KvBucket {
         StreamSource origin = Objects.requireNonNullElse(stream.config().mirror(), StreamSource.of(streamName(name)));
         String originPrefix = "$KV." + withoutPrefix(origin.name()) + ".";
         ExternalStream external = origin.external();
-        // The library looks for keys of a mirror under the mirror's own name, unless the origin is in another domain.
+        // nats.go reads the keys of a mirror under the mirror's own name, unless the origin is in another domain.
         this.readPrefix = external == null ? "$KV." + name + "." : originPrefix;
         this.writePrefix = external == null ? originPrefix : external.api() + "." + originPrefix;
     }
@@ -89,7 +89,7 @@ public final class KvBucket {
         return STREAM_PREFIX + bucket;
     }
 
-    /** Whether a stream is a bucket, by its name. */
+    /** Returns whether the stream name is that of a key-value bucket. */
     static boolean isBucket(String stream) {
         return stream.startsWith(STREAM_PREFIX);
     }
@@ -112,7 +112,7 @@ public final class KvBucket {
 
     // ---- reading
 
-    /** The value of a key, at that revision or (0) the last one. */
+    /** Returns the entry of a key at a revision (0 for the latest). Fails if it is missing or a delete marker. */
     public KvEntry get(String key, long revision) throws CommandException {
         return entry(key, revision).filter(KvEntry::hasValue).orElseThrow(() -> CommandException.of(KEY_NOT_FOUND));
     }
@@ -135,13 +135,13 @@ public final class KvBucket {
         return new KvEntry(name, subject.substring(readPrefix.length()), revision, created, operation, value);
     }
 
-    /** Revisions of the keys that match a pattern. */
+    /** Returns options for watching the keys that match a pattern. */
     OrderedPushConsumer.WatchOptions watchOptions(String keyPattern, DeliverPolicy deliverPolicy)
             throws CommandException {
         return new OrderedPushConsumer.WatchOptions(stream.config().name(), subjectFilter(keyPattern), deliverPolicy);
     }
 
-    /** The subjects of keys that match a pattern. */
+    /** Returns the subject filter for a key pattern. */
     String subjectFilter(String keyPattern) throws CommandException {
         if (!VALID_KEY_PATTERN.matcher(keyPattern).matches()) {
             throw CommandException.of("nats: invalid key: key cannot be empty and must be a valid NATS subject");
@@ -163,7 +163,7 @@ public final class KvBucket {
                         delivery.time())));
     }
 
-    /** All that there is now. */
+    /** Returns all entries that currently match the options. */
     List<KvEntry> readAll(OrderedPushConsumer.WatchOptions options) throws CommandException {
         List<KvEntry> entries = new ArrayList<>();
         watch(options, entries::add).drainAndDelete();
@@ -176,12 +176,16 @@ public final class KvBucket {
         publish(key, Headers.NONE, value);
     }
 
-    /** Only where the last revision of the key is that one; 0: where there is none. */
+    /** Writes a value if the key's latest revision is {@code revision}; 0 requires that the key has none. */
     void update(String key, Payload value, long revision) throws CommandException {
         publish(key, expectedRevisionHeader(revision), value);
     }
 
-    /** Only where the key has no value. {@code ttl}: as Go writes it, or empty. */
+    /**
+     * Writes a value if the key has none.
+     *
+     * @param ttl Go duration string, or empty for no TTL
+     */
     void create(String key, Payload value, String ttl) throws CommandException {
         checkKey(key);
         Optional<ApiError> error = library.publish(writePrefix + key, withTtl(expectedRevisionHeader(0), ttl), value);

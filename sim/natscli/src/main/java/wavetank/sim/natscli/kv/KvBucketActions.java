@@ -14,7 +14,7 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.client.NatsGoClient;
 
-/** What {@code kv …} does to whole buckets. */
+/** Implementations of the {@code kv} commands that act on whole buckets. */
 public final class KvBucketActions {
     private static final int STREAM_NAME_IN_USE = 10058;
     private static final long MARKER_RETENTION_MINUTES = 30;
@@ -31,7 +31,7 @@ public final class KvBucketActions {
         Optional<ApiError> error = library.createStream(config);
         if (error.isPresent()) {
             if (error.get().errCode() == STREAM_NAME_IN_USE) {
-                // The library looks whether the stream differs only in what older versions of it did otherwise.
+                // nats.go fetches the stream to see whether it differs only in defaults of older library versions.
                 library.streamInfo(config.name());
             }
             throw createError(name, error.get());
@@ -39,7 +39,7 @@ public final class KvBucketActions {
         return show(session, library.streamInfo(config.name()));
     }
 
-    /** The library tells that a name is taken in words of its own. */
+    /** Converts a stream creation error as nats.go does, which has its own message for a name in use. */
     public static CommandException createError(String name, ApiError error) {
         if (error.errCode() != STREAM_NAME_IN_USE) {
             return CommandException.fromClientLibrary(error);
@@ -49,7 +49,7 @@ public final class KvBucketActions {
                 + CommandException.fromClientLibrary(nameInUse).message());
     }
 
-    /** As often as the library wants to know something about the account. */
+    /** Requests the account information as many times as nats.go does. */
     private static void checkAccount(NatsGoClient library, StreamConfig config) throws CommandException {
         library.checkAccount();
         if (KvBucketFlags.hasMarkers(config)) {
@@ -77,7 +77,12 @@ public final class KvBucketActions {
         return show(session, bucket.library().streamInfo(KvBucket.streamName(bucket.name())));
     }
 
-    /** One of a list. {@code streamFilter}: streams that count; {@code emptyMessage}: the error where there are none. */
+    /**
+     * Prompts the user to select a bucket.
+     *
+     * @param streamFilter selects the streams to offer
+     * @param emptyMessage error message if no stream matches
+     */
     public static String promptForBucket(
             CliSession session, Predicate<String> streamFilter, UnaryOperator<String> toBucketName, String emptyMessage)
             throws CommandException {
@@ -137,7 +142,7 @@ public final class KvBucketActions {
         return 0;
     }
 
-    /** Asks unless {@code --force} is given; says so when nothing is done. */
+    /** Asks for confirmation unless {@code --force} is set, and prints {@code declinedMessage} if the user declines. */
     public static boolean confirmUnlessForced(CliSession session, String question, String declinedMessage)
             throws CommandException {
         boolean confirmed = session.args().isTrue("force") || session.confirm(question, false);
@@ -147,7 +152,7 @@ public final class KvBucketActions {
         return confirmed;
     }
 
-    /** Removes what deleted keys leave, but for the markers of the last half hour. */
+    /** Purges the history of deleted keys, keeping delete markers from the last 30 minutes. */
     static int compact(CliSession session) throws CommandException {
         KvBucket bucket = KvBucket.open(session, session.args().argument("bucket"));
         String question =

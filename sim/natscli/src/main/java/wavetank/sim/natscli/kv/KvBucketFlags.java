@@ -19,7 +19,10 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.common.ByteSizeParser;
 import wavetank.sim.natscli.common.MetadataFlags;
 
-/** The flags of {@code kv add} and {@code kv edit}, read before anything else happens, and the stream that they ask for. */
+/**
+ * The flags of {@code kv add} and {@code kv edit}, and their conversion to a stream configuration. They are validated
+ * before the CLI connects.
+ */
 final class KvBucketFlags {
     private static final int MAX_HISTORY = 64;
     private static final int INT_BITS = 32;
@@ -59,13 +62,13 @@ final class KvBucketFlags {
         return (int) history;
     }
 
-    /** Without a limit where there is none, or 0. */
+    /** Parses a size in bytes; returns -1 (unlimited) if it is empty or 0. */
     private static long parseSize(String text, int bits) throws CommandException {
         long size = ByteSizeParser.parse(text, bits);
         return size == 0 ? -1 : size;
     }
 
-    /** Whether keys may have a time to live of their own, which not all servers can. */
+    /** Returns whether the bucket uses per-key TTLs, which older servers do not support. */
     static boolean hasMarkers(StreamConfig config) {
         return config.subjectDeleteMarkerTtlNanos() > 0;
     }
@@ -108,7 +111,7 @@ final class KvBucketFlags {
         return deriveAndBuild(config, bucket);
     }
 
-    /** What a flag says where it is given, for new buckets and old ones alike. */
+    /** Applies the flags that {@code kv add} and {@code kv edit} share. */
     private void applyFlags(StreamConfig.Builder config) {
         String cluster = args.string("cluster");
         List<String> tags = args.strings("tags");
@@ -139,7 +142,7 @@ final class KvBucketFlags {
         }
     }
 
-    /** What follows from the rest. */
+    /** Sets the fields that are derived from other fields, then builds the configuration. */
     private static StreamConfig deriveAndBuild(StreamConfig.Builder config, String bucket) {
         boolean isMirror = config.mirror != null;
         config.subjects = isMirror ? List.of() : List.of(subjects(bucket));

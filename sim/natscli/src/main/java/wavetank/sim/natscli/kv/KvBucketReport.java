@@ -13,7 +13,7 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReplicaFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** {@code kv info}: a Key-Value bucket in words, learned from the stream that it is made of. On stdout. */
+/** Output of {@code kv info}, derived from the bucket's backing stream. */
 public final class KvBucketReport {
     private static final String PREFIX = "KV_";
 
@@ -30,12 +30,12 @@ public final class KvBucketReport {
                 + " created " + Humanize.localTime(info.created(), context.zone()));
     }
 
-    /** The bucket of a stream by its name; a stream that is none keeps it. */
+    /** Returns the stream name without its {@code KV_} prefix, if it has one. */
     static String bucketName(String stream) {
         return stream.startsWith(PREFIX) ? stream.substring(PREFIX.length()) : stream;
     }
 
-    /** From the heading to the last replica. */
+    /** Renders the report, without a trailing blank line. */
     public static String render(StreamInfo info, ReportContext context) {
         KvBucketReport report = new KvBucketReport(info, context);
         report.addConfiguration();

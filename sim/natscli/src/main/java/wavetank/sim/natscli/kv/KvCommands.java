@@ -8,7 +8,7 @@ import wavetank.sim.natscli.args.PositionalArgument;
 import wavetank.sim.natscli.args.ValueType;
 import wavetank.sim.natscli.client.CliAction;
 
-/** {@code nats kv …}: names, flags and help. */
+/** Command definitions (names, flags and help) of {@code nats kv}. */
 public final class KvCommands {
     private static final String HELP =
             """

@@ -4,19 +4,19 @@ import java.time.Instant;
 import wavetank.core.api.common.Payload;
 
 /**
- * What a Key-Value bucket says of a key at one revision.
+ * One revision of a key in a key-value bucket.
  *
- * @param value empty after a deletion, and where only keys were asked for
+ * @param value empty for a delete marker, or if only headers were requested
  */
 public record KvEntry(String bucket, String key, long revision, Instant created, Operation operation, Payload value) {
-    /** How the revision came to be. */
+    /** The operation that created the revision. */
     public enum Operation {
         PUT,
         DELETE,
         PURGE
     }
 
-    /** Whether the key has a value. */
+    /** Returns whether this revision is a value rather than a delete or purge marker. */
     public boolean hasValue() {
         return operation == Operation.PUT;
     }

@@ -11,7 +11,7 @@ import wavetank.sim.natscli.client.OrderedPushConsumer;
 import wavetank.sim.natscli.common.Confirmations;
 import wavetank.sim.natscli.format.Humanize;
 
-/** What {@code kv …} does to the keys of a bucket. */
+/** Implementations of the {@code kv} commands that act on keys. */
 public final class KvKeyActions {
     private KvKeyActions() {}
 
@@ -41,7 +41,7 @@ public final class KvKeyActions {
         return echo(session);
     }
 
-    /** Of the command line, or all of stdin. */
+    /** Returns the value argument or, if it is absent, all of stdin. */
     private static Payload readValue(CliSession session) {
         ParsedArgs args = session.args();
         return args.hasArgument("value") ? Payload.of(args.argument("value")) : readStdin(session);
@@ -60,7 +60,7 @@ public final class KvKeyActions {
         return ttl == 0 ? "" : Humanize.goDuration(ttl);
     }
 
-    /** The real tool repeats what the command line says, so nothing of stdin. */
+    /** Prints the value argument. Like the real CLI, it does not echo a value read from stdin. */
     private static int echo(CliSession session) {
         session.printLine(session.args().argument("value"));
         return 0;
@@ -84,7 +84,7 @@ public final class KvKeyActions {
         return 0;
     }
 
-    /** Puts an old value again, unless the key changes meanwhile. */
+    /** Writes an old revision's value again. Fails if the key changes concurrently. */
     static int revert(CliSession session) throws CommandException {
         KvBucket bucket = openBucket(session);
         List<KvEntry> history = history(session, bucket);

@@ -11,7 +11,7 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** Tables of Key-Value buckets: {@code kv ls} and {@code kv history}. On stdout, an empty line after each. */
+/** Output of {@code kv ls} and {@code kv history}. Each table is followed by a blank line. */
 public final class KvTables {
     private static final int MAX_VALUE_LENGTH = 40;
     private static final int ABBREVIATED_END_LENGTH = 15;
@@ -19,7 +19,7 @@ public final class KvTables {
 
     private KvTables() {}
 
-    /** Buckets by size, told by their streams. */
+    /** Renders the bucket list from the backing streams, sorted by size. */
     public static String renderBuckets(List<StreamInfo> streams, ReportContext context) {
         List<StreamInfo> sorted = new ArrayList<>(streams);
         sorted.sort(Comparator.comparing(stream -> stream.state().bytes()));
@@ -39,7 +39,7 @@ public final class KvTables {
         return table.render(context) + "\n";
     }
 
-    /** The keys of a bucket. Their delta is 0: an entry that was asked for is the last one. */
+    /** Renders the keys of a bucket. The delta is always 0, because each entry is the latest revision. */
     public static String renderContents(
             String bucket, List<KvEntry> entries, boolean showValues, ReportContext context) {
         List<String> header = new ArrayList<>(List.of("Key", "Created", "Delta", "Revision"));
@@ -59,7 +59,7 @@ public final class KvTables {
         return table.render(context) + "\n";
     }
 
-    /** What a key went through. */
+    /** Renders the revisions of a key. */
     public static String renderHistory(String bucket, String key, List<KvEntry> entries, ReportContext context) {
         TextTable table = TextTable.titled("History for " + bucket + " > " + key)
                 .header("Key", "Revision", "Op", "Created", "Length", "Value");
@@ -82,7 +82,7 @@ public final class KvTables {
                         + text.substring(text.length() - ABBREVIATED_END_LENGTH);
     }
 
-    /** The text of a value, or Base64 where it has more than the printable characters of ASCII. */
+    /** Returns the value as text, or as Base64 if it is not printable ASCII. */
     public static String toPrintable(Payload value) {
         return PRINTABLE.matcher(value.text()).matches()
                 ? value.text()

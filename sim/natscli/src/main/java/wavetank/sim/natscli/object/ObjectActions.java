@@ -19,7 +19,7 @@ import wavetank.sim.natscli.kv.KvBucketActions;
 import wavetank.sim.natscli.kv.KvKeyActions;
 import wavetank.sim.natscli.pubsub.PublishAction;
 
-/** What {@code object …} does to the objects of a store. */
+/** Implementations of the {@code object} commands that act on individual objects. */
 final class ObjectActions {
     private static final long DEFAULT_CHUNK_BYTES = 128 * 1024;
 

@@ -27,7 +27,10 @@ import wavetank.sim.natscli.client.NatsGoClient;
 import wavetank.sim.natscli.client.OrderedPushConsumer;
 import wavetank.sim.natscli.kv.KvBucket;
 
-/** An object store as the client library uses it (nats.go {@code ObjectBucket}): chunks under one subject for each object, and what is known of it under another. */
+/**
+ * Client of an object store bucket (nats.go {@code ObjectBucket}). Each object has one subject for its chunks and one
+ * for its metadata.
+ */
 final class ObjectBucket {
     static final String OBJECT_NOT_FOUND = "nats: object not found";
 
@@ -35,7 +38,7 @@ final class ObjectBucket {
     private static final Pattern VALID_NAME = Pattern.compile("[\\w-]+");
     private static final int ID_LENGTH = 22;
 
-    /** An object, and since when the store has it so. */
+    /** An object's metadata and its modification time. */
     record Entry(ObjectInfo object, Instant modified) {}
 
     private final CliSession session;
@@ -100,14 +103,14 @@ final class ObjectBucket {
         return library;
     }
 
-    /** What the store is now. */
+    /** Requests the current information of the backing stream. */
     StreamInfo streamInfo() throws CommandException {
         return library.streamInfo(stream);
     }
 
     // ---- reading
 
-    /** What is known of an object, also of one that was deleted. */
+    /** Returns an object's metadata, even if the object is deleted; empty if it never existed. */
     Optional<Entry> find(String object) throws CommandException {
         Optional<ApiResponse.StoredMessage> message = library.findMessageDirect(stream, 0, metadataSubject(object));
         return message.isEmpty()
@@ -115,14 +118,14 @@ final class ObjectBucket {
                 : Optional.of(parseEntry(message.get().data(), message.get().time()));
     }
 
-    /** The same of one that the store has heard of. */
+    /** Like {@link #find}, but fails if the object never existed. */
     ObjectInfo getIncludingDeleted(String object) throws CommandException {
         return find(object)
                 .orElseThrow(() -> CommandException.of(OBJECT_NOT_FOUND))
                 .object();
     }
 
-    /** One that is there. */
+    /** Returns an object's metadata. Fails if the object is missing or deleted. */
     Entry get(String object) throws CommandException {
         return find(object)
                 .filter(entry -> !entry.object().deleted())
@@ -137,7 +140,7 @@ final class ObjectBucket {
         }
     }
 
-    /** Begins to fetch the chunks of an object. */
+    /** Starts reading an object's chunks. */
     OrderedPushConsumer fetch(ObjectInfo object, Consumer<byte[]> chunks) throws CommandException {
         OrderedPushConsumer.WatchOptions options =
                 new OrderedPushConsumer.WatchOptions(stream, chunks(name, object.id()), DeliverPolicy.ALL);
@@ -148,7 +151,7 @@ final class ObjectBucket {
                 (message, delivery) -> chunks.accept(message.payload().toBytes()));
     }
 
-    /** Objects as they change; those that are there are told first. */
+    /** Watches for object changes, starting with the existing objects. */
     OrderedPushConsumer watch(DeliverPolicy deliverPolicy, Consumer<Entry> listener) throws CommandException {
         String metadataSubjects = "$O." + name + ".M.>";
         library.findMessageDirect(stream, 0, metadataSubjects);
@@ -160,7 +163,7 @@ final class ObjectBucket {
                     try {
                         listener.accept(parseEntry(message.payload(), delivery.time()));
                     } catch (CommandException ignored) {
-                        // The library passes over what it did not write.
+                        // nats.go skips metadata that it cannot parse.
                     }
                 });
     }
@@ -173,7 +176,11 @@ final class ObjectBucket {
 
     // ---- writing
 
-    /** Stores an object in the place of one with the same name. {@code template}: what to say of it. */
+    /**
+     * Stores an object, replacing any with the same name.
+     *
+     * @param template supplies the name, description, headers and chunk size
+     */
     ObjectInfo put(ObjectInfo template, byte[] content) throws CommandException {
         Optional<Entry> existing = find(template.name());
         String id = session.uniqueId(ID_LENGTH);

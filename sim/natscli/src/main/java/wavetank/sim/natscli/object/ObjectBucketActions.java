@@ -18,7 +18,7 @@ import wavetank.sim.natscli.common.Confirmations;
 import wavetank.sim.natscli.common.MetadataFlags;
 import wavetank.sim.natscli.kv.KvBucketActions;
 
-/** What {@code object …} does to whole stores. */
+/** Implementations of the {@code object} commands that act on whole buckets. */
 final class ObjectBucketActions {
     private static final int LONG_BITS = 64;
 
@@ -67,7 +67,7 @@ final class ObjectBucketActions {
         return ByteSizeParser.parse(args.string("max-bucket-size"), LONG_BITS);
     }
 
-    /** What all stores have; where the library says nothing, the server decides. */
+    /** Returns the stream settings common to all object stores. The server supplies defaults for the rest. */
     private static StreamConfig.Builder baseConfig(String name) {
         StreamConfig.Builder config = StreamConfig.builder();
         config.name = ObjectBucket.streamName(name);
@@ -79,7 +79,7 @@ final class ObjectBucketActions {
         return config;
     }
 
-    /** What a flag says where it is given. */
+    /** Applies the explicitly set flags. */
     private static void applyFlags(StreamConfig.Builder config, ParsedArgs args) {
         if (args.isExplicit("description")) {
             config.description = args.string("description");
@@ -145,7 +145,7 @@ final class ObjectBucketActions {
         return 0;
     }
 
-    /** For good: nothing changes in it any more. */
+    /** Seals a bucket, which makes it permanently read-only. */
     static int seal(CliSession session) throws CommandException {
         String name = session.args().argument("bucket");
         String question = "Really seal Bucket " + name + ", sealed buckets can not be unsealed or modified";

@@ -8,7 +8,7 @@ import wavetank.sim.natscli.args.PositionalArgument;
 import wavetank.sim.natscli.args.ValueType;
 import wavetank.sim.natscli.client.CliAction;
 
-/** {@code nats object …}: names, flags and help. */
+/** Command definitions (names, flags and help) of {@code nats object}. */
 public final class ObjectCommands {
     private static final String HELP =
             """
@@ -95,7 +95,7 @@ public final class ObjectCommands {
         return CliFlag.bool("force", help).withShortName('f');
     }
 
-    /** Nothing here takes long enough for a bar. */
+    /** Defines {@code --progress}, which is accepted but has no effect. */
     private static CliFlag progress() {
         return CliFlag.negatable("progress", "Disable progress bars").withDefault("true");
     }

@@ -19,13 +19,13 @@ import wavetank.sim.natscli.format.ReplicaFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code object info} and {@code object ls}: object stores, told by their streams, and what they hold. On stdout. */
+/** Output of {@code object info} and {@code object ls}. */
 public final class ObjectReport {
     private static final String PREFIX = "OBJ_";
 
     private ObjectReport() {}
 
-    /** A store, from its heading to the last replica. */
+    /** Renders a bucket's information from its backing stream. */
     public static String renderStore(StreamInfo info, ReportContext context) {
         StreamConfig config = info.config();
         String name = storeName(info);
@@ -71,7 +71,7 @@ public final class ObjectReport {
         }
     }
 
-    /** An object, in the store since then. */
+    /** Renders an object's information. */
     public static String renderObject(ObjectInfo object, Instant modified, ReportContext context) {
         ColumnBlock columns = new ColumnBlock("Object information for " + object.bucket() + " > " + object.name())
                 .rowIfNotEmpty("Description", object.description())
@@ -87,7 +87,7 @@ public final class ObjectReport {
         return columns.render(context);
     }
 
-    /** {@code SHA-256=} and Base64 in, {@code SHA-256 } and hexadecimal digits out. */
+    /** Converts a digest from {@code SHA-256=<Base64>} to {@code SHA-256 <hex>}. */
     private static String formatDigest(String digest) {
         int end = digest.indexOf('=');
         return end < 0
@@ -96,7 +96,7 @@ public final class ObjectReport {
                         + HexFormat.of().formatHex(Base64.getUrlDecoder().decode(digest.substring(end + 1)));
     }
 
-    /** Stores by size, an empty line after them. */
+    /** Renders the bucket list, sorted by size, and a blank line. */
     public static String renderStores(List<StreamInfo> streams, ReportContext context) {
         List<StreamInfo> sorted = new ArrayList<>(streams);
         sorted.sort(Comparator.comparing(stream -> stream.state().bytes()));
@@ -115,10 +115,10 @@ public final class ObjectReport {
         return table.render(context) + "\n";
     }
 
-    /** One line of {@link #renderContents}. */
+    /** One row of {@link #renderContents}. */
     public record Row(ObjectInfo object, Instant modified) {}
 
-    /** The objects of a store, an empty line after them. */
+    /** Renders the objects of a bucket and a blank line. */
     public static String renderContents(List<Row> rows, ReportContext context) {
         TextTable table = TextTable.titled("Bucket Contents").header("Name", "Size", "Time");
         rows.forEach(row -> table.row(

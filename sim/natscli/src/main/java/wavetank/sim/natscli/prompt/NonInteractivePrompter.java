@@ -2,7 +2,7 @@ package wavetank.sim.natscli.prompt;
 
 import java.util.function.Supplier;
 
-/** Stands in where there is no terminal; callers look at {@link #isInteractive()} first. */
+/** Prompter for sessions without a terminal. Every prompt fails, so callers check {@link #isInteractive()} first. */
 final class NonInteractivePrompter implements Prompter {
     private final Supplier<String> lines;
 

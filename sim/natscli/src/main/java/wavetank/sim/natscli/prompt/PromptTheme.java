@@ -4,12 +4,12 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.format.ColorScheme;
 
 /**
- * How questions are painted: the colours of survey v2, which each generation of the tool uses in its own way.
+ * The icon and colors of prompts (survey v2), which differ between CLI versions.
  *
- * @param icon what stands before a question, without the blank after it
- * @param reset what each colour begins with: newer libraries reset before they paint
- * @param iconColor SGR numbers of the icon
- * @param focusColor SGR numbers of the option that has the focus
+ * @param icon prefix of a question, without the trailing space
+ * @param reset SGR parameters that precede each color; newer survey versions reset the attributes first
+ * @param iconColor SGR parameters of the icon
+ * @param focusColor SGR parameters of the focused option
  */
 public record PromptTheme(String icon, String reset, String iconColor, String focusColor) {
     private static final String QUESTION = "?";
@@ -18,10 +18,14 @@ public record PromptTheme(String icon, String reset, String iconColor, String fo
     private static final String BRIGHT_CYAN = "1;36";
     private static final String WHITE = "37";
 
-    /** natscli v0.4.0 without a colour scheme. */
+    /** The theme of natscli v0.4.0 without a color scheme. */
     public static final PromptTheme MODERN = new PromptTheme(QUESTION, "0;", WHITE, WHITE);
 
-    /** @param context the chosen configuration context, which the current tool names; empty: none */
+    /**
+     * Returns the theme for a style and color scheme.
+     *
+     * @param context name of the selected configuration context, which v0.4.0 shows in the icon; empty for none
+     */
     public static PromptTheme of(CliStyle style, ColorScheme scheme, String context) {
         if (style != CliStyle.MODERN) {
             String reset = style == CliStyle.CLASSIC_UTF8 ? "0;" : "";
@@ -39,7 +43,7 @@ public record PromptTheme(String icon, String reset, String iconColor, String fo
         return colorize("1;99", text);
     }
 
-    /** Hints, help and what was answered. */
+    /** Colors a hint, a help text or an accepted answer. */
     public String hint(String text) {
         return colorize("36", text);
     }

@@ -3,43 +3,53 @@ package wavetank.sim.natscli.prompt;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Who answers the questions of a command. */
+/** Source of the user's answers to a command's prompts. */
 public interface Prompter {
     /**
-     * A line of text.
+     * A prompt for one line of text.
      *
-     * @param help shown on demand, or empty
-     * @param defaultValue the answer when nothing is entered, or empty
-     * @param required asks again as long as nothing is entered
+     * @param help text shown on request, or empty
+     * @param defaultValue value used if the user enters nothing, or empty
+     * @param required whether to prompt again until the value is not empty
      */
     record Input(String message, String help, String defaultValue, boolean required) {}
 
-    /** Yes or no; {@code defaultValue} when nothing is entered. */
+    /**
+     * A yes/no prompt.
+     *
+     * @param defaultValue value used if the user enters nothing
+     */
     record Confirm(String message, boolean defaultValue) {}
 
-    /** One of {@code options}; {@code defaultValue} has the focus at first, the first option when it is empty. */
+    /**
+     * A prompt to select one option.
+     *
+     * @param defaultValue initially focused option; empty for the first
+     */
     record Select(String message, List<String> options, String defaultValue, String help) {
         public Select {
             options = List.copyOf(options);
         }
 
-        /** The answer when nothing is chosen. */
+        /** Returns the initially focused option. */
         public String defaultOption() {
             return defaultValue.isEmpty() ? options.get(0) : defaultValue;
         }
     }
 
-    /** The question was left without an answer; the message is the tool's, for example {@code interrupt}. */
+    /**
+     * Thrown when a prompt ends without an answer. The message is that of the real CLI, for example {@code interrupt}.
+     */
     final class AbortedException extends Exception {
         public AbortedException(String message) {
             super(message);
         }
     }
 
-    /** Whether anybody is there to ask. If not, no question is asked, and the command ends with the real tool's text. */
+    /** Returns whether prompts can be answered. If not, commands that need input fail with the real CLI's message. */
     boolean isInteractive();
 
-    /** How the questions that follow look where they can be painted. */
+    /** Sets the theme of later prompts. Prompters without color output ignore it. */
     default void setTheme(PromptTheme theme) {}
 
     String input(Input question) throws AbortedException;
@@ -48,17 +58,20 @@ public interface Prompter {
 
     String select(Select question) throws AbortedException;
 
-    /** The next line that is typed without being asked for, its end included; empty at the end of the input. */
+    /** Reads the next line of stdin, including its line terminator. Returns an empty string at the end of the input. */
     default String readLine() {
         return "";
     }
 
-    /** Nobody: output is no terminal and there are no scripted answers. */
+    /** Returns a non-interactive prompter with empty stdin. */
     static Prompter none() {
         return piped(() -> "");
     }
 
-    /** Nobody, but stdin has these lines, with their ends; after the last they are empty. */
+    /**
+     * Returns a non-interactive prompter that reads stdin from {@code lines}, which supplies each line with its
+     * terminator and then empty strings.
+     */
     static Prompter piped(Supplier<String> lines) {
         return new NonInteractivePrompter(lines);
     }

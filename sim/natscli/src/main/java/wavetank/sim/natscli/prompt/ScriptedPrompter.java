@@ -7,12 +7,16 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Answers written down before: of a scenario's {@code run}, or the lines after a command in a shell without terminal. Each
- * question prints exactly one line: input and select their final form with the default filled in, confirm the question and
- * the answer as given.
+ * Prompter that takes its answers from a list: those of a scenario's {@code run} step, or the lines after a command in
+ * a shell without a terminal.
+ *
+ * <p>Each prompt prints exactly one line. Input and select prompts print the final value; a confirmation prints the
+ * scripted answer unchanged.
  */
 public final class ScriptedPrompter implements Prompter {
-    /** The script does not fit the questions; a mistake in the scenario, not of the command. */
+    /**
+     * Thrown when the scripted answers do not match the prompts. This is an error in the script, not in the command.
+     */
     public static final class ScriptMismatchException extends RuntimeException {
         ScriptMismatchException(String message) {
             super(message);
@@ -22,13 +26,17 @@ public final class ScriptedPrompter implements Prompter {
     private final Deque<String> script;
     private final Consumer<String> out;
 
-    /** @param out stdout of the command */
+    /**
+     * Creates a prompter.
+     *
+     * @param out the command's stdout
+     */
     public ScriptedPrompter(List<String> script, Consumer<String> out) {
         this.script = new ArrayDeque<>(script);
         this.out = out;
     }
 
-    /** Answers that no question has taken. */
+    /** Returns the answers that no prompt has consumed. */
     public List<String> unusedAnswers() {
         return List.copyOf(script);
     }

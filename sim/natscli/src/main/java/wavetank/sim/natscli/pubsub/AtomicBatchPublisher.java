@@ -14,7 +14,10 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.client.NatsGoClient;
 import wavetank.sim.natscli.format.Humanize;
 
-/** {@code publish --atomic}: the lines of stdin become messages that a stream stores all together or not at all. */
+/**
+ * Implementation of {@code publish --atomic}: publishes the lines of stdin as one batch that the stream stores
+ * completely or not at all.
+ */
 final class AtomicBatchPublisher {
     private static final int ID_LENGTH = 22;
     private static final int MIN_API_LEVEL = 2;
@@ -68,7 +71,10 @@ final class AtomicBatchPublisher {
         }
     }
 
-    /** The first message is answered, so that a stream which takes none is known at once. Of the last one the real tool sends the body only. */
+    /**
+     * Sends the batch. The first message is sent as a request, so that a stream that rejects batches fails early. Like
+     * the real CLI, the commit message carries only the body of the last line, without user headers.
+     */
     private void commit(String subject) throws CommandException {
         String id = session.uniqueId(ID_LENGTH);
         int last = messages.size();

@@ -15,7 +15,7 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.DeliveryMetadata;
 
-/** What {@code subscribe} hears, from its first message until it has had enough or is interrupted. */
+/** A running {@code subscribe} command. It prints or counts messages until it reaches a limit or is interrupted. */
 final class CliSubscription {
     private static final String INBOXES = "_INBOX.>";
     private static final String CLEAR_SCREEN = "\u001b[2J\u001b[H";
@@ -28,7 +28,7 @@ final class CliSubscription {
     private final SubjectReport subjects = new SubjectReport();
     private final List<String> ignored = new ArrayList<>();
 
-    /** Requests whose answers are awaited, by the subject of the answer. */
+    /** Requests that await a response for {@code --match-replies}, by reply subject. */
     private final Map<String, CliConnection.Message> pendingRequests = new LinkedHashMap<>();
 
     private final List<Runnable> cleanups = new ArrayList<>();
@@ -48,7 +48,7 @@ final class CliSubscription {
         }
     }
 
-    /** What {@code --ignore-subject} adds to the first line. */
+    /** Returns the log line suffix that lists the {@code --ignore-subject} values; empty if there are none. */
     String ignoredSubjectsNote() {
         return ignored.isEmpty() ? "" : "\nIgnored subjects: " + String.join(", ", ignored);
     }
@@ -57,12 +57,12 @@ final class CliSubscription {
         return finished;
     }
 
-    /** What else ends with it. */
+    /** Registers an action to run when the subscription ends. */
     void addCleanup(Runnable cleanup) {
         cleanups.add(cleanup);
     }
 
-    // ---- what is published
+    // ---- core NATS
 
     void subscribeToSubjects() throws CommandException {
         boolean verbose = !args.isTrue("raw") && args.string("dump").isEmpty();
@@ -112,7 +112,7 @@ final class CliSubscription {
         countMessage(false);
     }
 
-    /** The real tool does not know the number of a request by the time its answer comes. */
+    /** Prints a request with its response. Like the real CLI, it prints 0 as the message number. */
     private void onReply(CliConnection.Message response) {
         CliConnection.Message request = pendingRequests.remove(response.subject());
         if (request != null) {
@@ -123,7 +123,7 @@ final class CliSubscription {
         }
     }
 
-    // ---- what a stream holds
+    // ---- JetStream
 
     void subscribeToStream() throws CommandException {
         resetIdleTimer();
@@ -136,7 +136,7 @@ final class CliSubscription {
         }
     }
 
-    /** One that a consumer delivered. */
+    /** Handles a message that a consumer delivered. */
     void onConsumerMessage(CliConnection.Message message, DeliveryMetadata delivery, boolean acknowledge) {
         if (finished || isIgnored(message)) {
             return;
@@ -152,7 +152,7 @@ final class CliSubscription {
         countMessage(args.isTrue("terminate-at-end") && delivery.pending() == 0);
     }
 
-    /** One that was got without a consumer. */
+    /** Handles a message from a direct get. */
     void onDirectMessage(CliConnection.Message message) {
         if (!finished && !isIgnored(message)) {
             printer.printDirectMessage(message, count + 1);
@@ -160,7 +160,7 @@ final class CliSubscription {
         }
     }
 
-    // ---- how it ends
+    // ---- termination
 
     private boolean isIgnored(CliConnection.Message message) {
         return ignored.stream().anyMatch(pattern -> Subjects.matches(pattern, message.subject()));
@@ -179,7 +179,7 @@ final class CliSubscription {
         return args.number("count") > 0 && count >= args.number("count");
     }
 
-    /** Answers that are awaited are still heard. */
+    /** Unsubscribes. The command finishes only after all pending requests have their responses. */
     private void finish() {
         finished = pendingRequests.isEmpty();
         cleanups.forEach(Runnable::run);
@@ -207,7 +207,7 @@ final class CliSubscription {
         return args.isTrue("report-subjects") || args.isTrue("report-subscriptions");
     }
 
-    /** What is reported is shown anew each second. */
+    /** Redraws the report or graph every second. */
     private void scheduleReport() {
         if (!finished && (isReport() || graph.isPresent())) {
             cancelReportTimer = session.requireConnection().schedule(Micros.SECOND, () -> {

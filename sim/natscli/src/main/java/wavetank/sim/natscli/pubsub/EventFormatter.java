@@ -9,8 +9,8 @@ import wavetank.sim.natscli.format.FixedLabelBlock;
 import wavetank.sim.natscli.format.Humanize;
 
 /**
- * What servers tell without being asked, as {@code events} shows it: one line, or a block that begins with an empty line. Times are UTC wherever the reader is.
- * Without the line end that follows every event.
+ * Output of {@code events}: either one line, or a block that starts with a blank line. Times are always UTC. The caller
+ * appends the final newline.
  */
 public final class EventFormatter {
     private static final DateTimeFormatter TIME =
@@ -19,7 +19,7 @@ public final class EventFormatter {
     private static final String JETSTREAM = "io.nats.jetstream.advisory.v1.";
     private static final String SERVER = "io.nats.server.advisory.v1.";
 
-    /** Where labels end in most blocks, and in those about a message. */
+    /** Label widths, in columns, of the different blocks. */
     private static final int DEFAULT_LABEL_WIDTH = 14;
 
     private static final int MESSAGE_LABEL_WIDTH = 18;
@@ -34,9 +34,12 @@ public final class EventFormatter {
 
     private EventFormatter() {}
 
-    // ---- one line
+    // ---- short format
 
-    /** {@code 06:13:15 [RAFT] Stream ORDERS elected n1-c1 of 3 peers}; empty for an event that the tool does not know. */
+    /**
+     * Formats an event as one line, such as {@code 06:13:15 [RAFT] Stream ORDERS elected n1-c1 of 3 peers}. Returns
+     * empty for an unknown event type.
+     */
     public static Optional<String> formatShort(EventMessage event) {
         String text = shortText(event);
         return text.isEmpty() ? Optional.empty() : Optional.of(TIME.format(event.time()) + " " + text);
@@ -79,7 +82,7 @@ public final class EventFormatter {
         };
     }
 
-    /** The last part of the schema's name; empty for another version of the events. */
+    /** Returns the last segment of the schema name, or an empty string for an unsupported schema. */
     private static String kind(EventMessage event) {
         String type = event.type();
         return type.startsWith(JETSTREAM) || type.startsWith(SERVER) ? type.substring(type.lastIndexOf('.') + 1) : "";
@@ -105,7 +108,7 @@ public final class EventFormatter {
                 + " in account " + e.string("client", "acc");
     }
 
-    /** {@code prefix} and the text, if there is one. */
+    /** Returns the prefix and the text, or an empty string if the text is empty. */
     private static String wrapIfNotEmpty(String prefix, String text) {
         return wrapIfNotEmpty(prefix, text, "");
     }
@@ -114,9 +117,9 @@ public final class EventFormatter {
         return text.isEmpty() ? "" : prefix + text + suffix;
     }
 
-    // ---- a block
+    // ---- long format
 
-    /** All that the event tells; empty for an event that the tool does not know. */
+    /** Formats all details of an event. Returns empty for an unknown event type. */
     public static Optional<String> formatLong(EventMessage event) {
         FixedLabelBlock lines = new FixedLabelBlock(DEFAULT_LABEL_WIDTH);
         lines.line("").line("[" + TIME.format(event.time()) + "] [" + event.id() + "] " + title(event));
@@ -167,7 +170,7 @@ public final class EventFormatter {
         };
     }
 
-    /** Some blocks do not end their last line. */
+    /** Removes the final newline, which the real CLI omits for some event types. */
     private static String stripFinalNewline(String block) {
         return block.substring(0, block.length() - 1);
     }

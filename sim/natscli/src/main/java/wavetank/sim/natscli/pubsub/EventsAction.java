@@ -20,13 +20,13 @@ import wavetank.sim.natscli.client.OrderedPullConsumer;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.JsonIndent;
 
-/** {@code events}: shows what servers tell by themselves, as it comes. */
+/** Implementation of {@code events}: prints advisories and system events as they arrive. */
 public final class EventsAction {
     private static final String EVENTS = "$JS.EVENT";
     private static final String SCHEMAS = "https://raw.githubusercontent.com/nats-io/jsm.go/master/schemas/";
     private static final String PAD = " ".repeat(10);
 
-    /** What is listened to, and how that is called. */
+    /** A subject to subscribe to, and its display name. */
     private record EventSource(String name, String subject) {}
 
     private final CliSession session;
@@ -97,7 +97,7 @@ public final class EventsAction {
                 || !args.strings("subjects").isEmpty();
     }
 
-    /** Events that a stream keeps, all of them: {@code --since} changes the first line only, since the tool's library takes no notice of it. */
+    /** Prints all events stored in a stream. As in the real CLI, {@code --since} affects only the introductory line. */
     private void readFromStream(String stream) throws CommandException {
         if (hasExplicitSources()) {
             throw CommandException.of("cannot specify both Stream and specific advisories or extra subjects");
@@ -175,8 +175,8 @@ public final class EventsAction {
     }
 
     /**
-     * The envelope of CloudEvents 1.0 around the event; its names come from the schema's, {@code io.nats.jetstream.advisory.v1.nak}. The tool knows fewer
-     * members of a replica than servers tell.
+     * Wraps an event in a CloudEvents 1.0 envelope whose attributes are derived from the schema name, such as
+     * {@code io.nats.jetstream.advisory.v1.nak}. Drops the replica fields that the real CLI does not decode.
      */
     private static Optional<String> toCloudEvent(EventMessage event, String text) {
         String[] names = event.type().split("\\.");

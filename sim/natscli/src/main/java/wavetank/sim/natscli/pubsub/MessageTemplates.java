@@ -11,7 +11,7 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.format.Humanize;
 
-/** Fills in what stands in double braces in subjects, bodies and headers, so that each message is another. */
+/** Expander of Go-style templates such as <code>{{Count}}</code> in subjects, bodies and headers. */
 final class MessageTemplates {
     private static final Pattern ACTION = Pattern.compile("\\{\\{\\s*\\.?(\\w+)((?:\\s+\\d{1,7})*)\\s*}}");
     private static final DateTimeFormatter GO_KITCHEN_TIME = DateTimeFormatter.ofPattern("h:mma", Locale.ROOT);
@@ -21,7 +21,12 @@ final class MessageTemplates {
 
     private MessageTemplates() {}
 
-    /** {@code number}: of the message. A failure says what Go's template package would. */
+    /**
+     * Expands a template.
+     *
+     * @param number the message number, starting at 1
+     * @throws CommandException with the message of Go's template package if the template is invalid
+     */
     static String expand(CliSession session, String text, int number) throws CommandException {
         Matcher action = ACTION.matcher(text);
         StringBuilder expanded = new StringBuilder();
@@ -36,7 +41,11 @@ final class MessageTemplates {
         return expanded.append(rest).toString();
     }
 
-    /** The same for a body or subject: a mistake is told, and the text sent as it is. {@code label}: which of the two. */
+    /**
+     * Expands a body or subject template. If it is invalid, logs the error and returns the text unchanged.
+     *
+     * @param label name of the template in the log line
+     */
     static String expandOrKeep(CliSession session, String label, String text, int number) throws CommandException {
         if (!session.args().isTrue("templates")) {
             return text;

@@ -5,7 +5,10 @@ import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 
-/** The bodies that {@code publish} and {@code request} send: that of the command line, or stdin, whole or line by line. */
+/**
+ * Source of the bodies that {@code publish} and {@code request} send: the body argument, all of stdin, or each line of
+ * stdin.
+ */
 final class PayloadSource {
     private final CliSession session;
     private final ParsedArgs args;
@@ -18,7 +21,10 @@ final class PayloadSource {
         this.byLine = args.string("send-on").equals("newline");
     }
 
-    /** As at a terminal, where a body that is missing is asked for by waiting for it. */
+    /**
+     * Returns whether bodies come from stdin: there is no body argument, and there is a terminal or
+     * {@code --force-stdin}.
+     */
     boolean readsStdin() {
         return !args.hasArgument("body") && (session.hasTerminal() || args.isTrue("force-stdin"));
     }
@@ -27,14 +33,13 @@ final class PayloadSource {
         return readsStdin() && byLine;
     }
 
-    /** Says that stdin is read, if it is. */
     void logIfReadingStdin() throws CommandException {
         if (readsStdin() && !args.isTrue("quiet")) {
             session.log("Reading payload from STDIN");
         }
     }
 
-    /** Empty: that was all. */
+    /** Returns the next body, or empty if there are no more. */
     Optional<String> next() {
         if (exhausted) {
             return Optional.empty();

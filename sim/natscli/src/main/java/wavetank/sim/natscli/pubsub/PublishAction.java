@@ -16,7 +16,9 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.SystemClient;
 import wavetank.sim.natscli.format.Humanize;
 
-/** {@code publish}: messages of the command line or of stdin, with {@code --jetstream} acknowledged by the stream. */
+/**
+ * Implementation of {@code publish}. With {@code --jetstream} it waits for the stream's acknowledgment of each message.
+ */
 public final class PublishAction {
     private static final long NANOS_PER_MICRO = 1_000;
 
@@ -93,7 +95,7 @@ public final class PublishAction {
         }
     }
 
-    /** What {@code K:V} lines of the command line say, for the message of that number. */
+    /** Parses {@code K:V} header flags and expands their templates for the given message number. */
     public static Headers parseHeaders(CliSession session, List<String> lines, int number) throws CommandException {
         Headers headers = Headers.NONE;
         for (String line : lines) {
@@ -129,7 +131,7 @@ public final class PublishAction {
         }
     }
 
-    /** What the stream says to a message. */
+    /** Publishes a message as a request and returns the stream's raw acknowledgment. */
     static Payload requestAck(CliSession session, String subject, Headers headers, Payload body)
             throws CommandException {
         CliConnection.RequestResult result =

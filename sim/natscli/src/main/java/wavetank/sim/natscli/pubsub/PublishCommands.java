@@ -6,7 +6,7 @@ import wavetank.sim.natscli.args.PositionalArgument;
 import wavetank.sim.natscli.args.ValueType;
 import wavetank.sim.natscli.client.CliAction;
 
-/** {@code nats publish} and {@code nats request}: flags and help. */
+/** Command definitions (names, flags and help) of {@code nats publish} and {@code nats request}. */
 public final class PublishCommands {
     private PublishCommands() {}
 
@@ -120,7 +120,7 @@ public final class PublishCommands {
                 .action(RequestAction::run);
     }
 
-    // ---- flags of both
+    // ---- shared flags
 
     private static CliFlag header() {
         return CliFlag.string("header", "Adds headers to the message using K:V format")

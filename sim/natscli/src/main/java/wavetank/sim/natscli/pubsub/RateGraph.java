@@ -7,13 +7,13 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.LinePlot;
 import wavetank.sim.natscli.format.LinePlot.Layout;
 
-/** {@code subscribe --graph}: messages a second, a chart for each subject that is listened to. */
+/** Output of {@code subscribe --graph}: one chart of messages per second for each subscribed subject. */
 public final class RateGraph {
     private static final int HORIZONTAL_MARGIN = 10;
     private static final int VERTICAL_MARGIN = 6;
     private static final int AXIS_OFFSET = 3;
 
-    /** The seconds of one subject, the latest last. */
+    /** The per-second message counts of one subject, oldest first. */
     private static final class RateSeries {
         final String subject;
         final double[] history;
@@ -28,21 +28,21 @@ public final class RateGraph {
     private final List<RateSeries> allSeries = new ArrayList<>();
     private final Layout layout;
 
-    /** For a terminal of that size, in characters; at least 20 each way. */
+    /** Creates the charts for a terminal of the given size, at least 20 columns by 20 rows. */
     public RateGraph(List<String> subjects, int width, int height) {
         int chartHeight = (height - VERTICAL_MARGIN) / (subjects.size() + 1) - 1;
         this.layout = new Layout(width - HORIZONTAL_MARGIN, chartHeight, AXIS_OFFSET, Humanize::commasWithTwoDecimals);
         subjects.forEach(subject -> allSeries.add(new RateSeries(subject, width - HORIZONTAL_MARGIN)));
     }
 
-    /** A message came to who listens to that subject. */
+    /** Counts a message for the subscription with the given subject. */
     public void count(String subject) {
         for (RateSeries series : allSeries) {
             series.currentCount += series.subject.equals(subject) ? 1 : 0;
         }
     }
 
-    /** A second is over: all charts, each with an empty line after it. */
+    /** Closes the current second and renders all charts, each followed by a blank line. */
     public String advanceAndRender() {
         StringBuilder charts = new StringBuilder();
         for (RateSeries series : allSeries) {

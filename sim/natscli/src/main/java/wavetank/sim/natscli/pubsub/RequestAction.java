@@ -15,11 +15,11 @@ import wavetank.sim.natscli.client.SystemClient;
 import wavetank.sim.natscli.common.BodyFormatter;
 import wavetank.sim.natscli.format.Humanize;
 
-/** {@code request}: sends messages and shows who answers. */
+/** Implementation of {@code request}: sends requests and prints the responses. */
 final class RequestAction {
     private static final long NANOS_PER_MICRO = 1_000;
 
-    /** What the real tool takes where it wants any number. */
+    /** The count that the real CLI uses for "unlimited". */
     private static final int UNLIMITED = 32_767;
 
     private final CliSession session;
@@ -53,7 +53,7 @@ final class RequestAction {
         }
     }
 
-    /** Gives whether anybody listens. An answer that does not come is nothing to talk about. */
+    /** Sends one request. Returns false if there are no responders; a timeout is not reported. */
     private boolean send(String text, int number) throws CommandException {
         String subject = MessageTemplates.expandOrKeep(session, "subject", args.argument("subject"), number);
         Payload body = Payload.of(MessageTemplates.expandOrKeep(session, "body", text, number));
@@ -73,7 +73,12 @@ final class RequestAction {
         return !(result instanceof CliConnection.RequestResult.NoResponders);
     }
 
-    /** {@code expected}: 0 = all that come in time; else an empty one is the last. */
+    /**
+     * Sends one request and prints several responses. Returns false if there are no responders.
+     *
+     * @param expected maximum number of responses, of which an empty one is the last; 0 to collect until the
+     *     timeout
+     */
     private boolean sendAndGather(String subject, Headers headers, Payload body, int expected) throws CommandException {
         Instant start = session.now();
         long quietMicros = expected == 0 ? 0 : args.durationNanos("reply-timeout") / NANOS_PER_MICRO;

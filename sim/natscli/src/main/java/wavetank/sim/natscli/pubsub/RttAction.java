@@ -13,7 +13,7 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.format.Humanize;
 
-/** {@code rtt}: how long a ping of the connection's server takes, the average of several. */
+/** Implementation of {@code rtt}: prints the average round-trip time to the connected server. */
 public final class RttAction {
     private static final long DEFAULT_ITERATIONS = 5;
     private static final long NANOS_PER_MICRO = 1_000;

@@ -10,7 +10,7 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.format.Humanize;
 
-/** The flags {@code --schedule-…} of {@code publish}: a stream shall publish the message later, or again and again. */
+/** The {@code --schedule-*} flags of {@code publish}, which make a stream publish the message later or repeatedly. */
 final class ScheduleFlags {
     private static final List<String> FLAGS = List.of(
             "schedule-after",
@@ -65,7 +65,10 @@ final class ScheduleFlags {
         }
     }
 
-    /** What tells the stream. The time of {@code --schedule-after} lacks its {@code @at}, as in the real tool, and servers refuse it. */
+    /**
+     * Returns the scheduling headers. As in the real CLI, the time for {@code --schedule-after} lacks the {@code @at}
+     * prefix, so servers reject it.
+     */
     static Headers toHeaders(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         String pattern = args.string("schedule-cron");

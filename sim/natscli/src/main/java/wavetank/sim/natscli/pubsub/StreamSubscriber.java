@@ -22,7 +22,10 @@ import wavetank.sim.natscli.client.PullSubscription;
 import wavetank.sim.natscli.common.FilterFlags;
 import wavetank.sim.natscli.format.Humanize;
 
-/** {@code subscribe} to a stream: by a consumer of its own, a durable one, or without any. */
+/**
+ * The JetStream mode of {@code subscribe}: reads a stream through an ephemeral consumer, a durable consumer or direct
+ * gets.
+ */
 final class StreamSubscriber {
     private static final int NAME_LENGTH = 8;
 
@@ -57,7 +60,7 @@ final class StreamSubscriber {
         }
     }
 
-    /** Waits for what the stream held, as long as it comes. */
+    /** Waits until the existing messages have been received, or until no message arrives within the timeout. */
     void catchUp() throws CommandException {
         long before;
         do {
@@ -66,7 +69,7 @@ final class StreamSubscriber {
         } while (!caughtUp && !subscription.isFinished() && received > before);
     }
 
-    /** There is a connection again. */
+    /** Resumes reading after a reconnect. */
     void onReconnect() {
         onReconnect.run();
     }
@@ -141,7 +144,7 @@ final class StreamSubscriber {
         pullSubscription.start();
     }
 
-    /** Flow control wants an answer, a heartbeat none. */
+    /** Handles a push delivery. Responds to flow control requests and ignores heartbeats. */
     private void onPushMessage(CliConnection.Message message, boolean acknowledge) {
         if (message.headers().get("Status").isEmpty()) {
             onDelivery(message, acknowledge);
@@ -159,7 +162,7 @@ final class StreamSubscriber {
         }
     }
 
-    // ---- where it begins
+    // ---- start position
 
     private ConsumerConfig consumerConfig() throws CommandException {
         ConsumerConfig.Builder config = ConsumerConfig.builder();
@@ -194,7 +197,7 @@ final class StreamSubscriber {
         session.log(message + " " + subscription.ignoredSubjectsNote());
     }
 
-    // ---- without a consumer
+    // ---- direct gets
 
     private void readDirect() throws CommandException {
         String subjects =

@@ -10,16 +10,16 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code subscribe --report-subjects}: where messages came, the busiest subjects first. */
+/** Output of {@code subscribe --report-subjects}: message counts per subject, busiest first. */
 public final class SubjectReport {
     private final SortedMap<String, DataStats> subjects = new TreeMap<>();
 
-    /** A message of so many bytes came there. */
+    /** Counts a message of the given size. */
     public void count(String subject, int bytes) {
         subjects.merge(subject, new DataStats(1, bytes), DataStats::plus);
     }
 
-    /** The table of the first {@code top} subjects; its totals are of these, too. */
+    /** Renders the {@code top} busiest subjects. The totals cover only these. */
     public String render(int top, ReportContext context) {
         TextTable table = TextTable.titled(top == 1 ? "Top Subject Report" : "Top " + top + " Active Subjects Report")
                 .header("Subject", "Message Count", "Bytes");

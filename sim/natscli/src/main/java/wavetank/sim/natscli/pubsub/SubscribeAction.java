@@ -16,7 +16,7 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.client.NatsGoClient;
 
-/** {@code subscribe}: flags, and what they ask for; {@link CliSubscription} does it. */
+/** Command definition and flag validation of {@code subscribe}. {@link CliSubscription} receives the messages. */
 public final class SubscribeAction {
     private static final String HELP =
             """
@@ -33,7 +33,7 @@ public final class SubscribeAction {
             Use nats stream view <stream> for inspecting messages.
             """;
 
-    /** Each of them means a stream's messages. */
+    /** Flags that make the command read from a stream. */
     private static final List<String> STREAM_FLAGS =
             List.of("start-sequence", "durable", "all", "new", "last", "since", "last-per-subject", "stream", "direct");
 
@@ -137,13 +137,13 @@ public final class SubscribeAction {
     }
 
     /**
-     * What is wanted.
+     * The validated options.
      *
-     * @param stream whose messages are read, or empty: what is published
-     * @param direct whether they are got without a consumer
+     * @param stream the stream to read; empty for a core NATS subscription
+     * @param direct whether to use direct gets instead of a consumer
      */
     record SubscribeOptions(List<String> subjects, Optional<StreamInfo> stream, boolean direct) {
-        /** The subject that a stream's messages must have, or empty. */
+        /** Returns the subject filter for the stream, or an empty string. */
         String filter() {
             return subjects.isEmpty() ? "" : subjects.get(0);
         }
@@ -174,7 +174,7 @@ public final class SubscribeAction {
         return readsStream ? streamOptions(session, subjects) : new SubscribeOptions(subjects, Optional.empty(), false);
     }
 
-    /** Flags that do not go together. */
+    /** Fails if the flags conflict. */
     private static void rejectConflictingFlags(ParsedArgs args, boolean readsStream) throws CommandException {
         if (args.isTrue("terminate-at-end") && !readsStream) {
             throw CommandException.of("--terminate-at-end is only supported for JetStream subscriptions");

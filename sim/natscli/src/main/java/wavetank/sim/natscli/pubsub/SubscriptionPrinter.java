@@ -18,7 +18,7 @@ import wavetank.sim.natscli.common.BodyFormatter;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.MessageFormatter;
 
-/** How {@code subscribe} shows messages: for people, raw, or as JSON in files or on stdout. */
+/** Output of {@code subscribe}: prints messages formatted or raw, or dumps them as JSON to files or stdout. */
 final class SubscriptionPrinter {
     private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("MMM ppd HH:mm:ss.SSSSSS", Locale.ROOT);
@@ -39,7 +39,11 @@ final class SubscriptionPrinter {
         this.start = session.now();
     }
 
-    /** A message that was published. {@code response}: what its reply subject got, if that is shown with it. */
+    /**
+     * Prints a core NATS message.
+     *
+     * @param response the matched response for {@code --match-replies}, or null
+     */
     void printCoreMessage(CliConnection.Message message, CliConnection.@Nullable Message response, long number) {
         traceReplySubject(message);
         DeliveryMetadata delivery = DeliveryMetadata.parse(message.reply());
@@ -65,7 +69,7 @@ final class SubscriptionPrinter {
         }
     }
 
-    /** A message that a consumer delivered. */
+    /** Prints a message that a consumer delivered. */
     void printConsumerMessage(CliConnection.Message message, DeliveryMetadata delivery, long number) {
         traceReplySubject(message);
         if (!directory.isEmpty()) {
@@ -83,7 +87,7 @@ final class SubscriptionPrinter {
         }
     }
 
-    /** A message that was got from a stream without a consumer; its headers say where it lay. */
+    /** Prints a message from a direct get, whose headers hold its stream, sequence and time. */
     void printDirectMessage(CliConnection.Message message, long number) {
         String sequence = message.headers().get("Nats-Sequence");
         if (!directory.isEmpty()) {
@@ -121,7 +125,11 @@ final class SubscriptionPrinter {
                 args.isTrue("headers-only") ? "" : bodyFormatter.formatBlock(message.payload(), message.subject(), ""));
     }
 
-    /** {@code since}: what {@code --delta-time} counts from. */
+    /**
+     * Formats the timestamp suffix.
+     *
+     * @param since reference time for {@code --delta-time}
+     */
     private String formatTimestamp(Instant time, Instant since) {
         if (args.isTrue("timestamp")) {
             return " @ " + TIMESTAMP_FORMAT.format(time.atZone(session.zone()));

@@ -15,9 +15,9 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.RowSorter;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code server report accounts} and {@code account report statistics}: what accounts do. */
+/** Output of {@code server report accounts}, {@code server report leafnodes} and {@code account report statistics}. */
 public final class AccountActivityReport {
-    /** What a server tells of one account. */
+    /** One server's statistics for an account. */
     public record Statistics(ServerInfo server, MonitorData.AccountStat account) {}
 
     private AccountActivityReport() {}
@@ -25,10 +25,10 @@ public final class AccountActivityReport {
     // ---- connections, by account
 
     /**
-     * All accounts that have connections.
+     * Groups connections by account.
      *
-     * @param sort a word of the option
-     * @param top how many to keep, 0 = all
+     * @param sort value of {@code --sort}
+     * @param top number of accounts to keep; 0 for all
      */
     public static List<Account> groupByAccount(
             List<ServerConnection> connections, String sort, boolean reverse, int top) {
@@ -84,7 +84,7 @@ public final class AccountActivityReport {
         };
     }
 
-    /** The table, no empty line after it. */
+    /** Renders the account table, without a trailing blank line. */
     public static String renderOverview(List<Account> accounts, ReportContext context) {
         TextTable table = TextTable.titled(accounts.size() + " Accounts Overview")
                 .header("Account", "Connections", "In Msgs", "Out Msgs", "In Bytes", "Out Bytes", "Subs");
@@ -103,7 +103,11 @@ public final class AccountActivityReport {
 
     // ---- statistics, by server
 
-    /** The table and an empty line. {@code respondedServers}: how many servers did; one without such an account has no row. */
+    /**
+     * Renders the statistics table and a blank line.
+     *
+     * @param respondedServers number of servers that responded, including those without the account, which have no row
+     */
     public static String renderStatistics(int respondedServers, List<Statistics> servers, ReportContext context) {
         TextTable table = TextTable.titled("Server Statistics")
                 .header(
@@ -140,7 +144,10 @@ public final class AccountActivityReport {
         return table.render(context) + "\n";
     }
 
-    /** The real tool has no sum of subscriptions, and nothing in its place, so that the others stand a column too far left. */
+    /**
+     * Adds the footer. Like the real CLI, it omits the subscription total, which shifts the later totals one column to
+     * the left.
+     */
     private static void addTotals(TextTable table, int respondedServers, List<Statistics> servers) {
         long connections = 0;
         long leafNodes = 0;
@@ -175,7 +182,7 @@ public final class AccountActivityReport {
 
     // ---- leaf nodes
 
-    /** The table and an empty line; the simulator has no leaf nodes. */
+    /** Renders an empty table and a blank line, because the simulator has no leaf nodes. */
     public static String renderLeafNodes(ReportContext context) {
         return TextTable.titled("Leafnode Report")
                         .header(

@@ -14,7 +14,10 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.RowSorter;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code server report connections} and {@code account report connections}: clients of all servers, then how many each server has. */
+/**
+ * Output of {@code server report connections} and {@code account report connections}: the client connections, then
+ * their count per server.
+ */
 public final class ConnectionReport {
     private record ServerCount(ServerInfo server, int connections) {}
 
@@ -24,11 +27,11 @@ public final class ConnectionReport {
     private ConnectionReport() {}
 
     /**
-     * Both tables.
+     * Renders both tables.
      *
-     * @param sort a word of the option
-     * @param top rows to show, 0 = all
-     * @param showReasons whether to tell why connections were closed
+     * @param sort value of {@code --sort}
+     * @param top number of rows to show; 0 for all
+     * @param showReasons whether to add a column with the close reason
      */
     public static String render(
             List<ServerConnection> rows,
@@ -84,7 +87,7 @@ public final class ConnectionReport {
         };
     }
 
-    /** The cells of a row, with a last one if it is wanted. */
+    /** Returns the cells of a row, with the optional last cell appended. */
     private static List<String> cells(boolean includeLast, String last, String... cells) {
         List<String> all = new ArrayList<>(List.of(cells));
         if (includeLast) {

@@ -21,7 +21,7 @@ import wavetank.sim.natscli.common.ExpressionBindings;
 import wavetank.sim.natscli.expr.ExpressionException;
 import wavetank.sim.natscli.expr.FilterExpression;
 
-/** Reports on the connections of all servers, for those who run them and for an account's own users. */
+/** Implementations of the connection and account reports under {@code server report} and {@code account report}. */
 public final class ConnectionReportActions {
     private static final int PAGE_SIZE = 1_024;
     private static final List<String> STATES = List.of("open", "closed", "all");
@@ -30,7 +30,7 @@ public final class ConnectionReportActions {
 
     private ConnectionReportActions() {}
 
-    /** {@code server report connections}. */
+    /** Runs {@code server report connections}. */
     static int serverConnections(CliSession session) throws CommandException {
         int expected = expectedServers(session);
         String source = session.args().string("filter");
@@ -46,12 +46,15 @@ public final class ConnectionReportActions {
                             .toList();
             return show(session, requireNonEmpty(session, selected));
         } catch (ExpressionException e) {
-            // The real tool says it twice.
+            // The real CLI repeats the message.
             throw CommandException.of("Invalid expression: " + e.getMessage() + ": " + e.getMessage());
         }
     }
 
-    /** {@code account report connections}: takes what comes, as it cannot ask how many servers there are. */
+    /**
+     * Runs {@code account report connections}. An account user cannot query the number of servers, so this collects
+     * responses until they stop.
+     */
     static int accountConnections(CliSession session) throws CommandException {
         return show(session, fetchConnections(session, "", 0));
     }
@@ -75,7 +78,7 @@ public final class ConnectionReportActions {
         return 0;
     }
 
-    /** {@code server report accounts}: all of them, or the connections of one. */
+    /** Runs {@code server report accounts}: lists all accounts, or the connections of one. */
     static int accounts(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         String accountName = args.argument("account");
@@ -159,7 +162,7 @@ public final class ConnectionReportActions {
         }
     }
 
-    /** {@code account report statistics}. */
+    /** Runs {@code account report statistics}. */
     public static int statistics(CliSession session) throws CommandException {
         session.connection();
         List<CliConnection.Message> replies =
@@ -180,7 +183,7 @@ public final class ConnectionReportActions {
         return 0;
     }
 
-    /** {@code server report leafnodes}. */
+    /** Runs {@code server report leafnodes}. */
     static int leafNodes(CliSession session) throws CommandException {
         MonitorReportActions.requestAll(
                 session, "LEAFZ", new MonitorOptions.Leafz(false, session.args().string("account")));

@@ -8,16 +8,21 @@ import wavetank.sim.natscli.format.AssetMetadata;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code server report downgrade}: streams and consumers that need a newer API than an older server would have. */
+/**
+ * Output of {@code server report downgrade}: the streams and consumers that need a higher API level than the target.
+ */
 public final class DowngradeReport {
     private DowngradeReport() {}
 
-    /** What an asset needs, by its metadata. */
+    /** Returns the API level that an asset's metadata requires. */
     public static int requiredApiLevel(SortedMap<String, String> metadata) {
         return (int) DigitParser.parse(new AssetMetadata(metadata).requiredLevel(), DigitParser.MAX_INT_DIGITS, 0);
     }
 
-    /** A table for streams, one for consumers, each with an empty line; or that there is nothing to tell. */
+    /**
+     * Renders a stream table and a consumer table, each followed by a blank line, or a notice that all assets are
+     * compatible.
+     */
     public static String render(List<Asset> streams, List<Asset> consumers, ReportContext context) {
         if (streams.isEmpty() && consumers.isEmpty()) {
             return "All assets are compatible with the specified API level.\n";

@@ -23,7 +23,10 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.SystemClient;
 
-/** {@code server report downgrade}: looks through all streams and consumers of all servers. */
+/**
+ * Implementation of {@code server report downgrade}: scans all servers for streams and consumers that need a higher API
+ * level than the target.
+ */
 final class DowngradeReportAction {
     private static final JszOptions ALL_DETAILS =
             new JszOptions("", true, true, true, false, true, false, 0, 1_024, false, false);
@@ -74,7 +77,7 @@ final class DowngradeReportAction {
         return 0;
     }
 
-    /** Each stream once, by account and name. */
+    /** Visits each stream once, ordered by account and name. */
     private void collectAssets(List<ApiResponse.Jsz> responses) {
         SortedMap<String, SortedMap<String, StreamDetail>> accounts = new TreeMap<>();
         for (ApiResponse.Jsz response : responses) {

@@ -18,9 +18,9 @@ import wavetank.sim.natscli.format.PeerListFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code server report jetstream}: what each server holds, and the meta group. All on stdout. */
+/** Output of {@code server report jetstream}: the JetStream usage of each server, and the meta group. */
 public final class JetStreamReport {
-    /** What the rows are sorted by, ascending. */
+    /** The sort key of the rows, ascending. */
     public enum Sort {
         CLUSTER,
         NAME,
@@ -35,13 +35,14 @@ public final class JetStreamReport {
     }
 
     /**
-     * Flags of the command.
+     * The command's flags.
      *
-     * @param account the account whose use is shown; empty: all of a server's
-     * @param compact leaves out what all server names end in
-     * @param leaders adds the leader reports; modern style only
-     * @param reverse {@code -R}
-     * @param filtered whether {@code --host}, {@code --cluster} or {@code --tags} was given, which leaves out the meta group
+     * @param account account whose usage is shown; empty for the server totals
+     * @param compact whether to strip the common suffix of the server names
+     * @param leaders whether to append the leader reports (modern style only)
+     * @param reverse whether to reverse the order ({@code -R})
+     * @param filtered whether {@code --host}, {@code --cluster} or {@code --tags} is set, which omits the meta
+     *     group
      */
     public record Options(
             String account, Sort sort, boolean compact, boolean leaders, boolean reverse, boolean filtered) {
@@ -72,7 +73,7 @@ public final class JetStreamReport {
         }
     }
 
-    /** One server's row, before it is sorted and written. */
+    /** The values of one server's row. */
     private record ServerRow(
             ApiResponse.Jsz reply,
             int streams,
@@ -99,7 +100,9 @@ public final class JetStreamReport {
             return meta == null ? 0 : meta.pending();
         }
 
-        /** By its own account; during elections there may be none or two. */
+        /**
+         * Returns whether the server reports itself as the meta leader. During an election, zero or two servers may.
+         */
         boolean isMetaLeader() {
             MetaClusterInfo meta = reply.data().meta();
             return meta != null && meta.leader().equals(name());
@@ -119,11 +122,12 @@ public final class JetStreamReport {
     }
 
     /**
-     * All that the command prints; {@code replies} in the order of their arrival, which is the order of the rows in style {@code docs}
-     * and of rows of one cluster in the classic styles. The summary is followed by an empty line (except in style {@code docs}), the meta
-     * table by none.
+     * Renders the command's output. A blank line follows the summary, except in the {@code docs} style; none follows
+     * the meta group table.
      *
-     * @throws IllegalArgumentException if there are no replies: the tool then prints an error instead
+     * @param replies the responses in arrival order, which is the row order in the {@code docs} style and the order
+     *     within a cluster in the classic styles
+     * @throws IllegalArgumentException if there are no responses
      */
     public static String render(List<ApiResponse.Jsz> replies, Options options, ReportContext context) {
         if (replies.isEmpty()) {
@@ -149,7 +153,7 @@ public final class JetStreamReport {
         return out.toString();
     }
 
-    /** With {@code --account} the modern tool shows that account's numbers where the server told them. */
+    /** Builds a row. With {@code --account}, the modern style shows that account's usage if the server reported it. */
     private ServerRow toRow(ApiResponse.Jsz reply) {
         JetStreamInfo data = reply.data();
         AccountDetail account = accountOf(data);
@@ -212,7 +216,10 @@ public final class JetStreamReport {
         return sorted;
     }
 
-    /** natscli 0.0.23 had its flag the wrong way round: it printed the list from its end. */
+    /**
+     * Returns the ascending order. natscli 0.0.23 inverts the reverse flag, so the caller reverses it by default for
+     * that style.
+     */
     private Comparator<ServerRow> comparator() {
         return switch (options.sort()) {
             case NAME -> JetStreamReport::byName;
@@ -308,7 +315,10 @@ public final class JetStreamReport {
         return footer;
     }
 
-    /** Streams, consumers, messages, bytes, memory, file, requests, and the last column, a number in the modern style. */
+    /**
+     * Formats the streams, consumers, messages, bytes, memory, file and request columns, then the last column, which is
+     * numeric in the modern style.
+     */
     private List<Object> counts(long... numbers) {
         List<Object> counts = new ArrayList<>(List.of(
                 Humanize.commas(numbers[0]),
@@ -341,7 +351,7 @@ public final class JetStreamReport {
         return String.join("\n", style.isModern() ? tables : tables.subList(0, 1));
     }
 
-    /** The older tools say nothing. */
+    /** Returns the warning about a missing meta leader. The older styles print none. */
     private String noLeaderWarning(int expected, int responded) {
         if (!style.isModern()) {
             return "";
@@ -351,7 +361,7 @@ public final class JetStreamReport {
                 + " up nodes.\n";
     }
 
-    /** A server appears in both reports when it leads anything at all. */
+    /** Renders the stream and consumer leader reports. A server that leads any asset appears in both. */
     private String renderLeaderReports(List<ServerRow> servers) {
         LeaderReport streams = new LeaderReport("Stream Leaders");
         LeaderReport consumers = new LeaderReport("Consumer Leaders");
@@ -369,8 +379,8 @@ public final class JetStreamReport {
     }
 
     /**
-     * Streams and consumers that a server leads. For one account the real tool counts the account's streams that it leads and all
-     * consumers of those, whoever leads them.
+     * Returns the number of streams and of consumers that a server leads. For a single account, the real CLI counts all
+     * consumers of the streams that the server leads, regardless of their own leaders.
      */
     private int[] countLeaders(ServerRow server) {
         JetStreamInfo data = server.reply().data();

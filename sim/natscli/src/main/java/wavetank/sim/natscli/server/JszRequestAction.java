@@ -10,9 +10,9 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.SystemClient;
 import wavetank.sim.natscli.format.JsonIndent;
 
-/** {@code server request jetstream}: each server's answer as it came, one a line. */
+/** Implementation of {@code server request jetstream}: prints each server's raw JSZ response on one line. */
 final class JszRequestAction {
-    /** natscli 0.0.22 sets answers on several lines. */
+    /** natscli 0.0.22 prints the responses as indented JSON. */
     private static final String FIRST_GENERATION_INDENT = "   ";
 
     private JszRequestAction() {}

@@ -17,7 +17,10 @@ import wavetank.sim.natscli.client.SystemClient;
 import wavetank.sim.natscli.common.LeaderPoller;
 import wavetank.sim.natscli.format.CliStyle;
 
-/** {@code server cluster step-down} and {@code peer-remove}: the meta group, by a user of the system account. */
+/**
+ * Implementations of {@code server cluster step-down} and {@code server cluster peer-remove}, which act on the meta
+ * group and need the system account.
+ */
 final class MetaClusterActions {
     private static final int MAX_POLLS = 5;
     private static final String UNKNOWN_LEADER = "<unknown>";
@@ -40,7 +43,7 @@ final class MetaClusterActions {
 
     private MetaClusterActions() {}
 
-    // Step-down.
+    // ---- step-down
 
     static int stepDown(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
@@ -80,7 +83,7 @@ final class MetaClusterActions {
         return UNKNOWN_LEADER;
     }
 
-    /** The documentation's page shows the first tool's lines, but for {@code Requesting step down}. */
+    /** Logs the step-down request. The {@code docs} style uses the wording shown in the NATS documentation. */
     private static void logStepDownRequest(CliSession session, String leader, int peers) throws CommandException {
         session.log(
                 session.style() == CliStyle.DOCS
@@ -120,7 +123,7 @@ final class MetaClusterActions {
         return replicas == null ? List.of() : replicas;
     }
 
-    // Peer-remove.
+    // ---- peer-remove
 
     static int peerRemove(CliSession session) throws CommandException {
         String nameOrId = session.args().argument("name");

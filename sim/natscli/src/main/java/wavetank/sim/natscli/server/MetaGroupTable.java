@@ -12,11 +12,15 @@ import wavetank.sim.natscli.format.PeerListFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** The table {@code RAFT Meta Group Information}, as the meta leader sees the group. */
+/** The {@code RAFT Meta Group Information} table, which shows the meta leader's view of the group. */
 final class MetaGroupTable {
     private MetaGroupTable() {}
 
-    /** The table with one line end after its last line. {@code reply} is the leader's own. */
+    /**
+     * Renders the table, ending with a newline.
+     *
+     * @param reply the meta leader's response
+     */
     static String render(ApiResponse.Jsz reply, MetaClusterInfo meta, boolean compact, ReportContext context) {
         CliStyle style = context.style();
         List<PeerInfo> peers = peers(reply, meta);
@@ -43,7 +47,7 @@ final class MetaGroupTable {
         return table.render(context);
     }
 
-    /** The replicas and the leader itself, by name. */
+    /** Returns the replicas and the leader, sorted by name. */
     private static List<PeerInfo> peers(ApiResponse.Jsz reply, MetaClusterInfo meta) {
         List<PeerInfo> peers = new ArrayList<>(meta.replicas() == null ? List.of() : meta.replicas());
         peers.add(new PeerInfo(reply.server().name(), true, false, 0, 0, meta.peer()));
@@ -67,7 +71,9 @@ final class MetaGroupTable {
         };
     }
 
-    /** Column Online, in style {@code docs} Offline; an offline server's {@code false} is bold on a terminal. */
+    /**
+     * Formats the Online column, which is Offline in the {@code docs} style. With color enabled, {@code false} is bold.
+     */
     private static String formatOnline(PeerInfo peer, ReportContext context) {
         if (context.style() == CliStyle.DOCS) {
             return Boolean.toString(peer.offline());

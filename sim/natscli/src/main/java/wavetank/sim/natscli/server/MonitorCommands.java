@@ -6,7 +6,7 @@ import wavetank.sim.natscli.args.PositionalArgument;
 import wavetank.sim.natscli.args.ValueType;
 import wavetank.sim.natscli.client.CliAction;
 
-/** The commands of {@code nats server} that show what monitoring services answer: names, flags and help. */
+/** Command definitions (names, flags and help) of the {@code nats server} commands that query monitoring endpoints. */
 public final class MonitorCommands {
     private static final String LIMIT_HELP = "Limit the responses to a certain amount of servers";
 
@@ -138,7 +138,7 @@ public final class MonitorCommands {
                 .action(ConnectionReportActions::leafNodes);
     }
 
-    /** {@code account report connections}. */
+    /** Defines {@code account report connections}. */
     public static CliCommand<CliAction> accountConnections() {
         return CliCommand.<CliAction>named("connections", "Report on connections")
                 .aliases("conn", "connz", "conns")

@@ -26,7 +26,10 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.SystemClient;
 
-/** {@code server info} and the reports of {@code server report} that monitoring services feed. */
+/**
+ * Implementations of {@code server info} and of the {@code server report} commands that are based on monitoring
+ * endpoints.
+ */
 public final class MonitorReportActions {
     private static final int SERVER_ID_LENGTH = 56;
     private static final String NO_RESULTS =
@@ -46,7 +49,7 @@ public final class MonitorReportActions {
         return 0;
     }
 
-    /** What the server of that name tells of itself. */
+    /** Requests VARZ from the server with the given name. */
     public static ServerVariables requestVarz(CliSession session, String name) throws CommandException {
         EventFilter filter = new EventFilter(name, "", "", true, List.of(), "");
         Payload body = RequestWriter.write(new ApiRequest.Monitor(new MonitorOptions.Varz(), filter));
@@ -154,7 +157,7 @@ public final class MonitorReportActions {
         return usage;
     }
 
-    // ---- asking
+    // ---- requests
 
     static void rejectWatchFlag(ParsedArgs args) throws CommandException {
         if (args.number("watch") > 0) {
@@ -206,7 +209,7 @@ public final class MonitorReportActions {
         throw CommandException.of("no data received");
     }
 
-    /** The data of an answer, null where it is none. */
+    /** Returns the data of a monitoring response, or null if it has none. */
     static @Nullable MonitorData parseData(CliConnection.Message reply) throws CommandException {
         return parseResponse(reply).data();
     }

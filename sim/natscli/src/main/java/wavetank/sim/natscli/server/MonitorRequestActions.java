@@ -13,7 +13,10 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.SystemClient;
 import wavetank.sim.natscli.format.JsonIndent;
 
-/** {@code server request …} but {@code jetstream}: each server's answer as it came, one a line. */
+/**
+ * Implementations of the {@code server request} commands other than {@code jetstream}. They print each server's raw
+ * response on one line.
+ */
 final class MonitorRequestActions {
     private MonitorRequestActions() {}
 
@@ -121,7 +124,7 @@ final class MonitorRequestActions {
                 session, "IPQUEUESZ", new MonitorOptions.Ipqueuesz(args.isTrue("all"), args.string("filter")), 0);
     }
 
-    /** Of one server; its answer is set on several lines. */
+    /** Disconnects a client from one server and prints the response as indented JSON. */
     static int kick(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         session.connection();
@@ -151,7 +154,10 @@ final class MonitorRequestActions {
         return 0;
     }
 
-    /** Waits for as many servers as the first one to answer knows, unless told otherwise or narrowed to one. */
+    /**
+     * Sends a monitoring request. Expects one response if the flags name a server, otherwise {@code wait} responses or,
+     * if that is 0, one from each active server.
+     */
     private static List<CliConnection.Message> requestAll(
             CliSession session, String service, MonitorOptions options, int wait) throws CommandException {
         ParsedArgs args = session.args();

@@ -15,15 +15,15 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code server watch jetstream}: what servers last told of themselves, as one picture. */
+/** Output of {@code server watch jetstream}: one table of the latest statistics of each server. */
 public final class ServerActivityReport {
     private ServerActivityReport() {}
 
     /**
-     * JetStream by server.
+     * Renders the table.
      *
-     * @param sort a word of the option
-     * @param maxRows how many rows, 0 = all
+     * @param sort value of {@code --sort}
+     * @param maxRows number of rows to show; 0 for all
      */
     public static String render(List<Statsz> reports, String sort, int maxRows, Instant now, ReportContext context) {
         List<Statsz> servers = new ArrayList<>(reports);
@@ -102,7 +102,7 @@ public final class ServerActivityReport {
                 + Humanize.duration(context.style(), snapshot.lastDurationNanos()) + ")";
     }
 
-    /** Those with the most, by name where they are equal. */
+    /** Returns the servers with the highest values, breaking ties by name. */
     private static List<Statsz> top(List<Statsz> servers, ToLongFunction<Statsz> amount, int maxRows) {
         return servers.stream()
                 .sorted(Comparator.comparingLong(amount).reversed().thenComparing(server -> server.server()

@@ -8,7 +8,7 @@ import wavetank.sim.natscli.check.CheckCommands;
 import wavetank.sim.natscli.client.CliAction;
 import wavetank.sim.natscli.common.UnsimulatedCommands;
 
-/** {@code nats server …}: names, flags and help. */
+/** Command definitions (names, flags and help) of {@code nats server}. */
 public final class ServerCommands {
     private ServerCommands() {}
 

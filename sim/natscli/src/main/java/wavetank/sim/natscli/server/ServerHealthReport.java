@@ -11,9 +11,9 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code server report health}: what each server says of its health, a row for each problem. */
+/** Output of {@code server report health}: one row per server and one per reported problem. */
 public final class ServerHealthReport {
-    /** One server's answer. */
+    /** One server's HEALTHZ response. */
     public record ServerHealth(ServerInfo server, HealthStatus health) {}
 
     private static final int MAX_ERRORS_SHOWN = 10;
@@ -21,7 +21,7 @@ public final class ServerHealthReport {
 
     private ServerHealthReport() {}
 
-    /** The table and an empty line. */
+    /** Renders the table and a blank line. */
     public static String render(List<ServerHealth> responses, boolean reverse, ReportContext context) {
         List<ServerHealth> sorted = new ArrayList<>(responses);
         Comparator<ServerHealth> byName =

@@ -12,13 +12,13 @@ import wavetank.sim.natscli.format.ColumnBlock;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** {@code server info}: what one server is and does; natscli v0.4.0 in every style. */
+/** Output of {@code server info}. Every style uses the natscli v0.4.0 layout. */
 public final class ServerInfoReport {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private ServerInfoReport() {}
 
-    /** The whole block, no empty line at the end. */
+    /** Renders the report, without a trailing blank line. */
     public static String render(ServerVariables varz, ReportContext context) {
         String name = varz.serverId().equals(varz.serverName())
                 ? varz.serverId()
@@ -83,7 +83,9 @@ public final class ServerInfoReport {
         columns.row("Strict API Parsing", Boolean.toString(config.strict()));
     }
 
-    /** The tool shows the limit of requests in a batch a second time, under a name that is not its own. */
+    /**
+     * Adds the JetStream limits. Like the real CLI, it repeats the request batch limit as "Maximum Messages Per Batch".
+     */
     private static void addJetStreamLimits(ColumnBlock columns, @Nullable JetStreamLimits limits) {
         if (limits == null) {
             return;

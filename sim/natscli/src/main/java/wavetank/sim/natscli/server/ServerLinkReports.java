@@ -17,7 +17,10 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.RowSorter;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code server report routes} and {@code renderGateways}. A name that stands in the row above is left out. */
+/**
+ * Output of {@code server report routes} and {@code server report gateways}. A name that repeats the previous row is
+ * left blank.
+ */
 public final class ServerLinkReports {
     /** One server's routes. */
     public record Routes(ServerInfo server, RouteList routes) {}
@@ -35,7 +38,11 @@ public final class ServerLinkReports {
 
     // ---- routes
 
-    /** The table and an empty line. {@code sort}: a word of the option, or empty. */
+    /**
+     * Renders the route table and a blank line.
+     *
+     * @param sort value of {@code --sort}, or empty
+     */
     public static String renderRoutes(List<Routes> responses, String sort, boolean reverse, ReportContext context) {
         List<Row> rows = new ArrayList<>();
         for (Routes response : responses) {
@@ -128,7 +135,7 @@ public final class ServerLinkReports {
                 Humanize.bytes(out));
     }
 
-    /** A long one is red where colours are wanted. */
+    /** Formats a round-trip time, in red if it is slow and color is enabled. */
     private static String formatRtt(long nanos, long slow, ReportContext context) {
         String text = Humanize.duration(CliStyle.MODERN, nanos);
         return nanos >= slow && context.color() ? "\u001b[31m" + text + "\u001b[0m" : text;
@@ -142,7 +149,11 @@ public final class ServerLinkReports {
 
     // ---- gateways
 
-    /** The table and an empty line. {@code sort}: {@code server} or {@code cluster}. */
+    /**
+     * Renders the gateway table and a blank line.
+     *
+     * @param sort {@code server} or {@code cluster}
+     */
     public static String renderGateways(List<Gateways> responses, String sort, boolean reverse, ReportContext context) {
         Comparator<Gateways> byName =
                 Comparator.comparing(response -> response.server().name());

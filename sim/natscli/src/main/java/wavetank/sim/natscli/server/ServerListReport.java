@@ -16,9 +16,11 @@ import wavetank.sim.natscli.format.PeerListFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code server list}: all servers that answer a ping, and their clusters. All on stdout. */
+/** Output of {@code server list}: the servers that responded to a ping, and their clusters. */
 public final class ServerListReport {
-    /** What the rows are sorted by: names, clusters and waiting times ascending, numbers with the highest first. */
+    /**
+     * The sort key of the rows. Names, clusters and round-trip times sort ascending; the other keys sort descending.
+     */
     public enum Sort {
         NAME,
         CLUSTER,
@@ -34,10 +36,10 @@ public final class ServerListReport {
     }
 
     /**
-     * Flags of the command.
+     * The command's flags.
      *
-     * @param reverse {@code -R}
-     * @param compact leaves out what all names, and all hosts, end in
+     * @param reverse whether to reverse the order ({@code -R})
+     * @param compact whether to strip the common suffix of the names and of the hosts
      */
     public record Options(Sort sort, boolean reverse, boolean compact) {
         public static final Options DEFAULT = new Options(Sort.RTT, false, true);
@@ -83,7 +85,7 @@ public final class ServerListReport {
         }
     }
 
-    /** The table of servers and, with clusters, an empty line and the table of clusters; no empty line at the end. */
+    /** Renders the server table and, if there are clusters, a blank line and the cluster table. */
     public static String render(List<PingReply> replies, Options options, ReportContext context) {
         ServerListReport list = new ServerListReport(replies, options, context.style());
         String servers = list.serverTable().render(context);
@@ -93,12 +95,15 @@ public final class ServerListReport {
                 : servers + "\n" + list.clusterTable(clusters).render(context);
     }
 
-    /** natscli 0.0.23 printed its lists from their ends. */
+    /** Returns whether the order is reversed. natscli 0.0.23 inverts the flag. */
     private boolean isReversed() {
         return options.reverse() != style.isAscii();
     }
 
-    /** The order that the tool reverses unless asked not to, ties included; only servers with equally many routes stay as they came. */
+    /**
+     * Returns the opposite of the default order. The real CLI sorts this way and then reverses the list, ties included;
+     * only ties in the route count keep their arrival order.
+     */
     private static Comparator<PingReply> comparator(Sort sort) {
         return switch (sort) {
             case NAME ->
@@ -178,7 +183,7 @@ public final class ServerListReport {
         return server.domain().isEmpty() ? "yes" : server.domain();
     }
 
-    /** Go's text, to the millisecond from the second generation on. */
+    /** Formats a round-trip time as a Go duration, rounded to milliseconds except in the ASCII styles. */
     private String rtt(long nanos) {
         return Humanize.goDuration(style.isAscii() ? nanos : (nanos + 500_000) / 1_000_000 * 1_000_000);
     }
@@ -226,7 +231,7 @@ public final class ServerListReport {
         return versions.size() > 1;
     }
 
-    /** Within a cluster. */
+    /** Returns whether two servers of the same cluster have different route counts. */
     private boolean routesDiffer() {
         Map<String, Integer> routes = new TreeMap<>();
         boolean differ = false;
@@ -244,7 +249,7 @@ public final class ServerListReport {
         return gateways.size() > 1;
     }
 
-    /** By connections, then name, whatever the order of the servers. */
+    /** Returns the clusters sorted by connection count and name, independently of the server order. */
     private List<ClusterTotals> clusters() {
         Map<String, ClusterTotals> clusters = new TreeMap<>();
         for (PingReply reply : replies) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.LinePlot;
 
-/** {@code server ping}: who answers, and how fast. All on stdout. */
+/** Output of {@code server ping}: the responding servers and their round-trip times. */
 public final class ServerPingReport {
     private static final LinePlot.Layout PLOT_LAYOUT =
             new LinePlot.Layout(60, 15, 5, value -> Humanize.fixed(value, 2));
@@ -14,7 +14,11 @@ public final class ServerPingReport {
 
     private ServerPingReport() {}
 
-    /** The line of one answer. {@code withId}: option {@code --id}. */
+    /**
+     * Renders the line of one response.
+     *
+     * @param withId whether to include the server ID ({@code --id})
+     */
     public static String renderReply(PingReply reply, boolean withId) {
         String name =
                 String.format(Locale.ROOT, "%-60s", reply.statsz().server().name());
@@ -23,10 +27,10 @@ public final class ServerPingReport {
     }
 
     /**
-     * What follows the last answer, an empty line first.
+     * Renders the statistics that follow the last response, starting with a blank line.
      *
-     * @param expected how many servers should have answered; 0 when nobody can say
-     * @param graph whether to draw how many answers came when
+     * @param expected number of servers expected to respond; 0 if unknown
+     * @param graph whether to draw the distribution of response times
      */
     public static String renderSummary(List<PingReply> replies, int expected, boolean graph) {
         StringBuilder out = new StringBuilder("\n---- ping statistics ----\n");
@@ -48,7 +52,7 @@ public final class ServerPingReport {
         return LinePlot.render(histogram, "Responses per 25ms", PLOT_LAYOUT);
     }
 
-    /** Whole milliseconds, cut off, yet printed as if there were decimals. */
+    /** Formats the statistics. Like the real CLI, it truncates times to whole milliseconds but prints two decimals. */
     private static String statistics(List<PingReply> replies) {
         long max = 0;
         long min = Long.MAX_VALUE;

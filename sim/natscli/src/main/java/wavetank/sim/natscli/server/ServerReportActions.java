@@ -17,12 +17,12 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.SystemClient;
 import wavetank.sim.natscli.format.JsonIndent;
 
-/** {@code server report jetstream}, {@code server list} and {@code server ping}. */
+/** Implementations of {@code server report jetstream}, {@code server list} and {@code server ping}. */
 final class ServerReportActions {
     private static final int ACCOUNT_LIMIT = 10_000;
     private static final long NANOS_PER_MICRO = 1_000;
 
-    /** Members of an answer that the tool does not know. */
+    /** Response fields that the real CLI does not decode and therefore omits from its JSON output. */
     private static final Pattern UNKNOWN_FIELDS = Pattern.compile(",\"(sent_to|received_from)_clients\":\\{[^}]*}");
 
     private static final String NO_RESULTS =
@@ -96,7 +96,7 @@ final class ServerReportActions {
         };
     }
 
-    // server list
+    // ---- server list
 
     static int list(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
@@ -147,9 +147,9 @@ final class ServerReportActions {
         };
     }
 
-    // server ping
+    // ---- server ping
 
-    /** Waits for as many answers as there are servers, by what the first one says, or until the time is over. */
+    /** Pings all servers. Waits until the timeout if fewer respond than the first response reports as active. */
     static int ping(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         CliConnection connection = session.connection();

@@ -17,8 +17,8 @@ import wavetank.sim.natscli.client.SystemClient;
 import wavetank.sim.natscli.common.UnsimulatedCommands;
 
 /**
- * {@code server watch}: what servers regularly tell of themselves. Where the real tool paints over its picture every second, here a new one
- * follows each time when all have told: time is virtual.
+ * Implementation of {@code server watch}, based on the servers' periodic STATSZ events. The real CLI redraws the screen
+ * every second. Because time is virtual here, this class prints a new table after each round of events instead.
  */
 final class ServerWatchAction {
     private static final String STATSZ_SUBJECT = "$SYS.SERVER.*.STATSZ";

@@ -9,7 +9,10 @@ import java.util.function.DoubleFunction;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** {@code server report cpu} and {@code mem}: a bar for each server, the least first (natscli {@code BarGraph}). */
+/**
+ * Output of {@code server report cpu} and {@code server report mem}: one bar per server, in ascending order (natscli
+ * {@code BarGraph}).
+ */
 public final class UsageGraph {
     private static final int MAX_BLOCKS = 30;
     private static final int MARGIN = 30;
@@ -18,12 +21,20 @@ public final class UsageGraph {
 
     private UsageGraph() {}
 
-    /** {@code usage}: by name of the server. */
+    /**
+     * Renders the memory graph.
+     *
+     * @param usage bytes by server name
+     */
     public static String renderMemory(SortedMap<String, Double> usage, ReportContext context) {
         return render("Memory Usage", usage, value -> Humanize.bytes((long) value), context);
     }
 
-    /** Percent, by name of the server. */
+    /**
+     * Renders the CPU graph.
+     *
+     * @param usage percent by server name
+     */
     public static String renderCpu(SortedMap<String, Double> usage, ReportContext context) {
         return render("CPU Usage", usage, Humanize::commas, context);
     }
@@ -61,7 +72,7 @@ public final class UsageGraph {
         return Math.min(MAX_BLOCKS, available / 2);
     }
 
-    /** Nothing has no bar; of several, the least has none either. */
+    /** Returns the length of a bar. It is 0 for a value of 0, and for the minimum if the values differ. */
     private static int blocks(double value, double min, double max, int width) {
         if (value == 0) {
             return 0;

@@ -17,7 +17,7 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReplicaFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** A stream in words, as natscli 0.0.23 and v0.0.35 tell it. */
+/** Renderer of stream information in the layouts of natscli 0.0.23 and v0.0.35. */
 final class ClassicStreamInfoRenderer {
     private static final int LABEL_END = 21;
 
@@ -58,7 +58,7 @@ final class ClassicStreamInfoRenderer {
                 : Humanize.localTime(info.created(), context.zone());
     }
 
-    /** 0.0.23: one section. */
+    /** Adds the configuration as the single section of natscli 0.0.23. */
     private void addAsciiStyleConfig(FixedLabelBlock lines) {
         lines.line("Configuration:").line("");
         lines.rowIfNotEmpty("Description", config.description());
@@ -82,7 +82,7 @@ final class ClassicStreamInfoRenderer {
         addReplication(lines);
     }
 
-    /** v0.0.35: configuration, options, limits. */
+    /** Adds the configuration, options and limits sections of natscli v0.0.35. */
     private void addUtf8StyleConfig(FixedLabelBlock lines) {
         lines.rowIfNotEmpty("Description", config.description())
                 .rowIfNotEmpty("Subjects", String.join(", ", config.subjects()))
@@ -212,7 +212,7 @@ final class ClassicStreamInfoRenderer {
         }
     }
 
-    /** Times of messages are UTC here, and say so. */
+    /** Formats a sequence with its time, which these versions always print in UTC. */
     private static String formatSequence(long sequence, Instant time) {
         return ApiValueFormatter.isKnownTime(time)
                 ? Humanize.commas(sequence) + " @ " + Humanize.utcTime(time)

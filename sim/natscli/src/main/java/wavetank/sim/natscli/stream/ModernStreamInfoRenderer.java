@@ -23,7 +23,9 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReplicaFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 
-/** A stream in words, natscli v0.4.0: {@code showStreamInfo} and {@code showStreamConfig}. */
+/**
+ * Renderer of stream information in the layout of natscli v0.4.0 ({@code showStreamInfo}, {@code showStreamConfig}).
+ */
 public final class ModernStreamInfoRenderer {
     private final StreamInfo info;
     private final StreamConfig config;
@@ -173,7 +175,10 @@ public final class ModernStreamInfoRenderer {
         }
     }
 
-    /** {@code n1-c1 (2m21s)}, without the age where the answer does not tell since when it leads. */
+    /**
+     * Formats the leader and the time since its election, such as {@code n1-c1 (2m21s)}. Omits the time if the response
+     * lacks it.
+     */
     public static String formatLeader(ClusterInfo cluster, Instant now, ReportContext context) {
         long age = Humanize.nanosBetween(cluster.leaderSince(), now);
         return age == Humanize.NEVER
@@ -242,7 +247,7 @@ public final class ModernStreamInfoRenderer {
         formatAlternates(columns);
     }
 
-    /** {@code 3 (1.2 KiB)}; plain {@code 0} when nothing is lost. */
+    /** Formats the lost messages as {@code 3 (1.2 KiB)}, or {@code 0} if there are none. */
     static String formatLost(StreamState state) {
         return state.lost() == null || state.lost().msgs().isEmpty()
                 ? "0"
@@ -264,7 +269,7 @@ public final class ModernStreamInfoRenderer {
         }
     }
 
-    /** Names and clusters to the right, so that their ends stand in one column. */
+    /** Formats one line per alternate, with names and clusters right-aligned. */
     static List<String> formatAlternates(List<StreamAlternate> alternates) {
         int name = 0;
         int cluster = 0;

@@ -7,14 +7,14 @@ import java.util.TreeMap;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.stream.StreamSource;
 
-/** Streams that mirror and source each other as a GraphViz graph. */
+/** The mirror and source relationships between streams, as a GraphViz graph. */
 final class ReplicationGraph {
     private final Map<String, Integer> ids = new LinkedHashMap<>();
     private final Map<Integer, StringBuilder> edges = new TreeMap<>();
 
     private ReplicationGraph() {}
 
-    /** Nodes by name, edges by node of origin; nodes are numbered as they come up. */
+    /** Renders the graph. Nodes are numbered in order of appearance and listed by name; edges are grouped by origin. */
     static String render(List<StreamInfo> streams) {
         ReplicationGraph graph = new ReplicationGraph();
         for (StreamInfo stream : streams) {

@@ -12,7 +12,10 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.ConfigFiles;
 
-/** {@code stream add}: flags, questions for what no flag says, the client's own checks, the request. */
+/**
+ * Implementation of {@code stream add}: builds the configuration from flags and prompts, validates it and creates the
+ * stream.
+ */
 final class StreamAddAction {
     private StreamAddAction() {}
 
@@ -46,7 +49,7 @@ final class StreamAddAction {
         return 0;
     }
 
-    /** Whether the account wants a size limit on each stream; a failure to find out means no. */
+    /** Returns whether the account requires a size limit on every stream; false if the request fails. */
     private static boolean isMaxBytesRequired(JsmClient api) {
         try {
             return api.accountInfo().limits().maxBytesRequired();

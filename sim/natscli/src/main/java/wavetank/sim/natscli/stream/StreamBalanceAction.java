@@ -10,7 +10,7 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.LeaderBalancer;
 
-/** {@code stream cluster balance}: chooses streams by the flags and spreads their leaders. */
+/** Implementation of {@code stream cluster balance}: spreads the leaders of the matching streams over the servers. */
 final class StreamBalanceAction {
     private StreamBalanceAction() {}
 

@@ -16,8 +16,8 @@ import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.LeaderPoller;
 
 /**
- * {@code stream cluster step-down} and {@code peer-remove}. Only the modern tool refuses to step down the leader of a stream
- * without replicas; the older ones wait in vain.
+ * Implementations of {@code stream cluster step-down} and {@code stream cluster peer-remove}. Only v0.4.0 rejects a
+ * step-down of an unreplicated stream; older versions wait until they time out.
  */
 public final class StreamClusterActions {
     private static final int MAX_POLLS = 10;
@@ -46,7 +46,10 @@ public final class StreamClusterActions {
         return 0;
     }
 
-    /** The leader's name; without one an error, or a name for it with {@code --force}. */
+    /**
+     * Returns the leader's name. If there is no leader, fails with {@code error}, or returns a placeholder with
+     * {@code --force}.
+     */
     public static String leaderOf(CliSession session, ClusterInfo cluster, String error) throws CommandException {
         if (!cluster.leader().isEmpty()) {
             return cluster.leader();
@@ -57,7 +60,7 @@ public final class StreamClusterActions {
         return UNKNOWN_LEADER;
     }
 
-    /** Option {@code --preferred}, for which the servers must be new enough. */
+    /** Returns the placement for {@code --preferred}. Fails if the server is too old to support it. */
     public static Placement preferredPlacement(CliSession session, JsmClient api) throws CommandException {
         String preferred = session.args().string("preferred");
         if (preferred.isEmpty()) {
@@ -136,7 +139,7 @@ public final class StreamClusterActions {
         return 0;
     }
 
-    /** The leader, even where there is none, then the replicas as answered. */
+    /** Returns the leader's name (empty if there is none), followed by the replicas in response order. */
     private static List<String> peersOf(ClusterInfo cluster) {
         List<String> peers = new ArrayList<>();
         peers.add(cluster.leader());

@@ -10,7 +10,7 @@ import wavetank.sim.natscli.backup.BackupCommands;
 import wavetank.sim.natscli.client.CliAction;
 import wavetank.sim.natscli.common.UnsimulatedCommands;
 
-/** {@code nats stream …}: names, flags and help. */
+/** Command definitions (names, flags and help) of {@code nats stream}. */
 public final class StreamCommands {
     private static final String FIND_HELP =
             """
@@ -320,7 +320,12 @@ public final class StreamCommands {
         return CliFlag.negatable("invert", "Invert the check - before becomes after, with becomes without");
     }
 
-    /** What streams can be chosen by. {@code verb}: what is done to them, as help says it. */
+    /**
+     * Returns the flags that filter streams.
+     *
+     * @param verb first word of each help text
+     * @param subject help text of {@code --subject}
+     */
     private static List<CliFlag> filterFlags(String verb, String subject) {
         return List.of(
                 CliFlag.string("server-name", verb + " streams present on a regular expression matched server"),
@@ -351,7 +356,7 @@ public final class StreamCommands {
                 .action(StreamClusterActions::peerRemove);
     }
 
-    /** The flags that describe a stream; creation knows some that an edit does not, and the other way round. */
+    /** Returns the stream configuration flags, some of which exist only for creating or only for editing. */
     private static List<CliFlag> configFlags(boolean edit) {
         List<CliFlag> flags = new ArrayList<>();
         flags.add(CliFlag.string("subjects", "Subjects that are consumed by the stream")

@@ -23,8 +23,9 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.prompt.Prompter;
 
 /**
- * The configuration of a new stream: from flags, from {@code --defaults}, and from questions in the order of natscli
- * {@code prepareConfig}. Style {@code classic} asks what 0.0.22 asks, all others what v0.4.0 asks.
+ * Builder of a new stream's configuration from flags, {@code --defaults} and prompts, in the order of natscli
+ * {@code prepareConfig}. The {@code classic} style uses the prompts of natscli 0.0.22; all other styles use those of
+ * v0.4.0.
  */
 public final class StreamConfigWizard {
     private static final long TWO_MINUTES_NANOS = 120_000_000_000L;
@@ -44,7 +45,11 @@ public final class StreamConfigWizard {
         this.maxBytesRequired = maxBytesRequired;
     }
 
-    /** @param maxBytesRequired whether the account wants {@code --max-bytes} */
+    /**
+     * Builds the configuration, prompting for values that no flag sets.
+     *
+     * @param maxBytesRequired whether the account requires {@code --max-bytes}
+     */
     static StreamConfig buildConfig(CliSession session, StreamSizeFlags limits, boolean maxBytesRequired)
             throws CommandException {
         StreamConfigWizard wizard = new StreamConfigWizard(session, maxBytesRequired);
@@ -177,7 +182,7 @@ public final class StreamConfigWizard {
         return entered <= 0 ? -1 : entered;
     }
 
-    /** Not asked of a stream that takes its messages from others. */
+    /** Prompts for the per-subject limit, unless the stream is a mirror or has only sources. */
     private void promptPerSubjectLimit() throws CommandException {
         config.maxMsgsPerSubject = config.subjects.isEmpty()
                 ? args.number("max-msgs-per-subject")
@@ -267,7 +272,7 @@ public final class StreamConfigWizard {
         }
     }
 
-    /** What is never asked. */
+    /** Applies the flags that have no prompt, then prompts for mirror and source details. */
     private void applyFlags() throws CommandException {
         config.description = args.string("description");
         config.compression = args.string("compression").equals("s2") ? "s2" : "";
@@ -301,12 +306,12 @@ public final class StreamConfigWizard {
         config.placement = cluster.isEmpty() && tags.isEmpty() ? null : new Placement(cluster, tags, "");
     }
 
-    /** {@code --tag} and its older name {@code --tags}. */
+    /** Returns the values of {@code --tag}, or of its old name {@code --tags}. */
     public static List<String> placementTags(ParsedArgs args) {
         return args.strings("tag").isEmpty() ? args.strings("tags") : args.strings("tag");
     }
 
-    /** Republishing and subject transform; both ends must be given, or none. */
+    /** The republish and subject transform flags. Each needs both a source and a destination, or neither. */
     record SubjectMappings(@Nullable Republish republish, @Nullable SubjectTransform transform) {
         static SubjectMappings parse(ParsedArgs args) throws CommandException {
             String source = args.string("republish-source");
@@ -328,7 +333,7 @@ public final class StreamConfigWizard {
         }
     }
 
-    /** What the questions say when they are asked for help. */
+    /** Help texts of the prompts, as in the real CLI. */
     private static final class PromptHelp {
         static final String SUBJECTS =
                 "Streams consume messages from subjects, this is a space or comma separated list "

@@ -10,9 +10,9 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.RowSorter;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code stream subjects} and {@code stream gaps}: what is in a stream, and what is not. */
+/** Output of {@code stream subjects} and {@code stream gaps}. */
 public final class StreamContentsReport {
-    /** Messages that are missing, from the first to the last. */
+    /** An inclusive range of deleted sequences. */
     public record Gap(long first, long last) {}
 
     private static final int THREE_COLUMN_LIMIT = 20;
@@ -20,7 +20,7 @@ public final class StreamContentsReport {
 
     private StreamContentsReport() {}
 
-    /** Subjects with their messages, the fewest first, or by name. */
+    /** Sorts subjects by name or by ascending message count. */
     public static List<Map.Entry<String, Long>> sortSubjects(
             SortedMap<String, Long> subjects, boolean byName, boolean reverse) {
         List<Map.Entry<String, Long>> sorted = new ArrayList<>(subjects.entrySet());
@@ -28,14 +28,14 @@ public final class StreamContentsReport {
         return sorted;
     }
 
-    /** One name a line. */
+    /** Renders one subject per line. */
     public static String renderNames(List<Map.Entry<String, Long>> subjects) {
         StringBuilder out = new StringBuilder();
         subjects.forEach(subject -> out.append(subject.getKey()).append('\n'));
         return out.toString();
     }
 
-    /** The table and an empty line; short subjects stand side by side. */
+    /** Renders the table and a blank line. Short subjects are laid out in several columns. */
     public static String renderSubjects(String stream, List<Map.Entry<String, Long>> subjects, ReportContext context) {
         int longest = 0;
         long maxCount = 0;
@@ -62,7 +62,7 @@ public final class StreamContentsReport {
         return table.render(context.withModernStyle()) + "\n";
     }
 
-    /** The table and an empty line. */
+    /** Renders the table and a blank line. */
     public static String renderGaps(String stream, List<Gap> gaps, ReportContext context) {
         String count = gaps.size() == 1 ? "1 gap" : Humanize.commas(gaps.size()) + " gaps";
         TextTable table =

@@ -9,11 +9,11 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.Confirmations;
 
-/** {@code stream copy} and {@code stream seal}. */
+/** Implementations of {@code stream copy} and {@code stream seal}. */
 final class StreamCopyActions {
     private StreamCopyActions() {}
 
-    /** A new stream like another; messages stay where they are. */
+    /** Creates a stream with the configuration of another. Messages are not copied. */
     static int copy(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         String source = args.argument("source");
@@ -46,7 +46,9 @@ final class StreamCopyActions {
         return 0;
     }
 
-    /** The real tool's heading names the source. */
+    /**
+     * Returns the information with another stream name, because the real CLI prints the source's name in the heading.
+     */
     private static StreamInfo withName(StreamInfo info, String name) {
         StreamConfig.Builder config = info.config().toBuilder();
         config.name = name;

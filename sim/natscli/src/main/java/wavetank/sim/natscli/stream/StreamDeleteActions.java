@@ -9,7 +9,7 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.Confirmations;
 
-/** {@code stream rm} and {@code stream purge}. */
+/** Implementations of {@code stream rm} and {@code stream purge}. */
 final class StreamDeleteActions {
     private StreamDeleteActions() {}
 

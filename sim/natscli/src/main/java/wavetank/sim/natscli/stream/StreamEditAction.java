@@ -17,7 +17,10 @@ import wavetank.sim.natscli.common.Confirmations;
 import wavetank.sim.natscli.common.MetadataFlags;
 import wavetank.sim.natscli.common.SubjectLists;
 
-/** {@code stream edit}: the changed configuration, its differences, the question, the request. */
+/**
+ * Implementation of {@code stream edit}: builds the new configuration, prints the diff, asks for confirmation and sends
+ * the update.
+ */
 final class StreamEditAction {
     private StreamEditAction() {}
 
@@ -78,7 +81,7 @@ final class StreamEditAction {
         return builder.build();
     }
 
-    /** natscli {@code copyAndEditStream}: only what was given changes. */
+    /** Returns the configuration with the explicitly set flags applied (natscli {@code copyAndEditStream}). */
     static StreamConfig override(CliSession session, StreamConfig old, StreamSizeFlags limits) throws CommandException {
         ParsedArgs args = session.args();
         if (args.isTrue("interactive")) {
@@ -148,7 +151,7 @@ final class StreamEditAction {
         }
     }
 
-    /** An empty cluster or tag takes the constraint away. */
+    /** Applies the placement flags. An empty cluster or tag removes that constraint. */
     private static void applyPlacementFlags(StreamConfig.Builder config, ParsedArgs args) {
         Placement old = config.placement == null ? Placement.NONE : config.placement;
         String cluster = args.isExplicit("cluster") ? args.string("cluster") : old.cluster();

@@ -12,7 +12,7 @@ import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.format.CliStyle;
 
-/** {@code stream info}, {@code state}, {@code ls} and {@code report}. */
+/** Implementations of {@code stream info}, {@code stream state}, {@code stream ls} and {@code stream report}. */
 final class StreamInfoActions {
     private StreamInfoActions() {}
 
@@ -38,7 +38,11 @@ final class StreamInfoActions {
         return 0;
     }
 
-    /** What was learned when the stream was picked, or else asks now; {@code context} goes before an error. */
+    /**
+     * Returns the information fetched during selection, or requests it now.
+     *
+     * @param context prefix for an error message, or empty
+     */
     static StreamInfo loadInfo(JsmClient api, AssetSelector.SelectedStream stream, String context)
             throws CommandException {
         if (stream.info().isPresent()) {
@@ -108,7 +112,7 @@ final class StreamInfoActions {
         return args.isTrue("storage") ? StreamReport.Sort.STORAGE : StreamReport.Sort.BYTES;
     }
 
-    /** The tool does not say so when the file cannot be written. */
+    /** Writes the {@code --dot} file. A write error does not fail the command. */
     private static void writeGraph(CliSession session, ApiResponse.StreamList list, StreamReport.Options options) {
         String file = session.args().string("dot");
         String graph = StreamReport.renderDot(list, options);
@@ -122,7 +126,7 @@ final class StreamInfoActions {
         }
     }
 
-    /** The block that follows a change: without the empty line that {@code info} adds. */
+    /** Prints the stream information after a change, without the trailing blank line of {@code stream info}. */
     static void printInfo(CliSession session, StreamInfo info, boolean stateOnly) {
         if (session.args().isTrue("json")) {
             session.print(NatsCliJson.streamInfo(info) + "\n");
@@ -131,7 +135,7 @@ final class StreamInfoActions {
         }
     }
 
-    /** Whether the style leaves a line out that the documentation's page does not show. */
+    /** Returns whether the style omits the "was created" line, which the NATS documentation does not show. */
     static boolean omitsCreatedLine(CliSession session) {
         return session.style() == CliStyle.DOCS;
     }

@@ -10,28 +10,28 @@ import wavetank.sim.natscli.format.MissingAssetsReport;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code stream ls}: the streams of an account. All on stdout. */
+/** Output of {@code stream ls}. */
 public final class StreamListReport {
-    /** Prefixes of streams that are other things underneath: buckets, object stores, MQTT. */
+    /** Name prefixes of the streams that back key-value buckets, object stores and MQTT. */
     private static final List<String> INTERNAL_PREFIXES = List.of("KV_", "OBJ_", "$MQTT_");
 
     private StreamListReport() {}
 
     /**
-     * Whether the tool hides a stream unless {@code --all} is given.
+     * Returns whether the CLI hides the stream unless {@code --all} is set.
      *
-     * @param name name of a stream
+     * @param name stream name
      */
     public static boolean isInternal(String name) {
         return INTERNAL_PREFIXES.stream().anyMatch(name::startsWith);
     }
 
     /**
-     * The table, by bytes, followed by two empty lines (one in style {@code classic-utf8}, a plain list of names before). Last Message
-     * counts from each answer's {@code ts}.
+     * Renders the table, sorted by size and followed by two blank lines (one in the {@code classic-utf8} style). The
+     * ASCII styles print only names. Last Message is relative to each stream's {@code ts}.
      *
-     * @param subject option {@code --subject}, or empty
-     * @param includeInternal whether internal streams are shown
+     * @param subject value of {@code --subject}, or empty
+     * @param includeInternal whether to include internal streams
      */
     public static String render(
             ApiResponse.StreamList list, String subject, boolean includeInternal, ReportContext context) {
@@ -79,7 +79,7 @@ public final class StreamListReport {
                 : "No Streams defined\n";
     }
 
-    /** Option {@code --names}: one a line, by name. */
+    /** Renders the sorted names, one per line ({@code --names}). */
     public static String renderNames(List<String> names) {
         List<String> sorted = new ArrayList<>(names);
         sorted.sort(Comparator.naturalOrder());
@@ -88,7 +88,9 @@ public final class StreamListReport {
         return out.toString();
     }
 
-    /** The first generation's list: a heading, an empty line, names after a tab, an empty line. */
+    /**
+     * Renders the list of the ASCII styles: a heading and the tab-indented names, each part followed by a blank line.
+     */
     public static String renderAsciiList(List<String> names, String subject) {
         StringBuilder out =
                 new StringBuilder(subject.isEmpty() ? "Streams:\n\n" : "Streams matching \"" + subject + "\":\n\n");

@@ -14,7 +14,7 @@ import wavetank.sim.natscli.common.Confirmations;
 import wavetank.sim.natscli.format.MessageFormatter;
 import wavetank.sim.natscli.prompt.Prompter;
 
-/** {@code stream get} and {@code stream rmm}: single messages of a stream. */
+/** Implementations of {@code stream get} and {@code stream rmm}, which act on single messages. */
 final class StreamMessageActions {
     private static final long NO_SEQUENCE = -1;
 
@@ -81,7 +81,11 @@ final class StreamMessageActions {
         return 0;
     }
 
-    /** @param label what the answer is called when there is none */
+    /**
+     * Prompts for a value.
+     *
+     * @param label name of the value in the error message
+     */
     private static String prompt(CliSession session, String label, Prompter.Input question) throws CommandException {
         try {
             return session.prompt(question);

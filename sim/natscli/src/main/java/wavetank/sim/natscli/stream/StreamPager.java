@@ -22,13 +22,15 @@ import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.BodyFormatter;
 import wavetank.sim.natscli.format.Humanize;
 
-/** {@code stream view}: messages of a stream page by page, through a consumer of its own (jsm.go {@code StreamPager}). */
+/**
+ * Implementation of {@code stream view}: pages through a stream with a temporary consumer (jsm.go {@code StreamPager}).
+ */
 final class StreamPager {
     private static final int MAX_PAGE_SIZE = 25;
     private static final int DEFAULT_PAGE_SIZE = 10;
     private static final long SECOND_MICROS = 1_000_000;
 
-    /** The last message is followed by a status at once. */
+    /** A short gap is enough, because a status message immediately follows the last message. */
     private static final long QUIET_MICROS = SECOND_MICROS / 10;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -71,7 +73,7 @@ final class StreamPager {
         return 0;
     }
 
-    /** If that fails, the server removes the consumer in an hour. */
+    /** Deletes the consumer and ignores errors; the server removes it after an hour of inactivity anyway. */
     private void deleteConsumerQuietly(String stream, String consumer) {
         try {
             api.deleteConsumer(stream, consumer);
@@ -111,7 +113,7 @@ final class StreamPager {
         return config.build();
     }
 
-    /** Gives whether another page is wanted. */
+    /** Prints one page and returns whether the user wants another. */
     private boolean showPage(String stream, String consumer, int size) throws CommandException {
         Payload body = RequestWriter.write(new ApiRequest.Next(size, 0, true, 0, 0));
         String subject = api.apiSubject("CONSUMER.MSG.NEXT." + stream + "." + consumer);

@@ -17,7 +17,7 @@ import wavetank.sim.natscli.common.AssetFilter;
 import wavetank.sim.natscli.common.ExpressionBindings;
 import wavetank.sim.natscli.common.FilterFlags;
 
-/** The streams that the flags of {@code stream find} and {@code stream cluster balance} choose. */
+/** The stream filter of {@code stream find} and {@code stream cluster balance}. */
 final class StreamQuery {
     private final JsmClient api;
     private final ParsedArgs args;
@@ -30,7 +30,7 @@ final class StreamQuery {
         addPredicates();
     }
 
-    /** By name. */
+    /** Returns the matching streams, sorted by name. */
     List<StreamInfo> findMatching() throws CommandException {
         List<StreamInfo> streams = new ArrayList<>();
         for (StreamInfo stream : api.listStreams("").streams()) {
@@ -41,7 +41,7 @@ final class StreamQuery {
         return filter.applyExpression(streams, ExpressionBindings::bind);
     }
 
-    /** As natscli v0.4.0 was seen to choose. */
+    /** Adds a predicate for each flag, following the observed behavior of natscli v0.4.0. */
     private void addPredicates() throws CommandException {
         filter.add(s ->
                 args.isTrue("all") || !StreamListReport.isInternal(s.config().name()));
@@ -88,7 +88,7 @@ final class StreamQuery {
         return servers;
     }
 
-    /** Nothing has come in for so long, and nothing has gone out. */
+    /** Applies {@code --idle}. A stream is idle if it has neither stored nor delivered a message in that period. */
     private boolean matchesIdleFlag(StreamInfo stream) throws CommandException {
         if (args.string("idle").isEmpty()) {
             return true;

@@ -20,9 +20,9 @@ import wavetank.sim.natscli.format.PeerListFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
-/** {@code stream report}: all streams of an account, where they are and how full. All on stdout. */
+/** Output of {@code stream report}: the size and placement of each stream of an account. */
 public final class StreamReport {
-    /** What the rows are sorted by, ascending, and then by name. */
+    /** The sort key of the rows, ascending. Ties are broken by name. */
     public enum Sort {
         BYTES,
         CONSUMERS,
@@ -32,12 +32,13 @@ public final class StreamReport {
     }
 
     /**
-     * Flags of the command.
+     * The command's flags.
      *
-     * @param cluster streams of other clusters are left out; empty: none are
-     * @param raw numbers without units and commas
-     * @param leaders adds the {@link LeaderReport}
-     * @param omitRawApiLevel raw rows as v0.4.0 writes them, API Level forgotten and the replicas in its place; for comparisons with it
+     * @param cluster cluster to limit the report to; empty for all
+     * @param raw whether to print numbers without separators and units
+     * @param leaders whether to append the {@link LeaderReport}
+     * @param omitRawApiLevel whether to reproduce a v0.4.0 bug in which raw rows omit the API level and shift the replicas
+     *     into its column
      */
     public record Options(Sort sort, String cluster, boolean raw, boolean leaders, boolean omitRawApiLevel) {
         public static final Options DEFAULT = new Options(Sort.BYTES, "", false, false, false);
@@ -78,8 +79,8 @@ public final class StreamReport {
     }
 
     /**
-     * All that the command prints, beginning with {@code Obtaining Stream stats}; the last table is followed by an empty line (except in
-     * style {@code docs} and after tables of missing streams).
+     * Renders the command's output, starting with the preamble. A blank line follows the last table, except in the
+     * {@code docs} style and after tables of missing streams.
      */
     public static String render(ApiResponse.StreamList list, Options options, ReportContext context) {
         String preamble = preamble(context);
@@ -90,14 +91,14 @@ public final class StreamReport {
         return empty ? preamble + "No Streams defined\n" : preamble + report.renderTables();
     }
 
-    /** What is printed before the streams are asked for. */
+    /** Returns the text printed before the streams are requested. */
     public static String preamble(ReportContext context) {
         return context.style() == CliStyle.DOCS ? "Obtaining Stream stats\n" : "Obtaining Stream stats\n\n";
     }
 
     /**
-     * Option {@code --dot}: the GraphViz text of the replication, to be written to a file; empty when no stream has a mirror or source,
-     * for then the tool writes none.
+     * Renders the replication graph for {@code --dot}. Returns an empty string if no stream has a mirror or source, in
+     * which case the CLI writes no file.
      */
     public static String renderDot(ApiResponse.StreamList list, Options options) {
         List<StreamInfo> streams = streamsOf(list, options);
@@ -285,7 +286,7 @@ public final class StreamReport {
                 : Humanize.duration(style, source.activeNanos());
     }
 
-    /** A transform without a destination ends in {@code to } here, a mere filter is {@code untransformed}. */
+    /** Formats the filters and transforms. As in the real CLI, a transform without a destination ends in "to ". */
     private static String filters(StreamSourceInfo source) {
         List<String> filters = new ArrayList<>();
         if (!source.filterSubject().isEmpty()) {
@@ -297,7 +298,7 @@ public final class StreamReport {
         return String.join(", ", filters);
     }
 
-    /** Names that a stream takes messages from, for the graph: mirror first. */
+    /** Returns a stream's mirror origin, if any, followed by its sources. */
     static List<StreamSource> origins(StreamInfo stream) {
         List<StreamSource> origins = new ArrayList<>();
         if (stream.config().mirror() != null) {

@@ -4,14 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.api.stream.StreamConfig;
 
-/** The client's own check of a stream's configuration: the bounds of NATS's JSON schema {@code stream_configuration}. */
+/**
+ * Client-side validation of a stream configuration against the bounds of the NATS JSON schema
+ * {@code stream_configuration}.
+ */
 final class StreamSchemaValidator {
     private static final int MAX_REPLICAS = 5;
     private static final int MAX_DESCRIPTION = 4096;
 
     private StreamSchemaValidator() {}
 
-    /** Complaints in the words of the schema library; none when all is well. */
+    /** Returns the violations, worded as by the real CLI's schema library; empty if the configuration is valid. */
     static List<String> validate(StreamConfig config) {
         List<String> errors = new ArrayList<>();
         if (config.description().length() > MAX_DESCRIPTION) {

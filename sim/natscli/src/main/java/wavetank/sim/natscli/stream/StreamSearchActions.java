@@ -18,7 +18,7 @@ import wavetank.sim.natscli.common.Confirmations;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.server.DowngradeReport;
 
-/** {@code stream find}, {@code subjects} and {@code gaps}. */
+/** Implementations of {@code stream find}, {@code stream subjects} and {@code stream gaps}. */
 final class StreamSearchActions {
     private static final String ALL = ">";
 

@@ -4,7 +4,10 @@ import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.common.ByteSizeParser;
 
-/** {@code --max-bytes} and {@code --max-msg-size}, read before anything else happens; 0 where the flag is absent. */
+/**
+ * The {@code --max-bytes} and {@code --max-msg-size} flags in bytes, 0 if unset. They are parsed before the CLI
+ * connects.
+ */
 record StreamSizeFlags(long maxBytes, long maxMsgSize) {
     private static final int INT_BITS = 32;
 

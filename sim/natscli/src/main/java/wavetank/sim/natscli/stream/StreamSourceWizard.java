@@ -19,7 +19,10 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.common.NumberPrompts;
 import wavetank.sim.natscli.prompt.Prompter;
 
-/** Where a mirror or a source begins, what it takes, and from where (natscli {@code askMirror}, {@code askSource}). */
+/**
+ * Prompts for the start position, filters and external origin of a mirror or source (natscli {@code askMirror},
+ * {@code askSource}).
+ */
 final class StreamSourceWizard {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu:MM:dd HH:mm:ss", Locale.ROOT);
 

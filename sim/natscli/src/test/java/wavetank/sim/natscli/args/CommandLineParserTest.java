@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** How words become commands, flags and arguments, and what is said when they do not: the rules of fisk v0.8.1. */
+/** Tests command line parsing and error messages against the behavior of fisk v0.8.1. */
 class CommandLineParserTest {
     private static final CliCommand<String> PROGRAM = CliCommand.<String>named("tool", "A tool")
             .flags(

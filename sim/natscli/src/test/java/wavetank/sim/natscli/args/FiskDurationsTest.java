@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Durations of flags: Go's units and longer ones. */
+/** Tests the parsing of duration flags. */
 class FiskDurationsTest {
     @ParameterizedTest
     @CsvSource({

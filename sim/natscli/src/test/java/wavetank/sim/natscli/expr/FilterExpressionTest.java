@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the Go library expr 1.17 said of each expression in {@code expressions.tsv}: true, false or what is wrong. */
+/** Compares the result or error of each expression in {@code expressions.tsv} with that of the Go library expr 1.17. */
 class FilterExpressionTest {
     private static final Instant NOW = Instant.parse("2026-11-23T06:48:00Z");
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import wavetank.core.api.common.ApiTime;
 
-/** Values that the real tool was seen to print. */
+/** Tests the formatters against values that the real CLI printed. */
 final class HumanizeTest {
     private static final long DAY_SECONDS = 86_400;
 
@@ -148,7 +148,6 @@ final class HumanizeTest {
                 .isZero();
     }
 
-    /** Reading the groups back gives the number. */
     @Property
     void commasPreserveTheDigits(@ForAll long value) {
         String text = Humanize.commas(value);
@@ -156,7 +155,7 @@ final class HumanizeTest {
         assertThat(text).matches("-?\\d{1,3}(,\\d{3})*");
     }
 
-    /** At most four digits, and never off by more than half of the last one shown. */
+    /** A size has at most four digits and is accurate to about half of the last digit shown. */
     @Property
     void bytesKeepTheirMagnitude(@ForAll @LongRange(min = 0) long value) {
         String text = Humanize.bytes(value);

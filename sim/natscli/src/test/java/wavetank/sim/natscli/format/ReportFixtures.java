@@ -22,7 +22,7 @@ import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.stream.StreamState;
 
-/** Records for tests, short to write: only what the test is about. */
+/** Factories of API records for the renderer tests. */
 public final class ReportFixtures {
     public static final Instant NOW = Instant.parse("2021-02-05T11:08:00Z");
     public static final Instant CREATED = Instant.parse("2021-02-05T11:07:34Z");
@@ -41,7 +41,7 @@ public final class ReportFixtures {
         return new ClusterInfo(name, "", leader, ApiTime.ZERO, false, "", List.of(replicas));
     }
 
-    /** The first of the peers leads. */
+    /** Creates a group whose followers are all current. */
     public static ClusterInfo group(String name, String leader, String... followers) {
         List<PeerInfo> replicas = new ArrayList<>();
         for (String follower : followers) {
@@ -94,7 +94,11 @@ public final class ReportFixtures {
         return jsz(server, streams, consumers, messages, bytes, requests, errors, null);
     }
 
-    /** {@code replicas}: the meta group's, when the server leads it. */
+    /**
+     * Creates a JSZ response.
+     *
+     * @param replicas the meta group's followers if this server is the meta leader, otherwise null
+     */
     public static ApiResponse.Jsz jsz(
             String server,
             int streams,

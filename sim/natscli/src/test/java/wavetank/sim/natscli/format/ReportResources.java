@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Text files beside the tests. */
+/** Loader of the renderer tests' resources. */
 public final class ReportResources {
     private ReportResources() {}
 

@@ -14,7 +14,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
-/** The engines by themselves. */
+/** Unit and property tests of the table renderers. */
 final class TextTableTest {
     private static final ReportContext MODERN = ReportContext.of(CliStyle.MODERN);
     private static final ReportContext CLASSIC = ReportContext.of(CliStyle.CLASSIC);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Scripted answers print one line for each question, in its final form. */
+/** Tests that the scripted prompter prints one final line per prompt. */
 class ScriptedPrompterTest {
     private final StringBuilder out = new StringBuilder();
 

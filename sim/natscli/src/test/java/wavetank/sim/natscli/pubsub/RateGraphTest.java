@@ -6,7 +6,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.natscli.format.ReportResources;
 
-/** The charts of {@code subscribe --graph}, as natscli v0.4.0 drew them on a terminal of 50 columns and 24 rows. */
+/**
+ * Compares the charts of {@code subscribe --graph} with those of natscli v0.4.0 on a terminal of 50 columns and 24
+ * rows.
+ */
 final class RateGraphTest {
     @Test
     void matchesCapturedCharts() {

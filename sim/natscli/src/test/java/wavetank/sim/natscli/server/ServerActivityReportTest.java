@@ -13,7 +13,7 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.ReportResources;
 
 class ServerActivityReportTest {
-    /** What three servers told, and what the real tool made of it. */
+    /** Renders the captured STATSZ events of three servers. */
     @Test
     void matchesCapturedOutput() {
         List<Statsz> reports = ReportResources.read("server-watch-jetstream.json")

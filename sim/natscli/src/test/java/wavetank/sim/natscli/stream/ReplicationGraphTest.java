@@ -10,7 +10,7 @@ import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.sim.natscli.format.ReportFixtures;
 
-/** The graph of {@code stream report --dot}, as natscli v0.4.0 wrote it of such streams. */
+/** Compares the graph of {@code stream report --dot} with that of natscli v0.4.0. */
 class ReplicationGraphTest {
     private static StreamInfo stream(StreamConfig.Builder config) {
         return ReportFixtures.stream(

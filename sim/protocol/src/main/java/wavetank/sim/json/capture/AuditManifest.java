@@ -6,14 +6,14 @@ import java.util.TreeMap;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.gocompat.JsonObject;
 
-/** The list of contents of the tool's audit archives. */
+/** Reader for the manifest of a {@code nats audit gather} archive. */
 public final class AuditManifest {
     private AuditManifest() {}
 
     /**
-     * For each path its tags, by label.
+     * Returns the tags (label to value) of each path in the archive.
      *
-     * @throws JsonException when it is no such list
+     * @throws JsonException if the bytes are not a single JSON object
      */
     public static SortedMap<String, SortedMap<String, String>> read(byte[] bytes) {
         List<Object> values = JsonObject.parseAll(bytes);

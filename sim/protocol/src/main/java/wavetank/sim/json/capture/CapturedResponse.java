@@ -7,20 +7,25 @@ import wavetank.core.api.monitor.MonitorData;
 import wavetank.core.api.monitor.ServerInfo;
 import wavetank.core.api.monitor.StreamDetail;
 
-/** What a server has said of itself or of a stream, as people keep it in files. */
+/** A monitoring response or stream description that was saved to a file. */
 public sealed interface CapturedResponse {
     /**
-     * JSZ.
+     * A JSZ response.
      *
-     * @param sender null in what the monitoring port serves
-     * @param unknownSettings names of settings, of its streams and consumers, that no record here holds
+     * @param sender the responding server; null in a response from the HTTP monitoring port
+     * @param unknownSettings names of stream and consumer settings that the API records do not model
      */
     record JetStream(@Nullable ServerInfo sender, JetStreamInfo info, List<String> unknownSettings)
             implements CapturedResponse {}
 
-    /** Any other monitoring service; {@code sender} as for JSZ. */
+    /**
+     * A response of any other monitoring endpoint. {@code sender} is null in a response from the HTTP monitoring port.
+     */
     record Monitor(@Nullable ServerInfo sender, MonitorData data) implements CapturedResponse {}
 
-    /** A stream alone: what an audit keeps of each replica, what the tool prints of one, what a backup says of its stream. */
+    /**
+     * A single stream: a replica in an audit archive, the output of {@code nats stream info -j}, or a
+     * {@code backup.json}.
+     */
     record Stream(StreamDetail detail, List<String> unknownSettings) implements CapturedResponse {}
 }

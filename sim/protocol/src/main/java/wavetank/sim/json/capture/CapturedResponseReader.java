@@ -13,14 +13,14 @@ import wavetank.sim.gocompat.JsonObject;
 import wavetank.sim.json.MonitorDataJson;
 import wavetank.sim.json.MonitorJson;
 
-/** Reads answers out of files: one after the other, a line each or indented, or as elements of a list. */
+/** Reader for files of saved responses. A file holds concatenated JSON values (compact or indented) or a JSON array. */
 public final class CapturedResponseReader {
     private CapturedResponseReader() {}
 
     /**
-     * All answers of a file, in its order.
+     * Returns all responses in file order.
      *
-     * @throws JsonException when something in it is no JSON, has a member twice, or is no answer known here
+     * @throws JsonException if the file is not valid JSON, has a duplicate field, or holds an unrecognized response
      */
     public static List<CapturedResponse> read(byte[] bytes) {
         List<CapturedResponse> responses = new ArrayList<>();

@@ -10,18 +10,21 @@ import wavetank.sim.gocompat.JsonObject;
 import wavetank.sim.json.ConsumerJson;
 import wavetank.sim.json.StreamJson;
 
-/** Configurations beside each other, member by member. */
+/** Field-by-field comparison of stream and consumer configurations in their JSON form. */
 public final class ConfigDiff {
     private ConfigDiff() {}
 
-    /** Names of the settings that one configuration has and the other has not, or has otherwise. */
+    /**
+     * Returns the JSON names of the settings that are set in the first configuration and absent or different in the
+     * second.
+     */
     public static List<String> differingSettings(ConsumerConfig config, ConsumerConfig other) {
         return differingSettings(
                 toJson(out -> ConsumerJson.writeConfig(out, config)),
                 toJson(out -> ConsumerJson.writeConfig(out, other)));
     }
 
-    /** Settings of a stream that {@link StreamConfig} cannot hold. */
+    /** Returns the JSON names of the stream settings that {@link StreamConfig} does not model. */
     static List<String> unknownStreamSettings(JsonObject config) {
         StreamConfig known = StreamJson.readConfig(config);
         return missingSettings(config, toJson(out -> StreamJson.writeConfig(out, known)));
@@ -51,7 +54,7 @@ public final class ConfigDiff {
                 .toList();
     }
 
-    /** Whether it is more than the zero that Go writes for what nobody has set. */
+    /** Returns whether the value differs from the zero value that Go writes for an unset field. */
     private static boolean isSet(Object value) {
         return !(value instanceof JsonObject.JsonNull
                 || value.equals(false)

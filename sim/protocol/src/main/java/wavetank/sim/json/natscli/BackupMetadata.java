@@ -10,26 +10,32 @@ import wavetank.sim.gocompat.JsonObject;
 import wavetank.sim.json.NatsCliJson;
 import wavetank.sim.json.StreamJson;
 
-/** What the tool keeps beside a stream's archive, in {@code backup.json}, and sends when the stream shall come back. */
+/**
+ * The {@code backup.json} that the {@code nats} CLI stores next to a stream archive and sends as the restore request.
+ */
 public record BackupMetadata(StreamConfig config, StreamState state) {
-    /** Reads the file. A {@link wavetank.sim.gocompat.JsonException} says what is wrong with it. */
+    /**
+     * Parses a {@code backup.json}.
+     *
+     * @throws wavetank.sim.gocompat.JsonException if the file is malformed
+     */
     public static BackupMetadata read(byte[] file) {
         JsonObject in = JsonObject.parse(file);
         return new BackupMetadata(
                 StreamJson.readConfig(in.objectOrEmpty("config")), StreamJson.readState(in.objectOrEmpty("state")));
     }
 
-    /** The same with another configuration. */
+    /** Returns a copy with a different stream configuration. */
     public BackupMetadata withConfig(StreamConfig newConfig) {
         return new BackupMetadata(newConfig, state);
     }
 
-    /** The content of the file. */
+    /** Returns the contents of {@code backup.json}. */
     public byte[] toFileBytes() {
         return GoText.indent(toJson()).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The body that asks for the stream. */
+    /** Returns the body of the stream restore request. */
     public Payload toRestoreRequest() {
         return Payload.of(toJson());
     }

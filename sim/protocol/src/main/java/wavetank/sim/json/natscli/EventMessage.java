@@ -6,8 +6,8 @@ import wavetank.core.api.common.Payload;
 import wavetank.sim.gocompat.JsonObject;
 
 /**
- * What a server tells without being asked, as it came: an advisory or a metric. Members are found by a path of names; those that are missing read as Go's
- * zero value.
+ * An untyped view of a received advisory or metric. Fields are addressed by a path of names; a missing field reads as
+ * Go's zero value.
  */
 public final class EventMessage {
     private final JsonObject body;
@@ -16,12 +16,16 @@ public final class EventMessage {
         this.body = body;
     }
 
-    /** Reads one; {@link wavetank.sim.gocompat.JsonException} when it is no object. */
+    /**
+     * Parses an event.
+     *
+     * @throws wavetank.sim.gocompat.JsonException if the payload is not a JSON object
+     */
     public static EventMessage read(Payload payload) {
         return new EventMessage(JsonObject.parse(payload.toBytes()));
     }
 
-    /** Its schema's name, empty when it tells none. */
+    /** Returns the schema name, or an empty string if the event has none. */
     public String type() {
         return body.string("type");
     }
@@ -50,7 +54,7 @@ public final class EventMessage {
         return body.time(name);
     }
 
-    /** Objects of a list. */
+    /** Returns the objects in an array field. */
     public List<EventMessage> objects(String name) {
         return body.objects(name).stream().map(EventMessage::new).toList();
     }

@@ -11,11 +11,11 @@ import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
 
 /**
- * What an object store keeps of an object besides its chunks (nats.go {@code ObjectInfo}).
+ * The metadata of an object in an object store (nats.go {@code ObjectInfo}).
  *
- * @param chunkSize bytes of each chunk but the last
- * @param id names its chunks
- * @param digest {@code SHA-256=} and Base64 for URLs; empty where it is deleted
+ * @param chunkSize size in bytes of every chunk except the last
+ * @param id the NUID that identifies the object's chunks
+ * @param digest {@code SHA-256=} followed by URL-safe Base64; empty if the object is deleted
  */
 public record ObjectInfo(
         String bucket,
@@ -29,15 +29,15 @@ public record ObjectInfo(
         String digest,
         boolean deleted) {
 
-    /** The same without its content. */
+    /** Returns the metadata that marks this object as deleted. */
     public ObjectInfo asDeleted() {
         return new ObjectInfo(bucket, name, description, headers, chunkSize, id, 0, 0, "", true);
     }
 
     /**
-     * Reads one.
+     * Parses object metadata.
      *
-     * @throws wavetank.sim.gocompat.JsonException when the bytes are no JSON object
+     * @throws wavetank.sim.gocompat.JsonException if the body is not a JSON object
      */
     public static ObjectInfo read(Payload body) {
         JsonObject in = JsonObject.parse(body.toBytes());
@@ -64,7 +64,7 @@ public record ObjectInfo(
         return headers;
     }
 
-    /** As the client library writes it: the time is that of the message that holds it. */
+    /** Serializes as nats.go does. {@code mtime} is zero because readers use the timestamp of the stored message. */
     public Payload write() {
         return Payload.of(GoJsonWriter.object(out -> {
             out.string("name", name);

@@ -11,12 +11,15 @@ import wavetank.sim.gocompat.GoText;
 import wavetank.sim.json.ConnzJson;
 import wavetank.sim.json.MonitorJson;
 
-/** What {@code nats server report … --json} prints: the tool's own objects around what servers told. Indented by two blanks a level, no line end. */
+/**
+ * The JSON output of {@code nats server report} and {@code nats server check}. All results are indented by two spaces
+ * per level and have no trailing newline.
+ */
 public final class ReportJson {
     /**
-     * What an account does on all servers together.
+     * The activity of an account, summed over all servers.
      *
-     * @param servers each once, as they told first
+     * @param servers the distinct servers, in order of first response
      */
     public record Account(
             String name,
@@ -29,21 +32,21 @@ public final class ReportJson {
             List<ServerInfo> servers) {}
 
     /**
-     * A stream, or one of its consumers, and the API level that it requires.
+     * A stream or consumer and the API level that it requires.
      *
-     * @param stream with a star where it is itself too new
-     * @param consumer empty for a stream
+     * @param stream the stream name, with an asterisk if the stream itself needs a higher level
+     * @param consumer the consumer name; empty for a stream
      */
     public record Asset(String account, String stream, String consumer, int level) {}
 
     /**
-     * A number that a check looked at.
+     * A performance value measured by a check.
      *
-     * @param warning from where on there is a warning; 0 = never
+     * @param warning the warning threshold; 0 for none
      */
     public record Metric(String name, double value, double warning, double critical, String unit, String help) {}
 
-    /** What {@code server check … --format json} tells. */
+    /** The result of {@code server check … --format json}. */
     public record Check(
             String status,
             String suite,
@@ -55,7 +58,7 @@ public final class ReportJson {
 
     private ReportJson() {}
 
-    /** {@code server check}. */
+    /** Formats the output of {@code server check}. */
     public static String formatCheck(Check check) {
         return GoText.indent(GoJsonWriter.object(out -> {
             out.string("status", check.status());
@@ -74,7 +77,7 @@ public final class ReportJson {
         }));
     }
 
-    /** {@code server report connections}. */
+    /** Formats the output of {@code server report connections}. */
     public static String formatConnections(List<ServerConnection> connections) {
         return formatArray(connections, ReportJson::write);
     }
@@ -84,12 +87,12 @@ public final class ReportJson {
         out.object("server", nested -> MonitorJson.writeServer(nested, item.server()));
     }
 
-    /** {@code server report accounts}. */
+    /** Formats the output of {@code server report accounts}. */
     public static String formatAccounts(List<Account> accounts) {
         return formatArray(accounts, ReportJson::write);
     }
 
-    /** {@code server report accounts NAME}. */
+    /** Formats the output of {@code server report accounts NAME}. */
     public static String formatAccount(Account account) {
         return GoText.indent(GoJsonWriter.object(out -> write(out, account)));
     }
@@ -106,7 +109,7 @@ public final class ReportJson {
         out.objects("server", account.servers(), MonitorJson::writeServer);
     }
 
-    /** {@code server report downgrade}. */
+    /** Formats the output of {@code server report downgrade}. */
     public static String formatAssets(List<Asset> streams, List<Asset> consumers) {
         return GoText.indent(GoJsonWriter.object(out -> {
             out.objectsUnlessEmpty("streams", streams, (nested, item) -> {
@@ -123,7 +126,7 @@ public final class ReportJson {
         }));
     }
 
-    /** {@code server report cpu} and {@code mem}: a number for each server. */
+    /** Formats the output of {@code server report cpu} and {@code mem}: one number per server name. */
     public static String formatNumbers(SortedMap<String, Double> numbers) {
         return GoText.indent(GoJsonWriter.object(out -> numbers.forEach(out::decimal)));
     }

@@ -1,4 +1,9 @@
 package wavetank.sim.run.command;
 
-/** What a command of the tool did. {@code text}: stdout and stderr as they came. */
+/**
+ * The result of a {@code nats} CLI command.
+ *
+ * @param exit exit status
+ * @param text stdout and stderr, interleaved in the order written
+ */
 public record CommandResult(int exit, String stdout, String stderr, String text) {}

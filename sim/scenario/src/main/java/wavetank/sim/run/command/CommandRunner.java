@@ -22,7 +22,7 @@ import wavetank.sim.run.context.RunContext;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.scenario.topology.AccountSpec;
 
-/** Runs commands of the {@code nats} tool inside a scenario; they take virtual time. */
+/** Runs {@code nats} CLI commands inside a scenario. Virtual time advances while a command waits. */
 public final class CommandRunner {
     private static final long API_TIMEOUT = 5_000_000;
 
@@ -31,12 +31,12 @@ public final class CommandRunner {
     private final RunOutput output;
     private CommandResult lastResult = new CommandResult(0, "", "", "");
 
-    /** Who is asked where no answers are given, by where a question's line goes. */
+    /** Creates the prompter for commands without scripted answers, given the command's stdout. */
     private Function<Consumer<String>, Prompter> prompterFactory = stdout -> Prompter.none();
 
     private ProgramRunner programs = ProgramRunner.none();
 
-    /** Of commands that are over and listen on. */
+    /** Dialers of commands that have returned but are still subscribed. */
     private final List<SimDialer> backgroundDialers = new ArrayList<>();
 
     public CommandRunner(RunContext context, CliStyle style, RunOutput output) {
@@ -45,17 +45,17 @@ public final class CommandRunner {
         this.output = output;
     }
 
-    /** Who is asked from now on where no answers are given. */
+    /** Sets the factory that creates the prompter for commands without scripted answers, given the command's stdout. */
     public void setPrompterFactory(Function<Consumer<String>, Prompter> factory) {
         prompterFactory = factory;
     }
 
-    /** What commands may run messages through from now on. */
+    /** Sets the external programs through which commands can pipe messages. */
     public void setPrograms(ProgramRunner newPrograms) {
         programs = newPrograms;
     }
 
-    /** The command that ran last. */
+    /** Returns the result of the most recent command or API request. */
     public CommandResult lastResult() {
         return lastResult;
     }
@@ -63,8 +63,9 @@ public final class CommandRunner {
     /**
      * Runs a command.
      *
-     * @param via the server to connect to, or empty for the first that is up
-     * @param answers to its prompts; null = nobody is there to ask
+     * @param line the command line as it is shown in the output
+     * @param via the server to connect to, or empty for the first reachable one
+     * @param answers scripted answers to its prompts, or empty to use the configured prompter
      */
     public CommandResult run(String line, List<String> args, Optional<SimServer> via, Optional<List<String>> answers) {
         StringBuilder combined = new StringBuilder();
@@ -105,13 +106,13 @@ public final class CommandRunner {
         return lastResult;
     }
 
-    /** Commands that listen on end, as if somebody interrupted them. */
+    /** Interrupts all commands that are still running in the background. */
     public void stopBackgroundCommands() {
         backgroundDialers.forEach(SimDialer::close);
         backgroundDialers.clear();
     }
 
-    /** A raw request: prints the first answer within 5 s. */
+    /** Sends a raw API request and prints the first response that arrives within 5 s. */
     public CommandResult sendApiRequest(String subject, String body, String user) {
         SimServer server = SimDialer.firstReachable(context.cluster()).orElse(null);
         String account = user.equals("admin") ? "$SYS" : accountOf(user);

@@ -18,9 +18,12 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.natscli.client.CliConnection.Message;
 import wavetank.sim.wire.HeaderBlock;
 
-/** What a command listens to. It may outlive the command, and then finds another server when its own is gone. */
+/**
+ * The subscriptions of one {@code nats} CLI command. They can outlive the command, and then move to another server when
+ * the connection is lost.
+ */
 final class CommandSubscriptions implements ProtocolClient.Receiver {
-    /** Until the next try where no server takes it (natscli's first delay). */
+    /** Delay in µs between reconnection attempts (the first backoff step of natscli). */
     private static final long RECONNECT_DELAY = Micros.SECOND / 2;
 
     private record SubscriptionSpec(String subject, String queue, Consumer<Message> listener) {}
@@ -61,7 +64,7 @@ final class CommandSubscriptions implements ProtocolClient.Receiver {
         return subscriber;
     }
 
-    /** The client that is connected now. */
+    /** Returns the current client connection. */
     SimClient client() {
         return client;
     }
@@ -79,14 +82,14 @@ final class CommandSubscriptions implements ProtocolClient.Receiver {
         }
     }
 
-    /** Nothing is heard any more. */
+    /** Removes all subscriptions. */
     void unsubscribeAll() {
         for (String sid : List.copyOf(subscriptions.keySet())) {
             remove(sid);
         }
     }
 
-    // ---- after the command
+    // ---- background operation
 
     void keepInBackground(Runnable disconnectCallback, Runnable reconnectCallback) {
         onDisconnect = disconnectCallback;
@@ -121,7 +124,7 @@ final class CommandSubscriptions implements ProtocolClient.Receiver {
         onReconnect.run();
     }
 
-    // ---- what comes
+    // ---- incoming messages
 
     @Override
     public void onMessage(ClientSubscription subscription, RoutedMessage message) {

@@ -18,9 +18,9 @@ import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.natscli.client.CliConnection;
 
-/** A tool's connection into the simulated cluster: while it waits, the simulation goes on. */
+/** A blocking {@code nats} CLI connection to the simulated cluster. Waiting for a response advances the simulation. */
 public final class SimConnection implements CliConnection {
-    /** Collects what comes for one request. */
+    /** Collects the replies to one request. */
     private static final class ReplyCollector implements ResponseListener {
         final SimCluster cluster;
         final long sentAt;
@@ -66,19 +66,26 @@ public final class SimConnection implements CliConnection {
     private static final long MAX_PAYLOAD = 1 << 20;
     private static final long PING_TIMEOUT = 5 * Micros.SECOND;
 
-    /** The next message of a consumer that cannot be: its client's own server says at once that nobody listens. */
+    /**
+     * A pull subject for a consumer that cannot exist. The client's own server responds at once with "no responders",
+     * which gives the round-trip time.
+     */
     private static final String NO_RESPONDERS_SUBJECT = "$JS.API.CONSUMER.MSG.NEXT.-.-";
 
     private final SimCluster cluster;
     private final SimClient client;
     private final CommandSubscriptions subscriptions;
 
-    /** A connection that is not made again when it breaks. */
+    /** Creates a connection that does not reconnect. */
     public SimConnection(SimCluster cluster, SimClient client) {
         this(cluster, client, Optional::empty);
     }
 
-    /** {@code reconnect} makes another connection for the same user, if there is a server. */
+    /**
+     * Creates a connection.
+     *
+     * @param reconnect opens a new connection for the same user, or returns empty if no server is reachable
+     */
     SimConnection(SimCluster cluster, SimClient client, Supplier<Optional<SimClient>> reconnect) {
         this.cluster = cluster;
         this.client = client;
@@ -173,7 +180,7 @@ public final class SimConnection implements CliConnection {
         subscriptions.keepInBackground(onDisconnect, onReconnect);
     }
 
-    /** Whether its listeners live on after the command. */
+    /** Returns whether the connection's subscriptions outlive the command. */
     boolean isInBackground() {
         return subscriptions.isInBackground();
     }

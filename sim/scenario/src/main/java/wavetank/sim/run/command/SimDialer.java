@@ -10,7 +10,7 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.client.Dialer;
 
-/** Connects the tool to the simulated cluster. */
+/** Connects the {@code nats} CLI to the simulated cluster. */
 public final class SimDialer implements Dialer {
     private static final String NO_SERVERS = "nats: no servers available for connection";
     private static final String DEFAULT_CLIENT_NAME = "NATS CLI Version v0.4.0";
@@ -21,13 +21,17 @@ public final class SimDialer implements Dialer {
     private final Supplier<Optional<SimServer>> defaultServer;
     private @Nullable SimConnection lastConnection;
 
-    /** {@code defaultServer}: the server to connect to when the command names none. */
+    /**
+     * Creates a dialer.
+     *
+     * @param defaultServer supplies the server to connect to when the command names none
+     */
     public SimDialer(SimCluster cluster, Supplier<Optional<SimServer>> defaultServer) {
         this.cluster = cluster;
         this.defaultServer = defaultServer;
     }
 
-    /** The first server that is up, in topology order. */
+    /** Returns the first server, in topology order, that clients can reach. */
     public static Optional<SimServer> firstReachable(SimCluster cluster) {
         return cluster.servers().stream().filter(cluster::isReachable).findFirst();
     }
@@ -41,7 +45,7 @@ public final class SimDialer implements Dialer {
         }
         SimConnection connection =
                 new SimConnection(cluster, connect(server, account, target), () -> find(target.servers())
-                        .or(() -> firstReachable(cluster)) // clients learn of all servers
+                        .or(() -> firstReachable(cluster)) // clients discover all servers
                         .map(other -> connect(other, account, target)));
         lastConnection = connection;
         return connection;
@@ -51,12 +55,15 @@ public final class SimDialer implements Dialer {
         return cluster.connect(server, account, target.user(), library(target.name()));
     }
 
-    /** What the tool's client library says of itself; the name that is preset for the tool loses its {@code v}, as on the wire. */
+    /** Returns the client information sent in CONNECT. The CLI's default name has no {@code v} on the wire. */
     private static ClientLibrary library(String name) {
         return new ClientLibrary(name.equals(DEFAULT_CLIENT_NAME) ? WIRE_CLIENT_NAME : name, "go", "1.51.0");
     }
 
-    /** The command is over; gives whether it goes on listening, until {@link #close}. */
+    /**
+     * Closes the command's connection unless it stays subscribed in the background. Returns true in that case; call
+     * {@link #close} to close it later.
+     */
     public boolean finishCommand() {
         SimConnection connection = lastConnection;
         if (connection != null && connection.isInBackground()) {
@@ -66,7 +73,7 @@ public final class SimDialer implements Dialer {
         return false;
     }
 
-    /** Nothing is heard any more. */
+    /** Closes the connection and its subscriptions. */
     void close() {
         SimConnection connection = lastConnection;
         lastConnection = null;
@@ -88,7 +95,7 @@ public final class SimDialer implements Dialer {
         return Optional.empty();
     }
 
-    /** A server by the host of a URL, or by its bare name; the local host is the usual one. */
+    /** Finds a reachable server by the host of a URL or by its name. {@code localhost} means the default server. */
     private Optional<SimServer> byUrl(String url) {
         String host =
                 url.replaceFirst("^[a-z]+://", "").replaceFirst("^[^@]*@", "").replaceFirst(":\\d+$", "");

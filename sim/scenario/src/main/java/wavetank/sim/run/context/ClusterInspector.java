@@ -21,13 +21,19 @@ import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ActionLineParser;
 
-/** What is so in the cluster right now, seen from outside: who leads, who holds what, who is current. */
+/**
+ * A read-only view of the current cluster state: leaders, assignments and replica status. It reads server state
+ * directly and sends no messages.
+ */
 public final class ClusterInspector {
     private final SimCluster cluster;
     private final String defaultAccount;
     private final SortedMap<String, String> accountsByStream = new TreeMap<>();
 
-    /** Names mean the scenario's own streams, each in its account, and all others in the first account. */
+    /**
+     * Creates an inspector. The name of a stream that the scenario declares resolves in that stream's account; any
+     * other name resolves in the first account.
+     */
     ClusterInspector(SimCluster cluster, Scenario scenario) {
         this.cluster = cluster;
         this.defaultAccount = scenario.accounts().get(0).name();
@@ -38,7 +44,9 @@ public final class ClusterInspector {
 
     // ---- servers
 
-    /** The server that leads: announced, with the highest term where several believe it. */
+    /**
+     * Returns the group's leader. If several servers consider themselves leader, returns the one with the highest term.
+     */
     public Optional<SimServer> leader(GroupRef group) {
         SimServer best = null;
         long bestTerm = -1;
@@ -70,7 +78,7 @@ public final class ClusterInspector {
         return node != null && node.isLeader();
     }
 
-    /** The RAFT node of a group on a server, or null. */
+    /** Returns the group's Raft node on a server, or null. */
     private @Nullable RaftView view(ServerInspector insight, GroupRef group) {
         if (group instanceof GroupRef.Meta) {
             return insight.meta();
@@ -87,13 +95,16 @@ public final class ClusterInspector {
         return member == null ? null : member.view();
     }
 
-    /** The RAFT node of a group on a server, or null: it does not run, is none of the peers, or there is no RAFT. */
+    /**
+     * Returns the group's Raft node on a server, or null if the server is not running, is not a peer, or the group is
+     * not replicated.
+     */
     public @Nullable RaftView view(SimServer server, GroupRef group) {
         ServerInspector insight = server.insightOrNull();
         return insight == null ? null : view(insight, group);
     }
 
-    /** The group's node on its leader, or null: no leader, or no RAFT at all. */
+    /** Returns the leader's Raft node, or null if the group has no leader or is not replicated. */
     public @Nullable RaftView leaderView(GroupRef group) {
         ServerInspector insight = leaderInsight(group);
         return insight == null ? null : view(insight, group);
@@ -101,7 +112,7 @@ public final class ClusterInspector {
 
     // ---- assignments
 
-    /** The name of the RAFT group that serves it; empty when there is none such. */
+    /** Returns the name of the group's Raft group, or an empty string if there is none. */
     public String raftGroup(GroupRef group) {
         if (group instanceof GroupRef.Meta) {
             return MetaGroupFaults.META;
@@ -115,7 +126,7 @@ public final class ClusterInspector {
                 .orElse("");
     }
 
-    /** What the meta leader has applied; without one, what the server knows that has applied most. */
+    /** Returns the assignments known to the running server that has applied most of the meta log. */
     public Optional<MetaState> assignments() {
         return Optional.ofNullable(mostUpToDateServer()).map(ServerInspector::assignments);
     }
@@ -134,12 +145,12 @@ public final class ClusterInspector {
         return best;
     }
 
-    /** Whose stream is meant by that name. */
+    /** Returns the account in which the stream name resolves. */
     public String account(String stream) {
         return accountsByStream.getOrDefault(stream, defaultAccount);
     }
 
-    /** All streams that names mean. */
+    /** Returns the streams that a scenario can refer to by name. */
     public List<StreamAssignment> streams() {
         MetaState meta = assignments().orElse(null);
         if (meta == null || accountsByStream.isEmpty()) {
@@ -158,7 +169,10 @@ public final class ClusterInspector {
         return assignments().map(meta -> meta.consumer(account(stream), stream, name));
     }
 
-    /** The servers that a group is assigned to; those of the meta group that its leader counts, or, without one, whoever has applied most. */
+    /**
+     * Returns the servers that a group is assigned to. For the meta group, returns the membership known to its leader
+     * or, without a leader, to the server that has applied most of the log.
+     */
     public List<SimServer> peers(GroupRef group) {
         if (group instanceof GroupRef.Meta) {
             ServerInspector leader = leaderInsight(group);
@@ -189,7 +203,7 @@ public final class ClusterInspector {
         return peers.stream().map(p -> cluster.servers().get(p)).toList();
     }
 
-    /** How many streams and consumers that server is assigned. */
+    /** Returns the number of streams and consumers assigned to the server. */
     public int replicaCountOn(SimServer server) {
         MetaState meta = assignments().orElse(null);
         if (meta == null) {
@@ -205,9 +219,9 @@ public final class ClusterInspector {
         return replicas;
     }
 
-    // ---- state of groups
+    // ---- group state
 
-    /** A leader, and every peer of the assignment current and not catching up, as the leader sees it. */
+    /** Returns whether the group has a leader that considers every assigned peer current and not catching up. */
     public boolean isCurrent(GroupRef group) {
         ServerInspector insight = leaderInsight(group);
         if (insight == null) {
@@ -238,27 +252,27 @@ public final class ClusterInspector {
                         && silenceMicros <= 10_000_000);
     }
 
-    /** Whether the leader calls that peer current and sends it no messages of a catch-up. */
+    /** Returns whether the leader considers the peer current and is not sending it catch-up messages. */
     public boolean isCurrent(GroupRef group, int peer) {
         ServerInspector insight = leaderInsight(group);
         RaftView view = insight == null ? null : view(insight, group);
         return insight != null && view != null && isCurrent(insight, view, group, peer);
     }
 
-    /** {@code insight}, {@code view}: of the leader. */
+    /** Checks one peer against the leader's {@code insight} and {@code view}. */
     private boolean isCurrent(ServerInspector insight, RaftView view, GroupRef group, int peer) {
         StreamNode stream = group instanceof GroupRef.Stream s ? insight.stream(account(s.name()), s.name()) : null;
         boolean member = (view.peers() & (1L << peer)) != 0;
         return member && isUpToDate(view, peer) && (stream == null || stream.catchupLag(peer) == 0);
     }
 
-    /** Whether that server stores too much to take part in the group. */
+    /** Returns whether the server is out of storage and therefore cannot take part in the group. */
     public boolean isOutOfResources(GroupRef group, SimServer server) {
         RaftView view = view(server, group);
         return view != null && view.isOutOfResources();
     }
 
-    /** How far the meta group's log has been applied anywhere. */
+    /** Returns the highest meta log index applied on any running server, or -1. */
     public long metaIndex() {
         long highest = -1;
         for (SimServer server : cluster.servers()) {
@@ -269,13 +283,13 @@ public final class ClusterInspector {
         return highest;
     }
 
-    /** Entries that a peer lacks, as the leader sees it. */
+    /** Returns the number of entries by which the peer lags, according to the leader. */
     public long lag(GroupRef group, SimServer peer) {
         RaftView view = leaderView(group);
         return view == null ? 0 : view.lag(peer.index());
     }
 
-    /** Whether the assignment has so many peers, all of them members of the group. */
+    /** Returns whether the assignment has {@code count} peers and they are exactly the members of the Raft group. */
     public boolean hasReplicas(GroupRef group, int count) {
         List<SimServer> peers = peers(group);
         RaftView view = leaderView(group);
@@ -289,19 +303,19 @@ public final class ClusterInspector {
         return view == null ? count == 1 : view.peers() == peerMask;
     }
 
-    /** Messages of a stream on its leader, −1 without one. */
+    /** Returns the number of messages on the stream's leader, or -1 if it has no leader. */
     public long messageCount(String stream) {
         return leaderReplica(stream).map(node -> node.store().messages()).orElse(-1L);
     }
 
-    /** The replica of a stream that leads. */
+    /** Returns the replica on the stream's leader. */
     public Optional<StreamNode> leaderReplica(String stream) {
         return leader(new GroupRef.Stream(stream))
                 .map(SimServer::insightOrNull)
                 .map(insight -> insight.stream(account(stream), stream));
     }
 
-    /** Whether the meta leader calls that server offline. */
+    /** Returns whether the meta leader considers the server offline. */
     public boolean isOffline(SimServer server) {
         return leader(new GroupRef.Meta())
                 .map(SimServer::insightOrNull)
@@ -309,7 +323,7 @@ public final class ClusterInspector {
                 .orElse(false);
     }
 
-    /** The replicas of a stream that run. */
+    /** Returns the stream's replicas on running servers. */
     public List<StreamNode> replicas(String stream) {
         List<StreamNode> replicas = new ArrayList<>();
         for (SimServer server : cluster.servers()) {
@@ -322,7 +336,7 @@ public final class ClusterInspector {
         return replicas;
     }
 
-    /** Whether a replica that runs has still to apply what the stream's leader knows to be committed. */
+    /** Returns whether a running replica has yet to apply entries that the stream's leader has committed. */
     public boolean isAnyBehind(String stream) {
         RaftView leader = leaderView(new GroupRef.Stream(stream));
         return leader != null && replicas(stream).stream().anyMatch(replica -> isBehind(replica, leader));
@@ -333,7 +347,7 @@ public final class ClusterInspector {
         return replica.isCatchingUp() || (member != null && member.view().applied() < leader.commit());
     }
 
-    /** All groups that should be there: meta, streams, consumers. */
+    /** Returns the meta group and all assigned streams and consumers. */
     public List<GroupRef> allGroups() {
         List<GroupRef> groups = new ArrayList<>();
         groups.add(new GroupRef.Meta());
@@ -349,7 +363,7 @@ public final class ClusterInspector {
         return groups;
     }
 
-    /** The streams and consumers that a line may name. */
+    /** Returns the stream and consumer names that an interactive line can refer to. */
     public ActionLineParser.KnownAssets knownNames() {
         List<String> streams = new ArrayList<>();
         List<String> consumers = new ArrayList<>();

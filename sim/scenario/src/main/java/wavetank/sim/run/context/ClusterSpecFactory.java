@@ -20,7 +20,7 @@ import wavetank.sim.scenario.topology.ServerProfile;
 import wavetank.sim.scenario.topology.TimingProfile;
 import wavetank.sim.scenario.topology.Topology;
 
-/** What a scenario says about its cluster, as the cluster takes it. */
+/** Converts the cluster settings of a scenario to the engine's {@link ClusterSpec}. */
 public final class ClusterSpecFactory {
     private ClusterSpecFactory() {}
 
@@ -61,7 +61,7 @@ public final class ClusterSpecFactory {
         return servers;
     }
 
-    /** A server that joins a running cluster. */
+    /** Returns the specification of a server that joins a running cluster. */
     public static ClusterSpec.Server server(Scenario scenario, Action.AddServer added) {
         String cluster = added.cluster()
                 .orElseGet(() -> scenario.topology().clusters().get(0).name());
@@ -126,7 +126,7 @@ public final class ClusterSpecFactory {
         return new ClusterSpec.Disk(toLatencyTable(disk.write()), toLatencyTable(disk.fsync()));
     }
 
-    /** A distribution as the links draw from it. */
+    /** Converts a scenario's latency distribution to the table that the engine samples. */
     public static wavetank.sim.net.Latency toLatencyTable(LatencySpec latency) {
         if (latency instanceof LatencySpec.Fixed fixed) {
             return wavetank.sim.net.Latency.fixed(fixed.micros());

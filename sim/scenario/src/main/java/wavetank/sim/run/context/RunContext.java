@@ -6,7 +6,10 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** The cluster on the stage, and the run's clock: times that people write and read count from t0, the end of the set-up. */
+/**
+ * State shared by the parts of a run: the scenario, the cluster and the run clock. Times in scenario files and in the
+ * output count from t0, the end of setup.
+ */
 public final class RunContext {
     private final Scenario scenario;
     private final SimCluster cluster;
@@ -33,7 +36,7 @@ public final class RunContext {
         return inspector;
     }
 
-    /** Now is t0. */
+    /** Marks the current time as t0. */
     public void markT0() {
         t0 = cluster.now();
         started = true;
@@ -43,47 +46,50 @@ public final class RunContext {
         return started;
     }
 
-    /** Time since t0, µs. */
+    /** Returns the time since t0 in µs. */
     public long time() {
         return cluster.now() - t0;
     }
 
-    /** A time of the cluster as time since t0. */
+    /** Converts a cluster time in µs to µs since t0. */
     public long toRunTime(long clusterTime) {
         return clusterTime - t0;
     }
 
-    /** Does something at {@code time} after t0, whatever else happens. */
+    /** Schedules an action on the event loop for {@code time} µs after t0. */
     public void scheduleAt(long time, Runnable action) {
         cluster.loop().at(t0 + time, action);
     }
 
-    /** Lets the simulation go on until {@code time} after t0. */
+    /** Runs the simulation until {@code time} µs after t0. */
     public void advanceTo(long time) {
         cluster.loop().runUntil(t0 + time);
     }
 
-    /** Lets the simulation go on until {@code done}, {@code timeoutMicros} at most; whether it came to that. */
+    /** Runs the simulation until {@code done} is true or the timeout expires, and returns whether it became true. */
     public boolean await(BooleanSupplier done, long timeoutMicros) {
         return cluster.loop().runUntil(cluster.now() + timeoutMicros, done);
     }
 
-    /** As {@link #await}, where neither time alone nor a heartbeat can make {@code done} true: idle groups cost nothing meanwhile. */
+    /**
+     * Like {@link #await}, for a condition that neither elapsed time nor a heartbeat can make true. Quiesced groups
+     * stay quiesced while waiting.
+     */
     public boolean awaitChange(BooleanSupplier done, long timeoutMicros) {
         return cluster.loop().runUntilHandled(cluster.now() + timeoutMicros, done);
     }
 
-    /** Uniform in [0, bound), from the stream of the scenario's choices. */
+    /** Returns a uniform value in [0, bound) from the scenario's random stream. */
     public int nextRandomInt(int bound) {
         return (int) cluster.random().below(bound, RandomStream.NEMESIS, drawCount++, 0, 0);
     }
 
-    /** An instant in [0, bound), µs, from the same stream. */
+    /** Returns a uniform duration in [0, bound) µs from the scenario's random stream. */
     public long nextRandomMicros(long bound) {
         return cluster.random().below(bound, RandomStream.NEMESIS, drawCount++, 0, 0);
     }
 
-    /** The present as the output prints it. */
+    /** Formats the time since t0 as the run output does. */
     public String formatTime() {
         return DurationFormat.format(time());
     }

@@ -8,7 +8,7 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.ServerSelector;
 
-/** Finds the servers that a selector means at the present moment (section 8.1 of the format). */
+/** Resolves selectors such as {@code leader of ORDERS} against the current state of the cluster. */
 public final class SelectorResolver {
     private final RunContext context;
     private final SortedMap<String, List<SimServer>> boundNames = new TreeMap<>();
@@ -18,17 +18,20 @@ public final class SelectorResolver {
         this.context = context;
     }
 
-    /** What an action was done to: {@code that server} from now on. */
+    /** Records the targets of an action, which {@code that server} refers to from now on. */
     public void recordTargets(List<SimServer> servers) {
         lastTargets = List.copyOf(servers);
     }
 
-    /** {@code $name} from now on. */
+    /** Binds {@code $name} to the targets of the last action. */
     public void bindName(String name) {
         boundNames.put(name, lastTargets);
     }
 
-    /** The servers, in topology order unless the selector gives another; nobody gives an empty list. */
+    /**
+     * Returns the matching servers, in topology order unless the selector lists them in another order. The list is
+     * empty if none match.
+     */
     public List<SimServer> resolve(ServerSelector selector) {
         ClusterInspector inspector = context.inspector();
         List<SimServer> all = context.cluster().servers();
@@ -90,7 +93,7 @@ public final class SelectorResolver {
         return servers;
     }
 
-    /** So many of them by chance, in their order. */
+    /** Picks {@code count} servers at random, preserving their order. */
     private List<SimServer> pickRandom(List<SimServer> candidates, int count) {
         List<SimServer> remaining = new ArrayList<>(candidates);
         while (remaining.size() > count) {

@@ -13,13 +13,13 @@ import wavetank.sim.scenario.Condition;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.ServerSelector;
 
-/** Whether conditions hold (section 8.2 of the format). */
+/** Evaluates scenario conditions, such as {@code ORDERS has a leader}, against the current state of the cluster. */
 public final class ConditionEvaluator {
     private final RunContext context;
     private final SelectorResolver selectors;
     private final WorkloadManager workloads;
 
-    /** Who led a group at t0, or when its last {@code leader changed} was met. */
+    /** Leader of each group at t0, or at the time its last {@code leader changed} condition was met. */
     private final SortedMap<String, Optional<SimServer>> baselineLeaders = new TreeMap<>();
 
     public ConditionEvaluator(RunContext context, SelectorResolver selectors, WorkloadManager workloads) {
@@ -28,7 +28,7 @@ public final class ConditionEvaluator {
         this.workloads = workloads;
     }
 
-    /** Remembers who leads at t0. */
+    /** Records the leader of each group at t0. */
     public void recordInitialLeaders() {
         for (GroupRef group : context.inspector().allGroups()) {
             baselineLeaders.put(group.text(), context.inspector().leader(group));
@@ -79,7 +79,7 @@ public final class ConditionEvaluator {
         return leader.isPresent() && !leader.equals(baseline);
     }
 
-    /** A condition of the timeline has been met: {@code leader changed} counts from here. */
+    /** Notes that a timeline condition was met. A later {@code leader changed} compares against the current leader. */
     public void markMet(Condition condition) {
         if (condition instanceof Condition.And and) {
             and.parts().forEach(this::markMet);

@@ -38,9 +38,9 @@ import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.TextTemplate;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** Looks whether what a scenario expects has come true (section 8.3 of the format), and keeps the score. */
+/** Evaluates the expectations of a scenario and collects their outcomes. */
 public final class ExpectationEvaluator {
-    /** What was committed last reaches the followers with the next heartbeat. */
+    /** Time to wait for the last commit to reach the followers, which learn of it with the next heartbeat. */
     private static final long COMMIT_PROPAGATION_TIMEOUT = 2 * SECOND;
 
     private final RunContext context;
@@ -55,10 +55,10 @@ public final class ExpectationEvaluator {
     private final RunOutput output;
     private final List<RunResult.Outcome> outcomes = new ArrayList<>();
 
-    /** In how many percent of the seeds what is looked at must be so; empty = in this run. */
+    /** Percentage of seeds in which the current expectation must hold; empty if it must hold in this run. */
     private OptionalDouble requiredPercent = OptionalDouble.empty();
 
-    /** Where the scenario has what is looked at. */
+    /** Location of the current expectation in the scenario file. */
     private SourceLocation location = SourceLocation.UNKNOWN;
 
     private boolean settled;
@@ -94,7 +94,7 @@ public final class ExpectationEvaluator {
         return outcomes.stream().noneMatch(RunResult.Outcome::failsRun);
     }
 
-    /** Something that had to happen did not. */
+    /** Records the failure of a timeline entry, such as a failed command or a condition that timed out. */
     public void recordFailure(SourceLocation failedAt, String text, String actual) {
         location = failedAt;
         record(text, false, actual);
@@ -112,13 +112,13 @@ public final class ExpectationEvaluator {
         }
     }
 
-    /** Looks at one expectation now, while the timeline is played. */
+    /** Evaluates an expectation against the current state of the cluster. */
     public void check(DeclaredExpectation expected) {
         location = expected.location();
         check(expected.text(), expected.expectation());
     }
 
-    /** Looks at one when all has settled. */
+    /** Evaluates an expectation after the cluster has settled. Lagging replicas get extra time to catch up. */
     public void checkSettled(DeclaredExpectation expected) {
         settled = true;
         check(expected);
@@ -181,7 +181,10 @@ public final class ExpectationEvaluator {
         };
     }
 
-    /** Acknowledged messages that should be where they were acknowledged, on the leader of their stream, and are not; all of one without a leader. */
+    /**
+     * Returns the number of acknowledged messages that the stream leader does not have at the acknowledged sequence. If
+     * a stream has no leader, all its messages count as lost.
+     */
     public long lostCount() {
         return lostMessages().size();
     }
@@ -198,7 +201,10 @@ public final class ExpectationEvaluator {
         return lost;
     }
 
-    /** What D2 knows to be removed is not lost, nor is what went with a stream that somebody has deleted. */
+    /**
+     * Returns whether the message is accounted for: stored, legitimately removed according to the D2 checker, or
+     * deleted with its stream.
+     */
     private boolean isStored(PublishWorkload.AckedMessage acked) {
         if (belongsToDeletedStream(acked)) {
             return true;
@@ -232,7 +238,10 @@ public final class ExpectationEvaluator {
         compare(text, pubAcks.count(selectors.resolve(by.servers()), fault.get().appliedAt, to), by.comparison());
     }
 
-    /** A fault that takes its time is one until it is done. */
+    /**
+     * Checks that every lost message was acknowledged shortly before the fault or, for a staggered fault, while it was
+     * being injected.
+     */
     private void checkLostOnlyBefore(String text, Expectation.LostOnlyBefore before) {
         Optional<AppliedFault> fault = faults.byId(before.fault());
         if (fault.isEmpty()) {
@@ -246,7 +255,7 @@ public final class ExpectationEvaluator {
         record(text, outside == 0, outside + " lost were acknowledged at other times");
     }
 
-    /** Counted here, judged when all seeds have run. */
+    /** Records the outcome for this seed. The percentage is evaluated after all seeds have run. */
     private void checkInSeeds(String text, Expectation.InSeeds seeds) {
         requiredPercent = OptionalDouble.of(seeds.percent());
         check(text, seeds.expectation());
@@ -272,7 +281,10 @@ public final class ExpectationEvaluator {
         record(text, false, RunResult.NO_DATA_PREFIX + " new leader");
     }
 
-    /** From the fault that a leader fell victim to until there was another one; from its end where it died or made way. −1 = unknown. */
+    /**
+     * Returns the duration of an election in µs, or -1 if it is unknown. If the old leader was cut off, the duration is
+     * measured from the fault that hit it; otherwise from the time it stopped or stepped down.
+     */
     private long electionMicros(ClusterEventLogger.Election election) {
         if (election.deposed() < 0) {
             return election.leaderlessMicros();
@@ -282,7 +294,7 @@ public final class ExpectationEvaluator {
         return fault.isPresent() ? election.at() - fault.getAsLong() : election.leaderlessMicros();
     }
 
-    /** A replica that has just come back fetches first what it has missed. */
+    /** Compares the replicas of a stream, first giving a recently restarted replica time to catch up. */
     private void checkReplicasEqual(String text, String stream) {
         if (!context.await(() -> describeReplicaDifference(stream).isEmpty(), COMMIT_PROPAGATION_TIMEOUT) && settled) {
             context.await(
@@ -294,7 +306,7 @@ public final class ExpectationEvaluator {
         record(text, difference.isEmpty(), difference.isEmpty() ? "equal" : difference);
     }
 
-    /** What differs between the replicas of a stream, or empty. */
+    /** Describes the first difference between the replicas of a stream, or returns an empty string. */
     private String describeReplicaDifference(String stream) {
         List<StreamNode> replicas = context.inspector().replicas(stream);
         if (replicas.isEmpty()) {

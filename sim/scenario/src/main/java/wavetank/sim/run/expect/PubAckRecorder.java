@@ -9,9 +9,9 @@ import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 
-/** When each server acknowledged what was published, for {@code acked by n1 during F1} (section 8.3 of the format). */
+/** Records when each server sent a PubAck, for expectations such as {@code acked by n1 during F1}. */
 public final class PubAckRecorder implements ClusterObserver {
-    /** By server, in order of time. */
+    /** Send times in virtual µs, ascending, indexed by server. */
     private final List<LongArrayList> ackTimesByServer = new ArrayList<>();
 
     public PubAckRecorder() {
@@ -30,7 +30,9 @@ public final class PubAckRecorder implements ClusterObserver {
         ackTimesByServer.get(server).add(now);
     }
 
-    /** How many these servers sent after {@code from}, and not after {@code to}; virtual time, µs. */
+    /**
+     * Returns the number of PubAcks that the servers sent in the interval ({@code from}, {@code to}], in virtual µs.
+     */
     long count(List<SimServer> servers, long from, long to) {
         return servers.stream()
                 .flatMapToLong(server -> ackTimesByServer.get(server.index()).longStream())

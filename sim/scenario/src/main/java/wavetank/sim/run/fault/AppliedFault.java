@@ -7,31 +7,37 @@ import java.util.OptionalLong;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.scenario.Action;
 
-/** A fault that was applied. {@code undo}: takes it back; empty when that is not to be had, or has been done. */
+/**
+ * An injected fault and its current state. The {@code undo} action is empty if the fault is irreversible or has already
+ * been undone.
+ */
 public final class AppliedFault {
     final String id;
     final String kind;
     public final long appliedAt;
     final List<SimServer> servers;
 
-    /** What was done; empty: it was done elsewhere. */
+    /** The action that caused the fault; empty if the fault was skipped. */
     final Optional<Action.Fault> action;
 
-    /** The links that it is about. */
+    /** The links that the fault affects. */
     final List<PartitionResolver.DirectedLink> links;
 
-    /** When all of it had been done; later than {@link #appliedAt} for one that takes its time. */
+    /** Virtual time (µs) by which injection is complete. Later than {@link #appliedAt} only for a staggered power-off. */
     public final long completedAt;
 
     Optional<Runnable> undo = Optional.empty();
 
-    /** Virtual time, µs. */
+    /** Virtual time in µs. */
     private OptionalLong undoneAt = OptionalLong.empty();
 
-    /** Servers whose process it has ended or paused, and that nobody has started, resumed or hit again since. */
+    /**
+     * Servers that this fault stopped or paused and that have not been started, resumed or halted by another fault
+     * since.
+     */
     final List<SimServer> halted = new ArrayList<>();
 
-    /** Servers that it may still halt. */
+    /** Number of target servers that this fault has not halted yet. */
     private int pendingHalts;
 
     AppliedFault(
@@ -56,7 +62,7 @@ public final class AppliedFault {
         return undo.isPresent();
     }
 
-    /** Whether that server suffers from it: it was done to the server, or to one of its links. */
+    /** Returns whether the fault targets the server or one of its links. */
     boolean affects(SimServer server) {
         return servers.contains(server)
                 || links.stream().anyMatch(link -> link.from() == server || link.to() == server);
@@ -67,7 +73,7 @@ public final class AppliedFault {
         pendingHalts--;
     }
 
-    /** It is no longer this fault that keeps the server from running; with the last one it is over. */
+    /** Notes that this fault no longer keeps the server halted. Releasing the last server ends the fault. */
     void release(SimServer server, long now) {
         if (halted.remove(server) && halted.isEmpty() && pendingHalts == 0 && isActive()) {
             markUndone(now);
@@ -79,7 +85,7 @@ public final class AppliedFault {
         undoneAt = OptionalLong.of(now);
     }
 
-    /** When it was taken back, µs of virtual time; empty: it has not been. */
+    /** Returns the virtual time (µs) at which the fault was undone, or empty if it has not been. */
     public OptionalLong undoneAt() {
         return undoneAt;
     }

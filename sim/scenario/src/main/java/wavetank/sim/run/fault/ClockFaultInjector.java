@@ -8,12 +8,15 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.scenario.Action;
 
-/** Wall clocks that go wrong. What they are off by adds up where several faults are in force. */
+/** Injects wall-clock faults: skew, jump, drift and strobe. The offsets of overlapping faults add up. */
 final class ClockFaultInjector {
-    /** A real kernel slews its clock by 500 ppm at most; timers, which feel a drift too, would run off by less than a thousandth. */
+    /**
+     * A real kernel slews its clock by at most 500 ppm. Up to this limit, the effect of drift on timers is below 0.1%
+     * and is not simulated.
+     */
     private static final double MAX_DRIFT_PPM = 1_000;
 
-    /** A clock that swings faster is as wrong, and takes long to simulate. */
+    /** Shortest strobe period in µs. A faster strobe has the same effect but is expensive to simulate. */
     private static final long MIN_STROBE_PERIOD = MILLISECOND;
 
     private static final double MILLION = 1e6;
@@ -24,7 +27,7 @@ final class ClockFaultInjector {
         this.cluster = cluster;
     }
 
-    /** Whether this version can do that. */
+    /** Returns whether the fault's drift and strobe period are within the supported range. */
     static boolean supports(Action.Clock fault) {
         return Math.abs(fault.driftPpm().orElse(0)) <= MAX_DRIFT_PPM
                 && fault.strobe()
@@ -32,7 +35,7 @@ final class ClockFaultInjector {
                         .orElse(true);
     }
 
-    /** Begins; returns what takes it back. */
+    /** Injects the fault and returns the action that undoes it. */
     Runnable apply(Action.Clock fault, List<SimServer> servers) {
         ClockShift shift = new ClockShift(servers);
         shift.shiftBy(fault.skewMicros().orElse(0) + fault.jumpMicros().orElse(0));
@@ -41,7 +44,7 @@ final class ClockFaultInjector {
         return shift::end;
     }
 
-    /** One fault, and by how much it has moved the clocks. */
+    /** The offset that one fault has applied to the clocks of its servers. */
     private final class ClockShift {
         private final List<SimServer> servers;
         private long offset;
@@ -56,7 +59,7 @@ final class ClockFaultInjector {
             offset += micros;
         }
 
-        /** Each second a little more. */
+        /** Applies the accumulated drift once per second. */
         void drift(double rate, long startedAt) {
             schedule(SECOND, () -> {
                 long steps = (cluster.now() - startedAt) / SECOND;

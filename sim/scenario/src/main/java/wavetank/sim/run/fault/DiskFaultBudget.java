@@ -12,14 +12,19 @@ import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.topology.DiskSpec.Budget;
 
 /**
- * How much damage disks may take. With {@link Budget#RECOVERABLE}, each group keeps a majority of peers whose files are as they should be: a server whose disk was hit counts
- * as one that is not until it has been started again and has all that it lacked.
+ * Limits the file corruption that faults can inject.
+ *
+ * <p>With {@link Budget#RECOVERABLE}, every group keeps a majority of peers with intact files. A server counts as
+ * damaged until it has restarted and recovered the data that it lost.
  */
 public final class DiskFaultBudget {
     private final RunContext context;
     private Budget budget;
 
-    /** Servers whose disks were hit, by number, and in which of its runs each was; never whole again: {@link Integer#MAX_VALUE}. */
+    /**
+     * Maps the index of each damaged server to its start count at the time of the damage, or to
+     * {@link Integer#MAX_VALUE} if it never recovers.
+     */
     private final SortedMap<Integer, Integer> damagedInRun = new TreeMap<>();
 
     DiskFaultBudget(RunContext context) {
@@ -31,7 +36,7 @@ public final class DiskFaultBudget {
         budget = newBudget;
     }
 
-    /** Whether damage to these servers would go too far; else it is counted. */
+    /** Returns whether damaging these servers would exceed the budget. If not, records them as damaged. */
     boolean rejects(Action.DiskFault damage, List<SimServer> servers) {
         damagedInRun
                 .entrySet()

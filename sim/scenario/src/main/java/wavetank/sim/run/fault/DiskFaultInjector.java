@@ -15,26 +15,30 @@ import wavetank.sim.scenario.Action;
 import wavetank.sim.scenario.FaultOptions.DiskOperation;
 import wavetank.sim.scenario.FaultOptions.FileKind;
 
-/** Damages files and makes disks fail or slow. */
+/** Injects disk faults: file corruption, I/O errors, lost fsyncs and slow disks. */
 public final class DiskFaultInjector {
-    /** Files that hold one record after the other, and are synced by a timer. */
+    /** Files that consist of appended records and are synced by a timer. */
     public static final Set<FileKind> APPEND_ONLY_FILES = EnumSet.of(FileKind.MESSAGE_BLOCKS, FileKind.RAFT_LOG);
 
     private final DiskController disks;
     private final Latency readLatency;
 
-    /** {@code readLatency}: what 64 KiB take. */
+    /**
+     * Creates an injector.
+     *
+     * @param readLatency time to read 64 KiB
+     */
     DiskFaultInjector(DiskController disks, Latency readLatency) {
         this.disks = disks;
         this.readLatency = readLatency;
     }
 
-    /** µs that a server takes to go through what it has no index of. */
+    /** Returns the time in µs that a starting server needs to scan the data for which it has no index. */
     long recoveryReadMicros(SimServer server) {
         return disks.recoveryScanTime(server, readLatency);
     }
 
-    /** Whether this version can do that. */
+    /** Returns whether the action is a disk fault that can be simulated for its kind of file. */
     static boolean supports(Action action) {
         if (action instanceof Action.IoError error) {
             return canFail(error.file(), error.operation());
@@ -48,7 +52,10 @@ public final class DiskFaultInjector {
         return action instanceof Action.DiskFault || action instanceof Action.SlowDisk;
     }
 
-    /** Reads fail at the start, when a log is read from its beginning: nothing of it is left. */
+    /**
+     * Returns whether an I/O error can be simulated. A read error occurs at startup, on the first record of a log, so
+     * the whole log is lost.
+     */
     private static boolean canFail(FileKind file, DiskOperation operation) {
         return switch (operation) {
             case READ -> file == FileKind.RAFT_LOG;
@@ -57,7 +64,10 @@ public final class DiskFaultInjector {
         };
     }
 
-    /** Does it to each of them; what it gives ends it, if it can be ended. A RAFT node that could not write stays closed until its server is started again. */
+    /**
+     * Injects the fault on each server and returns the action that undoes it, or empty if it is irreversible. A Raft
+     * node whose write failed stays closed until its server restarts.
+     */
     Optional<Runnable> apply(Action action, List<SimServer> servers) {
         if (action instanceof Action.SlowDisk slow) {
             List<Runnable> undoActions = servers.stream()

@@ -14,7 +14,7 @@ import wavetank.sim.scenario.topology.LatencySpec;
 import wavetank.sim.scenario.topology.LinkRule;
 import wavetank.sim.scenario.topology.NetworkSpec;
 
-/** What is wrong with disks and links, in the words of scenario files: {@code slow {latency: 300ms} (F2)}. */
+/** Describes the faults that affect a disk or a link, in scenario syntax: {@code slow {latency: 300ms} (F2)}. */
 public final class FaultDescriptions {
     private final RunContext context;
     private final FaultInjector faults;
@@ -24,7 +24,7 @@ public final class FaultDescriptions {
         this.faults = faults;
     }
 
-    /** Damage to files counts for good: nobody takes it back. */
+    /** Lists the active faults of the server's disk. File corruption is never undone, so it is always listed. */
     public List<String> describeDisk(SimServer server) {
         List<String> descriptions = new ArrayList<>();
         for (AppliedFault fault : faults.applied()) {
@@ -43,6 +43,7 @@ public final class FaultDescriptions {
                 || action instanceof Action.Wipe;
     }
 
+    /** Lists the non-default settings and the active faults of one direction of a link. */
     public List<String> describeLink(SimServer from, SimServer to) {
         List<String> descriptions = new ArrayList<>();
         describeNetworkRule(from, to).ifPresent(descriptions::add);
@@ -55,7 +56,7 @@ public final class FaultDescriptions {
         return descriptions;
     }
 
-    /** What the scenario says of that link beyond what is usual. */
+    /** Describes how the scenario's {@code network} section differs from the defaults for this link. */
     private Optional<String> describeNetworkRule(SimServer from, SimServer to) {
         boolean sameCluster = from.cluster().equals(to.cluster());
         LinkRule rule = context.scenario().network().between(from.name(), to.name(), sameCluster);

@@ -25,9 +25,12 @@ import wavetank.sim.scenario.HealTarget;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.topology.ServerProfile;
 
-/** Does damage and undoes it; keeps the list of what has been done. */
+/** Injects faults and recovery actions into the cluster, undoes faults, and records every fault of the run. */
 public final class FaultInjector {
-    /** The action finds no server that it makes sense for. */
+    /**
+     * Signals that an action cannot be applied in the current state of the cluster, typically because no server is
+     * eligible.
+     */
     public static final class NotApplicableException extends Exception {
         public NotApplicableException(String message) {
             super(message);
@@ -47,7 +50,7 @@ public final class FaultInjector {
     private final List<RaftProfile> versions = new ArrayList<>();
     private final List<AppliedFault> applied = new ArrayList<>();
 
-    /** Paused servers that have to start again when they go on: their disks have room again. */
+    /** Paused servers whose disk was repaired and that must restart when they are resumed. */
     private final List<SimServer> restartOnResume = new ArrayList<>();
 
     public FaultInjector(RunContext context, SelectorResolver selectors, RunOutput output) {
@@ -70,17 +73,17 @@ public final class FaultInjector {
         return applied;
     }
 
-    /** Those that servers run, or have run; grows. */
+    /** Returns a live list of the server versions that are running or have run. */
     public List<RaftProfile> versions() {
         return versions;
     }
 
-    /** How much disks may take. */
+    /** Returns the limit on file corruption. */
     public DiskFaultBudget budget() {
         return budget;
     }
 
-    /** Whether this version can do that. */
+    /** Returns whether the action is a fault or recovery action that can be simulated. */
     public static boolean supports(Action action) {
         if (action instanceof Action.Clock clock) {
             return ClockFaultInjector.supports(clock);
@@ -106,7 +109,11 @@ public final class FaultInjector {
                 || NetworkFaultInjector.supports(action);
     }
 
-    /** Which servers an action is done to; none of those that it makes no sense for, unless it is one alone. */
+    /**
+     * Returns the selected servers that are in a state in which the action applies.
+     *
+     * @throws NotApplicableException if there are none
+     */
     List<SimServer> resolveTargets(Action.ServerAction action) throws NotApplicableException {
         List<SimServer> chosen = selectors.resolve(action.target());
         List<SimServer> eligible = chosen.stream().filter(eligibility(action)).toList();
@@ -148,10 +155,16 @@ public final class FaultInjector {
         return SimServer::isRunning;
     }
 
-    /** What an entry's line shows: its action, whom it is done to, its id. */
+    /**
+     * A resolved action.
+     *
+     * @param line text shown in the run output
+     * @param servers target servers
+     * @param id fault ID such as {@code F1}; empty for a recovery action
+     */
     record Plan(String line, List<SimServer> servers, Optional<String> id) {}
 
-    /** Decides whom an action is done to, without doing it. */
+    /** Validates an action and resolves its targets without applying it. */
     Plan plan(Action action) throws NotApplicableException {
         if (action instanceof Action.AddServer && cluster.servers().size() == SimCluster.MAX_SERVERS) {
             throw new NotApplicableException("cannot add server: there are " + SimCluster.MAX_SERVERS + " already");
@@ -181,7 +194,7 @@ public final class FaultInjector {
                 action.text() + targetSuffix + id.map(f -> " (" + f + ")").orElse(""), servers, id);
     }
 
-    /** {@code heal} is about the network; other faults end in their own ways. */
+    /** Rejects {@code heal} for a fault that is not a network fault, and suggests how to end that fault. */
     private void requireNetworkFault(String id) throws NotApplicableException {
         AppliedFault fault =
                 byId(id).orElseThrow(() -> new NotApplicableException("cannot heal " + id + ": there was none"));
@@ -197,7 +210,10 @@ public final class FaultInjector {
         }
     }
 
-    /** Seen on a real server: the stream is back, with its messages, when it is added again, and gone after the next start. */
+    /**
+     * Returns whether the action corrupts stream metadata on a standalone server, which is not simulated. On a real
+     * server, the stream reappears with its messages when it is added again, and disappears at the next start.
+     */
     private boolean corruptsStandaloneStreamMeta(Action action) {
         return action instanceof Action.DiskFault damage
                 && damage.file() == FileKind.STREAM_META
@@ -217,9 +233,10 @@ public final class FaultInjector {
     }
 
     /**
-     * Chooses, tells and does it, and takes a fault back when its time is over.
+     * Resolves, reports and applies an action. Schedules the undo of a fault that has a duration.
      *
-     * @param forMicros how long it lasts; empty: as such a fault does by itself
+     * @param forMicros duration in µs, or empty for the fault's default
+     * @throws NotApplicableException if the action cannot be applied now
      */
     public void execute(Action action, OptionalLong forMicros) throws NotApplicableException {
         Plan plan = plan(action);
@@ -233,7 +250,7 @@ public final class FaultInjector {
         }
     }
 
-    /** Does it; the servers are those of the plan. */
+    /** Applies the action to the servers of the plan. */
     void perform(Action action, Plan plan) {
         selectors.recordTargets(plan.servers());
         if (action instanceof Action.DiskFault damage && budget.rejects(damage, plan.servers())) {
@@ -257,7 +274,7 @@ public final class FaultInjector {
         }
     }
 
-    /** Counts something among the faults that was done elsewhere and is not undone; returns its id. */
+    /** Records a fault that has no action and is never undone, and returns its ID. */
     String record(String kind, List<SimServer> servers) {
         AppliedFault fault = new AppliedFault(nextId(), kind, cluster.now(), 0, servers, Optional.empty(), List.of());
         record(fault);
@@ -343,7 +360,7 @@ public final class FaultInjector {
         return Optional.of(network.apply(action, servers, fault.links));
     }
 
-    /** Its servers, but for those on which another such fault is still in force. */
+    /** Returns the fault's servers, except those on which another fault of the same kind is still active. */
     private List<SimServer> unaffectedServers(AppliedFault ended) {
         return ended.servers.stream()
                 .filter(server -> applied.stream()
@@ -358,7 +375,10 @@ public final class FaultInjector {
         return haltServers(fault, Optional.empty(), s -> halt(fault, s, haltAction));
     }
 
-    /** Ends or pauses processes, at once or when they come to that point; returns what takes it back, but for servers that something else has been done to since. */
+    /**
+     * Stops or pauses the fault's servers, either now or at a crash point. Returns the undo action, which skips servers
+     * that a later action has started or halted.
+     */
     private Runnable haltServers(
             AppliedFault fault, Optional<Action.CrashTrigger> during, Consumer<SimServer> haltAction) {
         List<Runnable> cancelActions = new ArrayList<>();
@@ -391,12 +411,15 @@ public final class FaultInjector {
         haltAction.accept(server);
     }
 
-    /** What was done to its process before is over: the end of an earlier fault changes nothing there any more. */
+    /** Detaches the server from earlier process faults, so that undoing them no longer affects it. */
     private void release(SimServer server) {
         applied.forEach(fault -> fault.release(server, cluster.now()));
     }
 
-    /** Each at an instant of its own within the time given, if it still has power then. */
+    /**
+     * Powers off the server at a random time within the action's window, unless it is already off or the fault has
+     * ended.
+     */
     private void powerOff(AppliedFault fault, SimServer server, Action.PowerOff off) {
         UnsyncedWritePolicy mode = toUnsyncedMode(off.unsynced());
         long delay = off.withinMicros() == 0 ? 0 : context.nextRandomMicros(off.withinMicros());
@@ -420,13 +443,16 @@ public final class FaultInjector {
         };
     }
 
-    /** The operator frees the disk and starts the server again: what could not be written once is not tried anew. */
+    /** Frees the disk and restarts the server, as an operator would, because a server does not retry a failed write. */
     private void freeDiskAndRestart(SimServer server) {
         cluster.setDiskFull(server, false);
         restartAfterDiskRepair(server);
     }
 
-    /** A paused server when it goes on; one that is on its way out ends. */
+    /**
+     * Restarts a running server. A paused server restarts when it is resumed; one that is shutting down is left to
+     * stop.
+     */
     private void restartAfterDiskRepair(SimServer server) {
         if (server.isPaused()) {
             restartOnResume.add(server);
@@ -452,7 +478,7 @@ public final class FaultInjector {
         }
     }
 
-    /** Nobody hears of a server before it has read its files. {@code extraRecoveryMicros}: µs that it takes beyond that. */
+    /** Starts a server. It stays unreachable while it reads its files and for {@code extraRecoveryMicros} µs beyond that. */
     private void start(SimServer server, long extraRecoveryMicros) {
         release(server);
         long recovery = disks.recoveryReadMicros(server) + extraRecoveryMicros;
@@ -514,7 +540,11 @@ public final class FaultInjector {
         }
     }
 
-    /** {@code servers}: those that are named, if any are. */
+    /**
+     * Undoes the matching network faults.
+     *
+     * @param servers the servers that the {@code heal} action names, if any
+     */
     private void heal(HealTarget healTarget, List<SimServer> servers) {
         for (AppliedFault fault : List.copyOf(applied)) {
             boolean matches = healTarget instanceof HealTarget.All
@@ -527,7 +557,7 @@ public final class FaultInjector {
         }
     }
 
-    /** Takes a fault back; nothing if that has been done. */
+    /** Undoes a fault. Does nothing if it is irreversible or already undone. */
     void undo(AppliedFault fault) {
         if (fault.undo.isPresent()) {
             fault.undo.get().run();
@@ -536,12 +566,15 @@ public final class FaultInjector {
         }
     }
 
-    /** The fault that was applied last. */
+    /** Returns the most recently injected fault. */
     Optional<AppliedFault> lastApplied() {
         return applied.isEmpty() ? Optional.empty() : Optional.of(applied.get(applied.size() - 1));
     }
 
-    /** When a server was last hit by a fault, up to {@code until}; µs of virtual time. */
+    /**
+     * Returns the virtual time (µs) of the last fault that affected the server up to {@code until}. A pause that was
+     * active at that time takes precedence.
+     */
     public OptionalLong lastFaultTime(SimServer server, long until) {
         OptionalLong paused = applied.stream()
                 .filter(fault -> fault.kind.equals("pause") && fault.servers.contains(server))
@@ -560,18 +593,18 @@ public final class FaultInjector {
         return applied.stream().filter(f -> f.id.equals(id)).findFirst();
     }
 
-    /** Whether one has been applied and not taken back, or a server does not run. */
+    /** Returns whether any fault is active or any server is not up. */
     public boolean isAnyActive() {
         return applied.stream().anyMatch(AppliedFault::isActive)
                 || cluster.servers().stream().anyMatch(s -> s.state() != ServerState.UP);
     }
 
-    /** Whether a clock has been wrong. */
+    /** Returns whether any clock fault has been injected. */
     public boolean hasClockFaults() {
         return applied.stream().anyMatch(f -> f.kind.equals("clock"));
     }
 
-    /** The last faults, oldest first, as a violation names them. */
+    /** Describes the last {@code count} faults for a violation report, oldest first. */
     public List<String> describeRecent(int count) {
         List<String> texts = new ArrayList<>();
         for (AppliedFault fault : applied.subList(Math.max(0, applied.size() - count), applied.size())) {
@@ -582,8 +615,10 @@ public final class FaultInjector {
     }
 
     /**
-     * Before settling: network healed, paused servers resumed, those that are down started, but for {@code leaveDown}. {@code excluded}: servers that stay as they are, and
-     * cut off if they are.
+     * Prepares the cluster for settling: undoes all reversible faults, resumes paused servers and starts stopped ones.
+     *
+     * @param excluded servers that keep their state and their faults
+     * @param leaveDown stopped servers that are not started
      */
     public void undoAll(List<SimServer> excluded, List<SimServer> leaveDown) {
         for (AppliedFault fault : applied) {
@@ -602,7 +637,7 @@ public final class FaultInjector {
         }
     }
 
-    /** Whether a fault harms nobody but these, if there are any: their links may be cut, those of the others among themselves are not. */
+    /** Returns whether the fault affects only the excluded servers or links that have one of them as an endpoint. */
     private boolean affectsOnly(AppliedFault fault, List<SimServer> excluded) {
         if (!NetworkFaultInjector.KINDS.contains(fault.kind)) {
             return !fault.servers.isEmpty() && excluded.containsAll(fault.servers);

@@ -6,7 +6,10 @@ import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.scenario.TimelineEntry;
 import wavetank.sim.scenario.Trigger;
 
-/** Does a scenario's faults at their times, in the loop's own time, beside the timeline. */
+/**
+ * Injects the entries of a scenario's {@code faults} list at their times, from the event loop and independently of the
+ * timeline.
+ */
 public final class FaultScheduler {
     private final RunContext context;
     private final FaultInjector faults;
@@ -21,7 +24,7 @@ public final class FaultScheduler {
         this.entries = context.scenario().faults();
     }
 
-    /** Now is t0. */
+    /** Schedules the next fault, which in turn schedules its successor. Call once, at t0. */
     public void scheduleNext() {
         if (next < entries.size()) {
             context.scheduleAt(time(entries.get(next)), () -> {
@@ -31,7 +34,7 @@ public final class FaultScheduler {
         }
     }
 
-    /** Those of one moment come one right after the other. */
+    /** Injects all faults that share the next scheduled time, with no events in between. */
     private void injectDue() {
         long now = time(entries.get(next));
         while (next < entries.size() && time(entries.get(next)) == now) {

@@ -7,7 +7,10 @@ import wavetank.sim.net.Impairment;
 import wavetank.sim.scenario.topology.LinkRule;
 import wavetank.sim.scenario.topology.NetworkSpec;
 
-/** What a scenario's {@code network} says of links, latency apart. It holds from t0 on: the set-up has a good network. */
+/**
+ * Applies the loss, duplication, reordering, bandwidth and capacity settings of a scenario's {@code network} section.
+ * They take effect at t0, so that setup runs on a reliable network.
+ */
 public final class LinkConfigurer {
     private LinkConfigurer() {}
 
@@ -23,7 +26,7 @@ public final class LinkConfigurer {
         }
     }
 
-    /** The links from and to a server. */
+    /** Applies the settings to the links to and from one server. */
     static void apply(NetworkSpec network, SimCluster cluster, SimServer server) {
         for (SimServer other : cluster.servers()) {
             applyRule(network, cluster.linkFaults(), server, other);
@@ -31,7 +34,7 @@ public final class LinkConfigurer {
         }
     }
 
-    /** A run settles where nothing is lost on the way; what is narrow stays so. */
+    /** Makes all links reliable so that the cluster can settle. Bandwidth limits remain. */
     static void removeLoss(SimCluster cluster) {
         for (SimServer from : cluster.servers()) {
             for (SimServer to : cluster.servers()) {

@@ -20,19 +20,19 @@ import wavetank.sim.scenario.FaultOptions.Direction;
 import wavetank.sim.scenario.FaultOptions.MessageKind;
 import wavetank.sim.scenario.FaultOptions.PartitionMode;
 
-/** Faults between servers: each begins at once and returns what takes it back. */
+/** Injects network faults: partitions, isolation, slow or clogged links, and dropped messages. */
 public final class NetworkFaultInjector {
-    /** What a fault of this kind is called; {@code heal} is about these. */
+    /** The fault kinds that {@code heal} applies to. */
     static final List<String> KINDS = List.of("partition", "isolate", "cut gateway", "slow", "clog", "swizzle", "drop");
 
     public static final List<MessageKind> RAFT_MESSAGE_KINDS =
             List.copyOf(EnumSet.range(MessageKind.VOTE_REQUEST, MessageKind.SNAPSHOT));
 
-    /** Messages that never arrive; equal to itself only. */
+    /** The messages that one {@code drop} fault discards. Compared by identity. */
     private static final class DropRule {
         final Set<MessageKind> kinds;
 
-        /** By sender: who would get them, as a set of bits. */
+        /** Bit mask of the affected receivers, indexed by sender. */
         final long[] links = new long[SimCluster.MAX_SERVERS];
 
         final double probability;
@@ -56,7 +56,7 @@ public final class NetworkFaultInjector {
     private final SlowLinkInjector slowLinks;
     private final List<DropRule> dropRules = new ArrayList<>();
 
-    /** Messages of which it was drawn whether they are dropped. */
+    /** Number of drop decisions drawn so far. */
     private long dropDraws;
 
     NetworkFaultInjector(RunContext context, SelectorResolver selectors) {
@@ -68,7 +68,7 @@ public final class NetworkFaultInjector {
         this.slowLinks = new SlowLinkInjector(cluster);
     }
 
-    /** Whether this version can do that. */
+    /** Returns whether the action is a network fault. */
     static boolean supports(Action action) {
         return action instanceof Action.Partition
                 || action instanceof Action.Isolate
@@ -79,7 +79,10 @@ public final class NetworkFaultInjector {
                 || action instanceof Action.Drop;
     }
 
-    /** The links that an action is about, chosen now where it leaves that open; none unless it is a fault of the network. */
+    /**
+     * Returns the links that the action affects, making any random choices now. The list is empty for other kinds of
+     * action.
+     */
     List<DirectedLink> resolveLinks(Action action, List<SimServer> servers) {
         if (action instanceof Action.Partition partition) {
             return partitions.resolveLinks(partition);
@@ -103,7 +106,11 @@ public final class NetworkFaultInjector {
                 : List.of();
     }
 
-    /** {@code links}: what {@link #resolveLinks} gave. */
+    /**
+     * Injects the fault and returns the action that undoes it.
+     *
+     * @param links the result of {@link #resolveLinks}
+     */
     Runnable apply(Action action, List<SimServer> servers, List<DirectedLink> links) {
         if (action instanceof Action.Partition partition) {
             return cut(links, partition.mode());
@@ -219,7 +226,7 @@ public final class NetworkFaultInjector {
         };
     }
 
-    /** The pairs of servers of which the first pings in danger, or the second answers. */
+    /** Creates a monitor for each link whose pings or pongs the rule drops. */
     private List<PingLossMonitor> createPingMonitors(DropRule rule) {
         List<PingLossMonitor> pingMonitors = new ArrayList<>();
         for (SimServer from : cluster.servers()) {

@@ -11,9 +11,9 @@ import wavetank.sim.scenario.LinkSelector;
 import wavetank.sim.scenario.PartitionLayout;
 import wavetank.sim.scenario.ServerSelector;
 
-/** Which links a network fault is about, as ordered pairs of servers. */
+/** Determines the directed links that a network fault affects. */
 final class PartitionResolver {
-    /** One direction of one link. */
+    /** One direction of the link between two servers. */
     record DirectedLink(SimServer from, SimServer to) {}
 
     private final RunContext context;
@@ -40,7 +40,7 @@ final class PartitionResolver {
         return linksBetweenGroups(groups, partition.direction());
     }
 
-    /** Every group against every other; a direction is seen from the first. */
+    /** Returns the links between every two groups. The direction is relative to the earlier group. */
     private static List<DirectedLink> linksBetweenGroups(
             List<List<SimServer>> groups, FaultOptions.Direction direction) {
         List<DirectedLink> result = new ArrayList<>();
@@ -80,7 +80,10 @@ final class PartitionResolver {
         };
     }
 
-    /** Each server reaches only those within a quarter of the circle on either side: a majority, and every one another. */
+    /**
+     * Returns the links to cut so that each server reaches only its nearest neighbors on a ring. Every server sees a
+     * majority, but no two see the same one.
+     */
     private static List<DirectedLink> linksOutsideRing(List<SimServer> servers) {
         int n = servers.size();
         int reach = (n / 2 + 1) / 2;
@@ -105,7 +108,7 @@ final class PartitionResolver {
         return shuffled;
     }
 
-    /** All links of these servers, those between them too. */
+    /** Returns all links to or from these servers, including the links among them. */
     List<DirectedLink> linksTouching(List<SimServer> servers) {
         List<DirectedLink> result = new ArrayList<>();
         for (SimServer from : context.cluster().servers()) {
@@ -118,7 +121,7 @@ final class PartitionResolver {
         return result;
     }
 
-    /** The links of a {@code slow}. */
+    /** Returns the links that a {@code slow} fault names. */
     List<DirectedLink> resolveLinks(LinkSelector links) {
         if (links instanceof LinkSelector.OfServers ofServers) {
             return linksTouching(selectors.resolve(ofServers.servers()));

@@ -5,12 +5,15 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 
-/** Two servers whose pings are in danger: who gets no answer to two of them closes the connection when the third one is due, and dials again (NATS {@code processPingTimer}). */
+/**
+ * Simulates the keep-alive of a link whose pings or pongs are being dropped. After two unanswered pings, the sender
+ * closes the connection when the third is due and then reconnects (NATS {@code processPingTimer}).
+ */
 final class PingLossMonitor {
     /** NATS {@code DEFAULT_PING_MAX_OUT}. */
     private static final int MAX_PINGS_OUT = 2;
 
-    /** How long a server waits before it dials again (NATS {@code reConnectToRoute}). */
+    /** Delay in µs before a server reconnects (NATS {@code reConnectToRoute}). */
     private static final long RECONNECT_DELAY = Micros.SECOND;
 
     private final SimCluster cluster;
@@ -20,7 +23,11 @@ final class PingLossMonitor {
     private boolean stopped;
     private int pingsOutstanding;
 
-    /** {@code isLost}: asked at each ping, whether it or its answer does not arrive. */
+    /**
+     * Creates a monitor.
+     *
+     * @param isLost called at each ping; returns whether the ping or its pong is dropped
+     */
     PingLossMonitor(SimCluster cluster, SimServer from, SimServer to, BooleanSupplier isLost) {
         this.cluster = cluster;
         this.from = from;

@@ -9,9 +9,12 @@ import wavetank.sim.net.Latency;
 import wavetank.sim.run.context.ClusterSpecFactory;
 import wavetank.sim.scenario.Action;
 
-/** Latency, loss and bandwidth that faults give to links. Where several say the same of a link, the one that came last counts; they may end in any order. */
+/**
+ * Applies the latency, loss and bandwidth of {@code slow} faults to links. If faults overlap, the latest one wins for
+ * each property. They can be undone in any order.
+ */
 final class SlowLinkInjector {
-    /** How a link is. */
+    /** The properties of a link. */
     private record LinkQuality(Latency latency, Impairment impairment) {
         LinkQuality with(SlowFault slow) {
             return new LinkQuality(
@@ -25,7 +28,7 @@ final class SlowLinkInjector {
         }
     }
 
-    /** One fault's; equal to itself only. */
+    /** One active {@code slow} fault. Compared by identity. */
     private static final class SlowFault {
         final List<PartitionResolver.DirectedLink> links;
         final Action.Slow fault;
@@ -38,7 +41,7 @@ final class SlowLinkInjector {
         }
     }
 
-    /** What a link is like when no fault slows it. */
+    /** The properties of a link without any {@code slow} fault. */
     private record Baseline(PartitionResolver.DirectedLink link, LinkQuality quality) {}
 
     private final SimCluster cluster;
@@ -49,7 +52,7 @@ final class SlowLinkInjector {
         this.cluster = cluster;
     }
 
-    /** Slows these links; returns what takes it back. */
+    /** Slows the links and returns the action that undoes it. */
     Runnable slow(List<PartitionResolver.DirectedLink> links, Action.Slow fault) {
         SlowFault slowFault = new SlowFault(links, fault);
         for (PartitionResolver.DirectedLink link : links) {
@@ -71,7 +74,7 @@ final class SlowLinkInjector {
                 cluster.linkFaults().impairment(link.from(), link.to()));
     }
 
-    /** Brings the links that one fault is about up to date. */
+    /** Recomputes the properties of the links that one fault affects. */
     private void refreshLinks(SlowFault changed) {
         for (Baseline baseline : baselines) {
             if (changed.links.contains(baseline.link())) {

@@ -12,7 +12,7 @@ import wavetank.sim.run.command.SimDialer;
 import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.GroupRef;
 
-/** Asks for what the tool asks for when it is told to step down a leader; nobody waits for the answer. */
+/** Sends the same leader step-down request as the {@code nats} CLI, without waiting for the response. */
 final class StepDownRequester {
     private static final long RESPONSE_TIMEOUT = 5 * SECOND;
 
@@ -26,7 +26,7 @@ final class StepDownRequester {
         return context.inspector().leader(group);
     }
 
-    /** Asks the first server that takes clients, if one does. */
+    /** Sends the request through the first reachable server. Does nothing if there is none. */
     void requestStepDown(GroupRef group) {
         SimDialer.firstReachable(context.cluster()).ifPresent(server -> requestStepDown(server, group));
     }

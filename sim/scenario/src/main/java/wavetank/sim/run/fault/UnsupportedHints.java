@@ -5,7 +5,7 @@ import wavetank.sim.scenario.FaultOptions.DiskOperation;
 import wavetank.sim.scenario.FaultOptions.FileKind;
 import wavetank.sim.scenario.topology.ServerProfile;
 
-/** What comes nearest to something that cannot be simulated, as it would stand in a file: the end of the message that refuses it. */
+/** Suggests the closest supported alternative, in scenario syntax, for an action that cannot be simulated. */
 public final class UnsupportedHints {
     private UnsupportedHints() {}
 
@@ -13,7 +13,7 @@ public final class UnsupportedHints {
         return alternative.isEmpty() ? "" : " (instead: " + alternative + ")";
     }
 
-    /** Of an action of the timeline; nothing where nothing is near. */
+    /** Returns the hint to append to the error message, or an empty string if there is no alternative. */
     public static String forAction(Action action) {
         return action instanceof Action.ServerAction on
                 ? formatHint(alternative(on, on.target().text()))
@@ -34,7 +34,7 @@ public final class UnsupportedHints {
         return "slow: {target: " + target + ", latency: 200ms}";
     }
 
-    /** A file that can be damaged in that way, and whose damage is felt in the same place. */
+    /** Returns a kind of file that supports the fault and whose corruption has a similar effect. */
     private static FileKind nearestSupportedFile(Action.DiskFault damage) {
         FileKind file = damage.file();
         boolean streamFile = file == FileKind.MESSAGE_BLOCKS

@@ -13,15 +13,18 @@ import wavetank.sim.run.fault.FaultInjector;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.SettleSpec;
 
-/** The end of a run (section 6.2 of the fault model): faults are undone; then all must come to rest within bounds, and be in order. */
+/**
+ * The settling phase at the end of a run. It undoes the faults, requires every group to elect a leader (L1) and bring
+ * its live replicas up to date (L2) within a time limit, and then runs the final checks.
+ */
 public final class ConvergenceCheck {
-    /** B1: stale connection, redial, ten failed rounds of election. */
+    /** Limit for L1: enough to detect a stale connection, reconnect, and fail ten election rounds. */
     private static final long LEADER_TIMEOUT = 182 * SECOND;
 
-    /** B2: all current again, beyond B1; 2 min for a blocked snapshot round. */
+    /** Limit for L2, counted from the election. Includes 2 min for a blocked snapshot attempt. */
     public static final long CATCH_UP_TIMEOUT = 30 * SECOND + 2 * MINUTE;
 
-    /** What has no assignment any more is given up by then. */
+    /** Time within which servers remove streams and consumers that are no longer assigned to them. */
     private static final long CLEANUP_TIMEOUT = MINUTE;
 
     private final RunContext context;
@@ -38,7 +41,7 @@ public final class ConvergenceCheck {
         this.violationPolicy = violationPolicy;
     }
 
-    /** Messages that were found at the end and that nobody has sent. */
+    /** Returns the number of stored messages, found by the final checks, that no client published. */
     public long unexpectedCount() {
         return unexpected;
     }
@@ -109,12 +112,15 @@ public final class ConvergenceCheck {
         return live >= peers.size() / 2 + 1;
     }
 
-    /** Who is left down, has been removed from the cluster, or stores more than it may, takes no part. */
+    /**
+     * Returns whether the peer is exempt from convergence: it is left down, was removed from the cluster, or is out of
+     * storage.
+     */
     private boolean isExcluded(GroupRef group, SimServer peer, List<SimServer> down) {
         return down.contains(peer) || wasRemoved(peer) || context.inspector().isOutOfResources(group, peer);
     }
 
-    /** Whether the meta group, where there is one, counts it no longer. */
+    /** Returns whether a meta group exists and the server is no longer a member. */
     private boolean wasRemoved(SimServer peer) {
         List<SimServer> members = context.inspector().peers(new GroupRef.Meta());
         return !members.isEmpty() && !members.contains(peer);

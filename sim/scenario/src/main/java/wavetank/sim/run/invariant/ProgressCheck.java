@@ -41,21 +41,27 @@ import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.GroupRef;
 
 /**
- * Rule L3, when all else is over: each stream acknowledges a fresh message, and each consumer gives out that one, or an older one that waits. Left out are those that may
- * not by their settings, those on a server that stores too much already, and those that nobody leads (rule L1).
+ * Checks invariant L3 (progress) at the end of a run: every stream acknowledges a new message, and every consumer
+ * delivers that message or an older one.
+ *
+ * <p>The check skips streams and consumers whose configuration prevents this, those on a server that is out of storage,
+ * and those without a leader, which L1 covers.
  */
 public final class ProgressCheck {
-    /** B3. */
+    /** Time in µs within which every probe must succeed. */
     private static final long PROGRESS_TIMEOUT = 10 * SECOND;
 
     private static final long ACK_TIMEOUT = 5 * SECOND;
     private static final long RETRY_DELAY = 250 * MILLISECOND;
     private static final int UNAVAILABLE = 503;
 
-    /** NATS JSStreamStoreFailedF: a full stream that refuses what is new says so with the code of those who are not available. */
+    /**
+     * NATS {@code JSStreamStoreFailedF}. A full stream that discards new messages returns it with status 503, the same
+     * status as an unavailable stream.
+     */
     private static final int STREAM_STORE_FAILED = 10077;
 
-    /** Something that must come within the bound. */
+    /** A request that must succeed within the timeout. */
     private abstract static class Probe {
         final SimClient client;
         final String group;
@@ -71,8 +77,8 @@ public final class ProgressCheck {
         abstract void start();
 
         /**
-         * Does it once more, as clients do. The first message may have gone to one that had just left, where there are gateways, or have been kept back by a leader that stepped
-         * down then; it comes again only when its acknowledgment is overdue.
+         * Retries, as a client would. The first message can have gone to a client that had just disconnected in another
+         * cluster, or been held by a leader that then stepped down. It would be redelivered only after its ack wait.
          */
         abstract void retry();
     }
@@ -80,7 +86,7 @@ public final class ProgressCheck {
     private final RunContext context;
     private final ViolationPolicy violationPolicy;
 
-    /** By account. */
+    /** Probe clients by account. */
     private final SortedMap<String, SimClient> clients = new TreeMap<>();
 
     public ProgressCheck(RunContext context, ViolationPolicy violationPolicy) {
@@ -120,7 +126,10 @@ public final class ProgressCheck {
         }
     }
 
-    /** Consumers first, so that they wait for what is published then. */
+    /**
+     * Creates the probes for a stream. Consumer probes come first, so that their pulls are waiting when the message is
+     * published.
+     */
     private List<Probe> createProbes(MetaState meta, StreamAssignment stream, SimClient client) {
         StreamNode leader = leader(stream);
         if (leader == null || leader.config().sealed() || leader.config().mirror() != null) {
@@ -146,7 +155,7 @@ public final class ProgressCheck {
         return probes;
     }
 
-    // ---- who must go on
+    // ---- selecting streams and consumers
 
     private @Nullable StreamNode leader(StreamAssignment stream) {
         for (SimServer server : context.cluster().servers()) {
@@ -171,7 +180,10 @@ public final class ProgressCheck {
         return null;
     }
 
-    /** Whether a pull of one message is enough to get the next one behind {@code lastSeq}, as far as its settings go. */
+    /**
+     * Returns whether the consumer's configuration and state let a single pull receive the message after
+     * {@code lastSeq}.
+     */
     private boolean canDeliver(ConsumerNode node, long lastSeq) {
         ConsumerConfig config = node.config();
         Instant now = context.cluster().spec().wallClockAt(context.cluster().now());
@@ -189,7 +201,7 @@ public final class ProgressCheck {
                 && config.replayPolicy() == ReplayPolicy.INSTANT;
     }
 
-    /** A subject under which the stream takes what the consumer wants, or null. */
+    /** Returns a subject that the stream accepts and the consumer's filter matches, or null if none is found. */
     private static @Nullable String subjectFor(ConsumerNode consumer, StreamConfig stream) {
         List<String> filters = new ArrayList<>(consumer.config().filterSubjects());
         filters.add(consumer.config().filterSubject());
@@ -200,7 +212,7 @@ public final class ProgressCheck {
                 .orElse(null);
     }
 
-    /** The first of those patterns, made a subject, that the stream takes. */
+    /** Replaces the wildcards in each pattern and returns the first resulting subject that the stream accepts. */
     private static Optional<String> firstMatchingSubject(StreamConfig stream, List<String> patterns) {
         return patterns.stream()
                 .filter(pattern -> !pattern.isEmpty())
@@ -209,16 +221,23 @@ public final class ProgressCheck {
                 .findFirst();
     }
 
-    // ---- what they must do
+    // ---- probes
 
-    /** A message is acknowledged, or refused for what the stream's settings say: then nobody need give it out. Nobody hears of either from a stream that gives no acknowledgments. */
+    /**
+     * Publishes a message. Succeeds on a PubAck or on a rejection caused by the stream's configuration; a rejection
+     * also completes the delivery probes. Succeeds immediately for a stream with {@code no_ack}.
+     */
     private final class PublishProbe extends Probe {
         private final String subject;
         private final List<Probe> deliveryProbes;
         private final boolean noAck;
         private String id;
 
-        /** {@code deliveryProbes}: the consumers that are to give it out. */
+        /**
+         * Creates a probe.
+         *
+         * @param deliveryProbes the probes of the consumers that should deliver the message
+         */
         PublishProbe(SimClient client, StreamAssignment stream, String subject, List<Probe> deliveryProbes) {
             super(client, stream.group().name(), "an acknowledgment of a fresh message on " + subject);
             this.subject = subject;
@@ -272,7 +291,7 @@ public final class ProgressCheck {
         }
     }
 
-    /** A consumer gives out one message; whoever is told that its request is void asks again. */
+    /** Pulls one message from a consumer, and pulls again after a status message. */
     private final class DeliveryProbe extends Probe {
         private final ConsumerAssignment consumer;
 

@@ -2,7 +2,7 @@ package wavetank.sim.run.invariant;
 
 import wavetank.sim.check.Violation;
 
-/** A rule is broken: the run ends here. */
+/** Aborts a run at an invariant violation. */
 public final class ViolationException extends RuntimeException {
     private final transient Violation violation;
 

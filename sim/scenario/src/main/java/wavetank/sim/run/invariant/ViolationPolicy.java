@@ -21,7 +21,10 @@ import wavetank.sim.scenario.DeclaredExpectation;
 import wavetank.sim.scenario.Expectation;
 import wavetank.sim.scenario.Scenario;
 
-/** Decides what a broken rule means: the first violation ends the run, anomalies are counted and held against what the scenario allows. */
+/**
+ * Owns the invariant checkers of a run and decides what their findings mean. The first violation ends the run.
+ * Anomalies are counted and compared with the scenario's {@code allow} list.
+ */
 public final class ViolationPolicy {
     private static final class AnomalyCount {
         final long firstAt;
@@ -40,7 +43,11 @@ public final class ViolationPolicy {
     private boolean inProgressCheck;
     private final Map<Invariant, AnomalyCount> counts = new EnumMap<>(Invariant.class);
 
-    /** {@code checksEnabled}: whether anything is looked at. */
+    /**
+     * Creates a policy.
+     *
+     * @param checksEnabled false to disable all invariant checks
+     */
     public ViolationPolicy(RunContext context, FaultInjector faults, boolean checksEnabled) {
         this.context = context;
         this.skipped = checksEnabled ? skippedInvariants(context.scenario()) : EnumSet.allOf(Invariant.class);
@@ -66,22 +73,22 @@ public final class ViolationPolicy {
         return skipped;
     }
 
-    /** Whether it looks at anything. */
+    /** Returns whether invariant checks are enabled. */
     public boolean isEnabled() {
         return enabled;
     }
 
-    /** Who watches the RAFT groups for it. */
+    /** Returns the checker of Raft invariants. */
     public RaftChecker raftChecker() {
         return raftChecker;
     }
 
-    /** Who watches streams, consumers and assignments for it. */
+    /** Returns the checker of stream, consumer and assignment invariants. */
     public JetStreamChecker jetStreamChecker() {
         return jetStreamChecker;
     }
 
-    /** A rule is broken that is looked at from here. */
+    /** Reports a violation that was detected outside the checkers, unless the scenario skips the invariant. */
     void report(Invariant invariant, String group, String expected, String actual) {
         if (!skipped.contains(invariant)) {
             Severity severity = raftChecker.severity(group, invariant);
@@ -89,7 +96,7 @@ public final class ViolationPolicy {
         }
     }
 
-    /** What comes now is about L3: anomalies of other rules only repeat what has gone wrong before. */
+    /** Ignores further anomalies other than L3. During the progress check they would only repeat earlier findings. */
     void beginProgressCheck() {
         inProgressCheck = true;
     }
@@ -104,7 +111,7 @@ public final class ViolationPolicy {
         counts.computeIfAbsent(violation.invariant(), i -> new AnomalyCount(context.time())).count += violation.count();
     }
 
-    /** What has come together, by id. */
+    /** Returns the anomalies found so far, ordered by invariant. */
     public List<Anomaly> anomalies() {
         List<Anomaly> anomalies = new ArrayList<>();
         counts.forEach((invariant, count) ->
@@ -124,7 +131,7 @@ public final class ViolationPolicy {
                         .anyMatch(ViolationPolicy::allowsLoss);
     }
 
-    /** An expectation of losses allows them. */
+    /** Returns whether the expectation anticipates lost messages, which implicitly allows D2 anomalies. */
     private static boolean allowsLoss(Expectation expectation) {
         if (expectation instanceof Expectation.InSeeds seeds) {
             return allowsLoss(seeds.expectation());

@@ -25,23 +25,28 @@ import wavetank.sim.scenario.PartitionLayout;
 import wavetank.sim.scenario.ServerSelector;
 import wavetank.sim.scenario.topology.LatencySpec;
 
-/** What a nemesis does when it has chosen a fault and its victims: the actions of a timeline, with details by chance. A new fault is a row here. */
+/**
+ * Maps each kind of nemesis fault to timeline actions with random parameters. To support a new kind, add a factory to
+ * the table.
+ */
 final class NemesisActions {
-    /** {@code dice}: uniform in [0, bound), another number at each throw. */
+    /**
+     * Creates the actions for one kind of fault. Each call of {@code dice} returns a new uniform value in [0, bound).
+     */
     private interface ActionFactory {
         List<Action> actions(ServerSelector victims, long recoverMicros, IntUnaryOperator random);
     }
 
     private static final long MAX_LATENCY = 1_000 * MILLISECOND;
 
-    /** Bytes a second. */
+    /** Bytes per second. */
     private static final long MAX_BANDWIDTH = 10_000_000;
 
     private static final double MAX_LOSS = 0.5;
     private static final long MAX_CLOCK_OFFSET = 5 * MINUTE;
     private static final long STROBE_PERIOD = 100 * MILLISECOND;
 
-    /** Bytes of a page. */
+    /** The size of a page. */
     private static final int CHUNK_BYTES = 4096;
 
     private static final FileKind[] ALL_FILES = FileKind.values();
@@ -111,7 +116,10 @@ final class NemesisActions {
         return factories;
     }
 
-    /** What is done to these servers, in order. Step-downs and cut gateways are not about chosen servers, and none of these. */
+    /**
+     * Returns the actions to apply to the victims, in order. Step-downs and gateway cuts have no victims and are not
+     * handled here.
+     */
     static List<Action> actions(
             NemesisSpec.FaultType fault, ServerSelector victims, long recoverMicros, IntUnaryOperator random) {
         ActionFactory factory = FACTORIES.get(fault);
@@ -127,7 +135,7 @@ final class NemesisActions {
         return new Action.PowerOff(victims, 0, pickRandom(UnsyncedWrites.values(), random), Optional.empty());
     }
 
-    /** One of the next few times that a server comes to one of the points. */
+    /** Returns a kill or power-off at one of the next eight occurrences of a random crash point. */
     private static Action crash(ServerSelector victims, IntUnaryOperator random) {
         FaultOptions.CrashPoint point = pickRandom(FaultOptions.CrashPoint.values(), random);
         Optional<Action.CrashTrigger> during = Optional.of(new Action.CrashTrigger(point, 1 + random.applyAsInt(8)));
@@ -136,7 +144,7 @@ final class NemesisActions {
                 : new Action.PowerOff(victims, 0, pickRandom(UnsyncedWrites.values(), random), during);
     }
 
-    // What happens to files is noticed at the next start, so a kill goes with it.
+    // A server notices file corruption only when it starts, so these faults are paired with a kill.
 
     private static Action flipBits(ServerSelector victims, IntUnaryOperator random) {
         return new Action.FlipBits(
@@ -179,7 +187,7 @@ final class NemesisActions {
         return new Action.Isolate(victims, pickRandom(Direction.values(), random), PartitionMode.BLACKHOLE, false);
     }
 
-    /** Late, lossy or narrow, or several of these. */
+    /** Returns a fault that adds latency, limits bandwidth, loses packets, or combines these. */
     private static Action slow(ServerSelector victims, IntUnaryOperator random) {
         long latency = MAX_LATENCY >> random.applyAsInt(8);
         int variant = random.applyAsInt(4);
@@ -190,14 +198,14 @@ final class NemesisActions {
                 variant <= 2 ? OptionalDouble.empty() : OptionalDouble.of(MAX_LOSS / (1 << random.applyAsInt(8))));
     }
 
-    /** Some of a kind of message of RAFT, or all, that the victims send. */
+    /** Returns a fault that drops some or all of one kind of Raft message sent by the victims. */
     private static Action drop(ServerSelector victims, IntUnaryOperator random) {
         FaultOptions.MessageKind kind = NetworkFaultInjector.RAFT_MESSAGE_KINDS.get(
                 random.applyAsInt(NetworkFaultInjector.RAFT_MESSAGE_KINDS.size()));
         return new Action.Drop(List.of(kind), victims, new ServerSelector.All(), 1.0 / (1 << random.applyAsInt(4)));
     }
 
-    /** Up to five minutes off, either way, at once or swinging. */
+    /** Returns a clock jump or strobe of up to five minutes in either direction. */
     private static Action clock(ServerSelector victims, IntUnaryOperator random) {
         long offset = (MAX_CLOCK_OFFSET >> random.applyAsInt(16)) * (random.applyAsInt(2) == 0 ? 1 : -1);
         boolean strobe = random.applyAsInt(2) == 0;

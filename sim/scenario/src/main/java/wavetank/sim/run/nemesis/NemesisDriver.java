@@ -17,7 +17,10 @@ import wavetank.sim.scenario.NemesisSpec;
 import wavetank.sim.scenario.ServerSelector;
 import wavetank.sim.scenario.TimelineEntry;
 
-/** Does what its plan says, in the loop's own time, beside the timeline; takes each fault back when its time is over. */
+/**
+ * Injects the faults of a {@link NemesisSchedule} from the event loop, independently of the timeline. Each fault is undone
+ * after the configured recovery time.
+ */
 public final class NemesisDriver {
     private final RunContext context;
     private final NemesisSpec spec;
@@ -25,7 +28,7 @@ public final class NemesisDriver {
     private final RunOutput output;
     private final NemesisSchedule schedule;
 
-    /** Until when a server has a fault, µs after t0, by its number. */
+    /** Time (µs since t0) until which each server has a fault, by server index. */
     private final long[] faultyUntil = new long[SimCluster.MAX_SERVERS];
 
     private final List<TimelineEntry> injected = new ArrayList<>();
@@ -40,7 +43,7 @@ public final class NemesisDriver {
                 spec, context.cluster().random(), spec.until().resolve(end));
     }
 
-    /** Now is t0. */
+    /** Schedules the next fault, which in turn schedules its successor. Call once, at t0. */
     public void scheduleNext() {
         Optional<NemesisSchedule.ScheduledFault> next = schedule.next();
         next.ifPresent(scheduled -> context.scheduleAt(scheduled.at(), () -> {
@@ -81,12 +84,15 @@ public final class NemesisDriver {
         }
     }
 
-    /** What it has done so far, as faults of a scenario. */
+    /** Returns the faults injected so far, as entries for a scenario's {@code faults} list. */
     public List<TimelineEntry> injectedFaults() {
         return injected;
     }
 
-    /** Two clusters by chance; no server counts as one with a fault. */
+    /**
+     * Returns an action that cuts the gateway between two random clusters. It does not count toward the limit on faulty
+     * servers.
+     */
     private Action cutGateway(IntUnaryOperator random) {
         List<String> clusters = new ArrayList<>();
         context.scenario().topology().clusters().forEach(cluster -> clusters.add(cluster.name()));
@@ -95,7 +101,10 @@ public final class NemesisDriver {
         return new Action.CutGateway(from, to, NemesisActions.pickRandom(FaultOptions.Direction.values(), random));
     }
 
-    /** Servers that run and have no fault, as many as one of the targets says, but not more than may have one at once. */
+    /**
+     * Picks healthy servers for a randomly chosen target size, without exceeding the limit on servers that are faulty
+     * at the same time.
+     */
     private List<SimServer> pickVictims(IntUnaryOperator random) {
         List<SimServer> healthy = new ArrayList<>();
         int faulty = 0;

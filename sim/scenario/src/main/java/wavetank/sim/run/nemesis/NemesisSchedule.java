@@ -8,14 +8,21 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.sim.scenario.NemesisSpec;
 
 /**
- * Which fault strikes when: a function of the seed alone (section 7.2 of the format). With {@code swarm} a seed has faults of its own, some of them rare
- * and others frequent; in each stable period some of these are in use, or none. So runs differ more than if everything could happen in each.
+ * The times and kinds of a nemesis's faults, determined by the seed alone.
+ *
+ * <p>With {@code swarm}, each seed uses its own subset of the fault kinds, each at its own rate, and each stable period
+ * enables a subset of those, or none. Runs then differ more than they would if every fault were always possible.
  */
 final class NemesisSchedule {
-    /** The {@code number}-th fault, from 0. {@code at}: µs after t0. */
+    /**
+     * One scheduled fault.
+     *
+     * @param number position in the schedule, from 0
+     * @param at time in µs since t0
+     */
     record ScheduledFault(long number, NemesisSpec.FaultType fault, long at) {}
 
-    /** First coordinates of draws; those of selectors are not negative. */
+    /** Keys of the random draws. They are negative so that they cannot collide with the draws for selectors. */
     private static final long SEED_FAULTS = -1;
 
     private static final long RATE = -2;
@@ -27,7 +34,7 @@ final class NemesisSchedule {
 
     private static final double CALM_PROBABILITY = 0.25;
 
-    /** A swarm's rates lie within 2⁻³ and 2³ of the usual one. */
+    /** With {@code swarm}, each rate is between 2⁻³ and 2³ times the configured rate. */
     private static final double RATE_SPREAD = 3;
 
     private final NemesisSpec spec;
@@ -38,7 +45,11 @@ final class NemesisSchedule {
     private long gapCount;
     private long faultCount;
 
-    /** {@code until}: no fault from then on, µs after t0. */
+    /**
+     * Creates a schedule.
+     *
+     * @param until time in µs since t0 from which no more faults are scheduled
+     */
     NemesisSchedule(NemesisSpec spec, RandomSource random, long until) {
         this.spec = spec;
         this.random = random;
@@ -47,7 +58,10 @@ final class NemesisSchedule {
         this.faults = spec.swarm() ? randomSubset(spec.faults(), SEED_FAULTS, 0) : spec.faults();
     }
 
-    /** The next one. Faults come without memory, so that a period that ends before the next one simply begins to wait anew. */
+    /**
+     * Returns the next fault, or empty at the end of the schedule. Gaps are exponentially distributed and therefore
+     * memoryless, so a new gap is drawn at each period boundary.
+     */
     Optional<ScheduledFault> next() {
         while (at < until) {
             long period = at / spec.stableMicros();
@@ -63,7 +77,7 @@ final class NemesisSchedule {
         return Optional.empty();
     }
 
-    /** Uniform in [0, bound): the {@code parameterIndex}-th detail of a strike. */
+    /** Returns a uniform value in [0, bound) for one parameter of a scheduled fault. */
     int drawParameter(ScheduledFault scheduled, int parameterIndex, int bound) {
         return (int) random.below(bound, RandomStream.NEMESIS, DETAIL, scheduled.number(), parameterIndex);
     }
@@ -76,7 +90,7 @@ final class NemesisSchedule {
         return calm ? List.of() : randomSubset(faults, PERIOD_FAULTS, period);
     }
 
-    /** A subset, not empty, each as likely as any other. */
+    /** Returns a uniformly chosen non-empty subset. */
     private List<NemesisSpec.FaultType> randomSubset(
             List<NemesisSpec.FaultType> candidates, long drawKey, long drawIndex) {
         List<NemesisSpec.FaultType> chosen = new ArrayList<>();

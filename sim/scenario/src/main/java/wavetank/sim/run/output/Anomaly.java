@@ -3,10 +3,10 @@ package wavetank.sim.run.output;
 import wavetank.sim.check.Invariant;
 
 /**
- * A rule that was broken, as it may be under the faults that there were.
+ * A waived invariant violation: one that the faults injected during the run can cause on real servers too.
  *
- * @param count how often
- * @param firstAt when for the first time, µs since t0
- * @param allowed whether the scenario allows that much of it
+ * @param count number of occurrences
+ * @param firstAt time of the first occurrence, in µs since t0
+ * @param allowed whether the scenario's {@code allow} list permits this many occurrences
  */
 public record Anomaly(Invariant invariant, long count, long firstAt, boolean allowed) {}

@@ -22,27 +22,32 @@ import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** Tells what happens in the groups: who leads, after how long, with how many votes; who joins, who is current again. */
+/**
+ * Reports elections, peer changes and completed catch-ups to the run output, and records their timing for expectations.
+ */
 public final class ClusterEventLogger implements ClusterObserver {
     private static final int NO_SERVER = -1;
 
     /**
-     * A leader took office.
+     * A completed election.
      *
-     * @param leaderlessMicros how long there was none, −1 = unknown
-     * @param deposed who led before, if it ran on but was cut off from the others; −1 = it had ended, or made way
-     * @param lastQuorumContact when that one last heard of a quorum; never = unknown
+     * @param at virtual time in µs
+     * @param leaderlessMicros time without a leader in µs, or -1 if unknown
+     * @param deposed index of the previous leader if it kept running but was cut off; -1 if it stopped or stepped
+     *     down voluntarily
+     * @param lastQuorumContact virtual time (µs) of the previous leader's last contact with a quorum, or {@link Micros#NEVER}
+     *     if unknown
      */
     public record Election(
             GroupRef group, String leader, long at, long leaderlessMicros, int deposed, long lastQuorumContact) {
-        /** When the leader before was lost, or this one found in its place. */
+        /** Returns the latest virtual time (µs) at which the previous leader can have been lost. */
         public long lostAt() {
             long suffix = at - Math.max(0, leaderlessMicros);
             return lastQuorumContact == Micros.NEVER ? suffix : Math.min(suffix, lastQuorumContact + Micros.SECOND);
         }
     }
 
-    /** What is known of one RAFT group. */
+    /** Leadership and membership state of one Raft group. */
     private static final class GroupState {
         int leader = NO_SERVER;
         long leaderlessSince = -1;
@@ -57,13 +62,13 @@ public final class ClusterEventLogger implements ClusterObserver {
     private final SortedMap<String, GroupState> groups = new TreeMap<>();
     private final List<Election> elections = new ArrayList<>();
 
-    /** What RAFT groups serve, by their names; looked up only. */
+    /** Stream or consumer by Raft group name. Never iterated. */
     private final Map<String, GroupRef> groupsByRaftName = new HashMap<>();
 
     private final LongList catchUpTimes = new LongArrayList();
     private long metaIndex = -1;
 
-    /** Whether that may be another one by now. */
+    /** Whether the applied meta index can have changed since it was last read. */
     private boolean metaMayHaveChanged = true;
 
     private int joining;
@@ -73,12 +78,12 @@ public final class ClusterEventLogger implements ClusterObserver {
         this.output = output;
     }
 
-    /** Elections since t0. */
+    /** Returns the elections since t0. */
     public List<Election> elections() {
         return elections;
     }
 
-    /** How long new replicas took to be current, µs. */
+    /** Returns the time in µs that each new replica took to become current. */
     public LongList catchUpTimes() {
         return catchUpTimes;
     }
@@ -121,7 +126,10 @@ public final class ClusterEventLogger implements ClusterObserver {
         groupState.deposed = NO_SERVER;
     }
 
-    /** Whether a leader that steps down has not heard a quorum lately; who hands over has, and who makes way for a peer that is back. */
+    /**
+     * Returns whether a leader that is stepping down has had no recent contact with a quorum. This is false for a
+     * leadership transfer and for a step-down caused by a returning peer's higher term.
+     */
     private boolean isCutOff(String raftGroup, int leader) {
         RaftView view = view(leader, raftGroup);
         if (view == null) {
@@ -135,7 +143,7 @@ public final class ClusterEventLogger implements ClusterObserver {
         return recentPeers < view.quorumSize();
     }
 
-    /** When a leader last heard of as many peers as it takes. */
+    /** Returns the virtual time (µs) of the leader's last contact with a quorum, or {@link Micros#NEVER} if unknown. */
     private long lastQuorumContact(String raftGroup, int leader) {
         RaftView view = view(leader, raftGroup);
         if (view == null || view.quorumSize() < 2) {
@@ -190,7 +198,7 @@ public final class ClusterEventLogger implements ClusterObserver {
         }
     }
 
-    /** Looks for changed assignments and for replicas that have caught up; after each event. */
+    /** Checks for changed assignments and for replicas that have caught up. Call after every event. */
     public void checkForChanges() {
         if (!context.hasStarted()) {
             return;
@@ -279,7 +287,7 @@ public final class ClusterEventLogger implements ClusterObserver {
         }
     }
 
-    /** What a RAFT group serves. */
+    /** Returns the stream, consumer or meta group that the named Raft group replicates. */
     public Optional<GroupRef> groupOf(String raftGroup) {
         if (raftGroup.equals(MetaGroupFaults.META)) {
             return Optional.of(new GroupRef.Meta());
@@ -299,7 +307,7 @@ public final class ClusterEventLogger implements ClusterObserver {
         }
     }
 
-    /** What people call a RAFT group: {@code ORDERS (S-R3F-…)}. */
+    /** Returns the display name of a Raft group, such as {@code ORDERS (S-R3F-…)}. */
     public String name(String raftGroup) {
         return groupOf(raftGroup).map(g -> g.text() + " (" + raftGroup + ")").orElse(raftGroup);
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import wavetank.sim.explain.Explanation;
 
-/** Tells several what a run tells, one after the other. */
+/** A {@link RunOutput} that forwards each event to several outputs, in order. */
 public final class CompositeOutput implements RunOutput {
     private final List<RunOutput> outputs;
 

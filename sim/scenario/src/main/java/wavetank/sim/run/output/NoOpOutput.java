@@ -2,7 +2,7 @@ package wavetank.sim.run.output;
 
 import java.util.List;
 
-/** Tells nobody anything: for runs that only lead up to something, and for outputs that want to hear of few things. */
+/** A {@link RunOutput} that ignores all events. Extend it to handle only some of them. */
 public class NoOpOutput implements RunOutput {
     @Override
     public void onRunStarted(long seed) {}

@@ -3,45 +3,48 @@ package wavetank.sim.run.output;
 import java.util.List;
 import wavetank.sim.explain.Explanation;
 
-/** Where a run tells what happens. Times are µs since t0. */
+/** A listener for the events of a run. All times are virtual µs since t0. */
 public interface RunOutput {
-    /** The run begins. */
+    /** Called before the cluster is set up. */
     void onRunStarted(long seed);
 
-    /** An entry of the timeline, or a command of {@code show}, is about to happen: {@code kill leader of ORDERS → n1 (F1)}. */
+    /**
+     * Called before a timeline entry or {@code show} command executes, with a line such as
+     * {@code kill leader of ORDERS → n1 (F1)}.
+     */
     void onEntry(long time, String line);
 
-    /** What a command printed, stdout and stderr as they came. */
+    /** Called with each piece of a command's stdout and stderr, in the order written. */
     void onCommandOutput(String text);
 
-    /** A command that goes on listening printed something after it was over. */
+    /** Called with output of a command that has returned but is still subscribed. */
     default void onBackgroundOutput(long time, String line, String text) {
         onCommandOutput(text);
     }
 
-    /** A command is over. */
+    /** Called when a command returns. */
     void onCommandFinished(long time, String line, int exit, String stdout, String stderr);
 
-    /** A question was answered. */
+    /** Called with the result of an {@code explain} entry. */
     default void onExplanation(long time, Explanation explanation) {
         onCommandOutput(explanation.text());
     }
 
-    /** Something happened in a group: {@code ORDERS: n4 leads, term 7}. */
+    /** Called for a notable cluster event, such as an election or a peer change. */
     void onClusterEvent(long time, String line);
 
-    /** A fault was applied, or undone. */
+    /** Called when a fault is injected or undone. */
     void onFault(long time, String id, String kind, List<String> servers, boolean undone);
 
-    /** A rule was broken that must not be: the run ends. */
+    /** Called when an invariant violation ends the run. */
     void onViolation(ViolationReport report);
 
-    /** At the end of a run: a rule was broken as it may be. */
+    /** Called at the end of the run, once for each invariant with waived violations. */
     void onAnomaly(Anomaly anomaly);
 
-    /** An expectation was not met, or could not be looked at. */
+    /** Called when an expectation fails or cannot be evaluated. */
     void onExpectationFailed(long time, RunResult.Outcome outcome);
 
-    /** The run is over. */
+    /** Called last, with the result of the run. */
     void onRunFinished(RunResult result);
 }

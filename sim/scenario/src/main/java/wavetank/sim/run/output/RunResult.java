@@ -5,12 +5,16 @@ import java.util.OptionalDouble;
 import wavetank.sim.scenario.SourceLocation;
 
 /**
- * What came of a run.
+ * The result of running a scenario with one seed.
  *
- * @param virtualMicros time since t0
- * @param steps events of the whole run, set-up included
- * @param anomalies rules that were broken as they may be, by id
- * @param digest over all that changed in the groups; equal runs have equal ones
+ * @param virtualMicros virtual time since t0
+ * @param steps number of events processed, including setup
+ * @param faults number of faults injected
+ * @param acked number of workload messages that were acknowledged
+ * @param lost number of acknowledged messages that are missing at the end
+ * @param unexpected number of stored messages that no client published
+ * @param digest hash of all state changes in the Raft groups; identical runs have identical digests
+ * @param anomalies waived violations, ordered by invariant
  */
 public record RunResult(
         Verdict verdict,
@@ -24,23 +28,24 @@ public record RunResult(
         long digest,
         List<Anomaly> anomalies,
         List<Outcome> expectations) {
-    /** How it ended. */
+    /** The verdict of a run. It is {@code INCONCLUSIVE} if nothing failed but too few messages were acknowledged. */
     public enum Verdict {
         PASS,
         FAIL,
         INCONCLUSIVE
     }
 
-    /** How all begins that tells that what an expectation is about did not occur: no new leader, nothing to measure. */
+    /** Prefix of every {@code actual} value that reports that the expected event never occurred. */
     public static final String NO_DATA_PREFIX = "there was no";
 
     /**
-     * One expectation and whether it was met.
+     * The outcome of one expectation.
      *
-     * @param location where the scenario has it, or the entry that should have come to something
-     * @param actual what came instead; times are µs, for who reads it by program
-     * @param description the same for people
-     * @param requiredPercent in how many percent of the seeds it must be; empty = in this run
+     * @param location location of the expectation, or of the failed timeline entry, in the scenario file
+     * @param text the expectation as written
+     * @param actual the observed value in machine-readable form; times are in µs
+     * @param description the observed value in human-readable form
+     * @param requiredPercent percentage of seeds in which the expectation must hold; empty if it must hold in this run
      */
     public record Outcome(
             SourceLocation location,
@@ -49,23 +54,23 @@ public record RunResult(
             String actual,
             String description,
             OptionalDouble requiredPercent) {
-        /** Whether it stands against this run that it was not met. */
+        /** Returns whether this outcome fails the run. */
         public boolean failsRun() {
             return !met && requiredPercent.isEmpty();
         }
 
-        /** Whether nothing came at all, so that there was nothing to measure or to count. */
+        /** Returns whether there was nothing to measure or count. */
         public boolean hasNoData() {
             return actual.startsWith(NO_DATA_PREFIX) || actual.equals("0");
         }
     }
 
-    /** Whether something does not hold. */
+    /** Returns whether the verdict is {@code FAIL}. */
     public boolean isFailure() {
         return verdict == Verdict.FAIL;
     }
 
-    /** Expectations that were not met. */
+    /** Returns the number of expectations that fail the run. */
     public long unmetCount() {
         return expectations.stream().filter(Outcome::failsRun).count();
     }

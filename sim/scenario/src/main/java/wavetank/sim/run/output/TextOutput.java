@@ -8,7 +8,7 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
-/** A run as a document to read (section 6.3 of the format). */
+/** Writes a run as human-readable text. In quiet mode it writes only failures and the result line. */
 public final class TextOutput implements RunOutput {
     private final Scenario scenario;
     private final String version;

@@ -7,15 +7,15 @@ import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 
 /**
- * What a reader is told of a broken rule (section 6.1 of the fault model).
+ * The user-facing report of an invariant violation.
  *
- * @param at µs since t0
- * @param step number of the event that showed it
- * @param group as people call it, with the name of its RAFT group
- * @param servers names
- * @param faults the last ones before it, oldest first
- * @param reproduceCommand the command that shows it again
- * @param shrinkCommand the command that leaves out of the scenario what it does not take
+ * @param at time in µs since t0
+ * @param step number of the event at which it was detected
+ * @param group name of the stream or consumer, with its Raft group name
+ * @param servers names of the servers involved
+ * @param faults the most recent faults, oldest first
+ * @param reproduceCommand command line that reproduces the violation
+ * @param shrinkCommand command line that shrinks the scenario
  */
 public record ViolationReport(
         Invariant invariant,
@@ -34,7 +34,7 @@ public record ViolationReport(
         faults = List.copyOf(faults);
     }
 
-    /** The report, line by line. */
+    /** Formats the report as lines of text. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("VIOLATION " + invariant + " " + invariant.title() + " at " + DurationFormat.format(at) + " step "

@@ -11,7 +11,10 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.json.ResponseReader;
 import wavetank.sim.run.context.RunContext;
 
-/** Asks the JetStream API as client libraries do: whoever has no answer after 5 s waits no longer. */
+/**
+ * Sends JetStream API requests for workloads. Like a client library, it abandons a request after 5 s without a
+ * response.
+ */
 final class ApiRequester {
     private static final long REQUEST_TIMEOUT = 5 * SECOND;
 

@@ -14,7 +14,7 @@ import wavetank.sim.json.RequestWriter;
 import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.WorkloadSpec;
 
-/** Pulls from a consumer in batches and acknowledges a share of what it gets. */
+/** A workload that pulls batches from a consumer and acknowledges a configured fraction of the messages. */
 final class ConsumeWorkload implements WorkloadDriver, ResponseListener {
     private static final long PULL_EXPIRY = 5 * SECOND;
     private static final long NO_RESPONDERS_BACKOFF = 2 * SECOND;

@@ -10,7 +10,7 @@ import wavetank.sim.json.RequestWriter;
 import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.WorkloadSpec;
 
-/** Asks which messages a stream has, and deletes one of them. */
+/** A workload operation that reads a stream's sequence range and deletes a random message in it. */
 final class DeleteMessageOperation implements PeriodicWorkload.Operation {
     private final RunContext context;
     private final WorkloadSpec.DeleteMessages spec;

@@ -17,8 +17,10 @@ import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.WorkloadSpec;
 
 /**
- * Reads the newest message of a stream, or one of the last thousand, by turns. As with client libraries, each client asks first how the stream is configured: with
- * {@code allow_direct} any replica answers, otherwise the leader does.
+ * A workload operation that alternately gets the last message of a stream and a random one of the last thousand.
+ *
+ * <p>Like a client library, each client first requests the stream's configuration. With {@code allow_direct} any
+ * replica responds; otherwise the leader does.
  */
 final class GetMessageOperation implements PeriodicWorkload.Operation {
     private static final int MAX_LOOKBACK = 1_000;
@@ -27,10 +29,10 @@ final class GetMessageOperation implements PeriodicWorkload.Operation {
     private final WorkloadSpec.Get spec;
     private final ApiRequester api;
 
-    /** By client: the subject that it asks; it may not know yet. Looked up only. */
+    /** Request subject by client ID, once the client has received the configuration. Never iterated. */
     private final Map<Long, String> subjects = new HashMap<>();
 
-    /** The highest sequence that anybody has read. */
+    /** The highest sequence that any client has read. */
     private long highestSeq;
 
     GetMessageOperation(RunContext context, WorkloadSpec.Get spec) {

@@ -8,9 +8,9 @@ import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.Rate;
 import wavetank.sim.scenario.WorkloadSpec;
 
-/** Clients that do the same thing in turn, at a rate. Whose turn comes while it has no connection lets it pass. */
+/** A workload whose clients take turns executing an operation at a fixed rate. A disconnected client skips its turn. */
 final class PeriodicWorkload implements WorkloadDriver {
-    /** What they do. {@code number}: from 1, of all turns. */
+    /** The operation to execute. {@code number} counts the executions across all clients, from 1. */
     interface Operation {
         void execute(SimClient client, long number);
     }
@@ -25,7 +25,7 @@ final class PeriodicWorkload implements WorkloadDriver {
     private long startedAt;
     private long operationCount;
 
-    /** How often it was started: turns that were to come before it was stopped do not. */
+    /** Incremented at each start, so that timers from before the last stop are ignored. */
     private int generation;
 
     PeriodicWorkload(RunContext context, WorkloadSpec spec, Rate rate, int clients, String user, Operation operation) {

@@ -18,20 +18,26 @@ import wavetank.sim.json.ResponseReader;
 import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.WorkloadSpec;
 
-/** Publishes at a rate and keeps book of what was acknowledged (section 7 of the format). */
+/** A workload that publishes at a fixed rate, retries on failure, and records which messages were acknowledged. */
 public final class PublishWorkload implements WorkloadDriver {
-    /** A message that was acknowledged: its id, its place in the stream, and when. */
+    /**
+     * An acknowledged message.
+     *
+     * @param id value of its {@code Nats-Msg-Id} header
+     * @param seq stream sequence in the PubAck
+     * @param at virtual time (µs) at which the PubAck arrived
+     */
     public record AckedMessage(String id, String stream, long seq, long at) {}
 
     private static final long RETRY_DELAY = 250 * MILLISECOND;
 
-    /** One of its publishers; connected to server k modulo the number of servers. */
+    /** One publishing client. Publisher k first connects to server k modulo the number of servers. */
     private final class Publisher {
         final int number;
         final ReconnectingClient connection;
         long counter;
 
-        /** Sent while there was no connection: written when there is one again, as client libraries do. */
+        /** Messages published while disconnected. They are sent after reconnecting, as client libraries do. */
         private final Deque<PendingPublish> buffered = new ArrayDeque<>();
 
         Publisher(int number) {
@@ -46,12 +52,15 @@ public final class PublishWorkload implements WorkloadDriver {
             }
         }
 
-        /** How far the rate is used up by what was sent before the workload was stopped. */
+        /** Returns the part of the schedule, in µs, that was consumed before the workload was last stopped. */
         long elapsedScheduleMicros() {
             return spec.rate().dueMicros(counter * publishers.size());
         }
 
-        /** When its next message is due: the workload's messages go round its publishers. */
+        /**
+         * Returns the virtual time (µs) of this publisher's next message. Messages are assigned to publishers
+         * round-robin.
+         */
         long nextDueAt() {
             return startedAt + spec.rate().dueMicros(counter * publishers.size() + number);
         }
@@ -65,7 +74,7 @@ public final class PublishWorkload implements WorkloadDriver {
         }
     }
 
-    /** A message until it is acknowledged or given up. */
+    /** A message that has been neither acknowledged nor abandoned. */
     private final class PendingPublish implements ResponseListener {
         final Publisher publisher;
         final String id;
@@ -225,7 +234,7 @@ public final class PublishWorkload implements WorkloadDriver {
         return acked;
     }
 
-    /** From first sending to acknowledgment, µs, in order of acknowledgment. */
+    /** Returns the times in µs from first attempt to PubAck, in order of acknowledgment. */
     public LongList latencies() {
         return latencies;
     }

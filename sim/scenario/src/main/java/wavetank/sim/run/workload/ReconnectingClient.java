@@ -11,7 +11,7 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.WorkloadSpec;
 
-/** A client that comes back: when it loses its server, it connects 2 s later to the next one that takes clients (section 7 of the format). */
+/** A workload client that reconnects: 2 s after losing its server, it connects to the next reachable one. */
 final class ReconnectingClient {
     private static final long RECONNECT_DELAY = 2 * SECOND;
 
@@ -24,8 +24,10 @@ final class ReconnectingClient {
     private @Nullable SimClient current;
 
     /**
-     * @param preferredServer index of the server that it tries first
-     * @param onConnect is told of each new connection
+     * Creates a client that is not connected yet.
+     *
+     * @param preferredServer index of the server to try first
+     * @param onConnect called with each new connection
      */
     ReconnectingClient(
             RunContext context,
@@ -40,7 +42,7 @@ final class ReconnectingClient {
         this.onConnect = onConnect;
     }
 
-    /** Its connection, or null while it has none. */
+    /** Returns the current connection, or null while disconnected. */
     @Nullable
     SimClient currentOrNull() {
         return current;
@@ -53,7 +55,7 @@ final class ReconnectingClient {
         }
     }
 
-    /** Keeps the connection that it has, for answers that are under way, and does not come back. */
+    /** Disables reconnection but keeps the current connection open for responses in flight. */
     void stopReconnecting() {
         reconnectEnabled = false;
     }

@@ -2,15 +2,15 @@ package wavetank.sim.run.workload;
 
 import wavetank.sim.scenario.WorkloadSpec;
 
-/** A workload that is carried out. */
+/** The simulated clients that execute one workload of a scenario. */
 interface WorkloadDriver {
     WorkloadSpec spec();
 
-    /** Begins, or goes on after {@link #stop}. */
+    /** Starts the workload, or resumes it after {@link #stop}. */
     void start();
 
     void stop();
 
-    /** Whether it has begun, was stopped, and waits for nothing more. */
+    /** Returns whether the workload was started, has been stopped, and has no requests in flight. */
     boolean isDone();
 }

@@ -9,7 +9,7 @@ import wavetank.sim.run.context.RunContext;
 import wavetank.sim.scenario.Rate;
 import wavetank.sim.scenario.WorkloadSpec;
 
-/** The clients of a scenario. */
+/** Starts and stops the workloads of a scenario and aggregates their counters. */
 public final class WorkloadManager {
     private final RunContext context;
     private final List<WorkloadDriver> drivers = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class WorkloadManager {
                 client, "$JS.API.STREAM.PURGE." + purge.stream(), RequestWriter.write(request), response -> {});
     }
 
-    /** t0: starts those that start by themselves. */
+    /** Schedules the configured start and stop of each workload. Call at t0. */
     public void scheduleAll() {
         long now = context.cluster().now();
         for (WorkloadDriver driver : drivers) {

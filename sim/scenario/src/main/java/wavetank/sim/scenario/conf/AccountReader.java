@@ -14,20 +14,20 @@ import wavetank.sim.scenario.conf.ConfValue.StringValue;
 import wavetank.sim.scenario.phrase.NameParser;
 import wavetank.sim.scenario.topology.AccountSpec;
 
-/** Accounts, users and limits of a server's configuration. */
+/** Reader for the accounts, users and account limits in a nats-server configuration. */
 final class AccountReader {
     private static final String GLOBAL = "$G";
 
     private final ConfWarnings warnings;
 
-    /** Users so far, by name. */
+    /** Location of each user seen so far, by name. */
     private final Map<String, ConfLocation> users = new LinkedHashMap<>();
 
     AccountReader(ConfWarnings warnings) {
         this.warnings = warnings;
     }
 
-    /** All accounts; the system account last, if it has users. */
+    /** Returns all accounts. The system account comes last and is included only if it has users. */
     ServerFile.Accounts read(SectionValues top) {
         ConfLocation location = top.location("accounts");
         Map<String, AccountSpec> accounts = new LinkedHashMap<>();
@@ -134,9 +134,9 @@ final class AccountReader {
         return (int) Math.min(section.integer(key).orElse(-1L), Integer.MAX_VALUE);
     }
 
-    // ---- users
+    // Users
 
-    /** Users of no account, which are in the global one. */
+    /** Returns the users in the top-level {@code authorization} block, which belong to the global account. */
     private List<AccountSpec.User> readGlobalUsers(SectionValues top) {
         Optional<Block> block = top.block("authorization");
         if (block.isEmpty()) {

@@ -10,7 +10,7 @@ import wavetank.sim.scenario.topology.AccountSpec;
 import wavetank.sim.scenario.topology.ClusterDefinition;
 import wavetank.sim.scenario.topology.Topology;
 
-/** The configuration files of all servers, joined to clusters. */
+/** Reader that combines the configuration files of several servers into clusters. */
 public final class ClusterConfReader {
     private final ConfWarnings warnings = new ConfWarnings();
     private final List<ServerFile> files = new ArrayList<>();
@@ -19,12 +19,13 @@ public final class ClusterConfReader {
     private ClusterConfReader() {}
 
     /**
-     * Reads a file for each server.
+     * Reads one configuration file per server.
      *
-     * @param invocations how each one is started: {@code n1.conf}, {@code SERVER_NAME=n1 nats.conf}, {@code nats.conf --name n1}
-     * @param base the file that names them, to whose directory they are relative, or empty
-     * @throws wavetank.sim.scenario.ScenarioException at the first mistake, with its place
-     * @throws wavetank.sim.scenario.text.SyntaxException when a launch is none
+     * @param invocations one invocation per server, such as {@code n1.conf}, {@code SERVER_NAME=n1 nats.conf} or
+     *     {@code nats.conf --name n1}
+     * @param base the file against whose directory relative paths are resolved; empty for the working directory
+     * @throws wavetank.sim.scenario.ScenarioException at the first error in a file
+     * @throws wavetank.sim.scenario.text.SyntaxException if an invocation is malformed or its file cannot be read
      */
     public static ClusterDefinition read(List<String> invocations, String base, ConfEnvironment environment) {
         ClusterConfReader reader = new ClusterConfReader();
@@ -99,7 +100,10 @@ public final class ClusterConfReader {
         }
     }
 
-    /** Every two clusters are joined; a gateway of one side is enough, the other learns of it. */
+    /**
+     * Checks that every pair of clusters is connected. A gateway on one side is enough, because the other side
+     * discovers it.
+     */
     private void checkGateways(Map<String, List<ServerFile>> clusters) {
         for (ServerFile file : files) {
             for (ServerFile.Gateway gateway : file.gateways()) {
@@ -134,7 +138,10 @@ public final class ClusterConfReader {
         return clusters.getOrDefault(name, List.of());
     }
 
-    /** On one machine no two servers listen on the same port; where they would, their places in the topology decide. */
+    /**
+     * Returns whether every server has a different port. Otherwise they cannot share a host, and ports are assigned by
+     * index.
+     */
     private boolean hasDistinctPorts(Function<Topology.Ports, OptionalInt> portOf) {
         List<OptionalInt> ports =
                 files.stream().map(file -> portOf.apply(file.server().ports())).toList();
@@ -150,7 +157,7 @@ public final class ClusterConfReader {
                 server.name(), server.tags(), server.maxMemory(), server.maxFile(), server.config(), ports);
     }
 
-    /** All servers have the accounts of the first one. */
+    /** Returns the accounts of the first server, which are used for all servers. */
     private List<AccountSpec> accounts() {
         ServerFile first = files.get(0);
         for (ServerFile file : files) {

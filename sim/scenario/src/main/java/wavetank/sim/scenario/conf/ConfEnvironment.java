@@ -7,15 +7,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What a configuration file may refer to beyond itself. */
+/** The files and environment variables that a configuration file can reference. */
 public interface ConfEnvironment {
-    /** The text of a file. */
+    /** Returns the contents of a file. */
     String read(String path) throws IOException;
 
-    /** A variable of the environment. */
+    /** Returns the value of an environment variable, or empty if it is not set. */
     Optional<String> variable(String name);
 
-    /** Where a path leads that a file names: always from its own directory on, as in the server, also with a {@code /} in front. */
+    /**
+     * Resolves {@code path} against the directory of {@code file}. As in nats-server, this also applies to paths with a
+     * leading {@code /}.
+     */
     static String resolveSibling(String file, String path) {
         try {
             Path directory = Path.of(file).getParent();
@@ -28,7 +31,7 @@ public interface ConfEnvironment {
         }
     }
 
-    /** The file system of this machine, relative to the working directory, and these variables. */
+    /** Returns an environment backed by the real file system and the given variables. */
     static ConfEnvironment onDisk(SortedMap<String, String> variables) {
         return new ConfEnvironment() {
             @Override

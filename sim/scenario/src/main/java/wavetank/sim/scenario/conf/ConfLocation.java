@@ -3,9 +3,9 @@ package wavetank.sim.scenario.conf;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.SourceLocation;
 
-/** A place in one of several files. */
+/** A file name and a position in that file. */
 record ConfLocation(String file, SourceLocation position) {
-    /** Something is wrong there; {@code problem} says what, and what would be right. */
+    /** Creates an exception for an error at this location. */
     ScenarioException error(String problem) {
         return new ScenarioException(file, position, problem);
     }

@@ -18,23 +18,26 @@ import wavetank.sim.scenario.conf.ConfValue.Field;
 import wavetank.sim.scenario.text.SyntaxException;
 
 /**
- * Reads the configuration language of nats-server 2.14.5: {@code key value}, {@code key = value} or {@code key: value}, blocks, lists, comments, {@code parseInclude},
- * variables. What the server's parser takes (NATS {@code conf}), this one takes, with the same meaning; so {@code 10s} is a text and {@code 2m} is two million.
+ * Parser for the configuration language of nats-server 2.14.5: {@code key value}, {@code key = value} or
+ * {@code key: value} pairs, blocks, lists, comments, {@code parseInclude} and variables.
+ *
+ * <p>It accepts the same input as the server's parser (NATS {@code conf}) and gives it the same meaning. For example,
+ * {@code 10s} is a string and {@code 2m} is the number two million.
  */
 final class ConfParser {
     private static final int MAX_DEPTH = 100;
 
-    /** Hashes of passwords may stand without quotes; they are no variables. */
+    /** An unquoted bcrypt hash starts with {@code $} and this prefix. It is not a variable reference. */
     private static final String BCRYPT_PREFIX = "2a$";
 
-    /** The key of a variable's value, which is read as the value of a key would be. */
+    /** An environment variable's value is parsed as if it were assigned to this key. */
     private static final String SYNTHETIC_KEY = "value";
 
     private static final Pattern REST_OF_LINE = Pattern.compile("[^\\r\\n]*");
     private static final Pattern TO_QUOTE = Pattern.compile("[^']*");
     private static final Pattern TO_DOUBLE_QUOTE = Pattern.compile("[^\"]*");
 
-    /** Up to a closing parenthesis that has a line to itself. */
+    /** Matches up to a closing parenthesis on a line of its own. */
     private static final Pattern HEREDOC = Pattern.compile("\\((?s:.*?\\n|\\n)(?=\\)(\\n|\\z))");
 
     private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{2}");
@@ -42,10 +45,10 @@ final class ConfParser {
     private final ConfScanner cursor;
     private final ConfEnvironment environment;
 
-    /** The files whose {@code parseInclude} has led here, this one last. */
+    /** The chain of included files, ending with the current one. */
     private final List<String> includeChain;
 
-    /** Variables of the environment that are being read. */
+    /** Environment variables currently being resolved, for cycle detection. */
     private final List<String> resolving;
 
     private final Deque<Map<String, Field>> scopes = new ArrayDeque<>();
@@ -59,7 +62,12 @@ final class ConfParser {
         this.resolving = resolving;
     }
 
-    /** Reads a file. {@code includedAt}: where a file names it, for the complaint when there is none; else that is a {@link SyntaxException}. */
+    /**
+     * Parses a file.
+     *
+     * @param includedAt location of the {@code parseInclude} directive, or null for a top-level file
+     * @throws SyntaxException if a top-level file cannot be read
+     */
     static Block parseFile(String path, ConfEnvironment environment, @Nullable ConfLocation includedAt) {
         return parseFile(path, environment, includedAt, List.of());
     }
@@ -96,7 +104,10 @@ final class ConfParser {
         return new Block(start, fields);
     }
 
-    /** A whole in braces, as JSON has it. The server misses no closing brace at the end of the file, on a line of its own or none. */
+    /**
+     * Parses a document enclosed in braces, as in JSON. Like the server, it tolerates a missing closing brace at the
+     * end of the file.
+     */
     private void parseBracedDocument() {
         skipSpaceAndComments();
         while (!cursor.isAtEnd() && !cursor.consume('}')) {
@@ -116,7 +127,7 @@ final class ConfParser {
         }
     }
 
-    // ---- what lies between
+    // Whitespace, comments and separators
 
     private void skipSpaceAndComments() {
         while (ConfScanner.isSpace(cursor.peek()) || skipComment()) {
@@ -126,7 +137,7 @@ final class ConfParser {
         }
     }
 
-    /** One comma or semicolon, if the next value is not on a line of its own anyway. */
+    /** Skips an optional comma or semicolon and the whitespace after it. */
     private void skipSeparator() {
         if (!skipComment() && !cursor.consume(',')) {
             cursor.consume(';');
@@ -148,14 +159,14 @@ final class ConfParser {
         return isComment;
     }
 
-    /** Whether a value may end here. */
+    /** Returns whether the next character can end a value. */
     private boolean atSeparator() {
         int c = cursor.peek();
         boolean comment = c == '#' || (c == '/' && cursor.peekSecond() == '/');
         return comment || ConfScanner.isLineEnd(c) || c == ',' || c == ';';
     }
 
-    /** Behind a value that is not in a block; a brace too many does no harm there. */
+    /** Consumes the terminator of a top-level value. A stray closing brace is tolerated there. */
     private void expectEndOfValue() {
         skipBlanks();
         if (!atSeparator() && !cursor.isAtEnd() && cursor.peek() != '}') {
@@ -172,9 +183,9 @@ final class ConfParser {
         return cursor.location().error(found + " where " + expected + " must come; a text with spaces needs quotes");
     }
 
-    // ---- keys
+    // Keys
 
-    /** A key with its value, or an {@code parseInclude}, into the innermost block. */
+    /** Parses a key-value pair or an {@code parseInclude} into the current scope. */
     private void parseField(boolean inBlock) {
         ConfLocation location = cursor.location();
         if (ConfScanner.isKeySeparator(cursor.peek())) {
@@ -221,7 +232,7 @@ final class ConfParser {
         return name.toString();
     }
 
-    /** A text in quotes of either kind, taken as it stands. */
+    /** Parses a single- or double-quoted string without processing escapes. */
     private String parseRawString() {
         ConfLocation start = cursor.location();
         int quote = cursor.next();
@@ -257,7 +268,7 @@ final class ConfParser {
         return path.toString();
     }
 
-    // ---- values
+    // Values
 
     private ConfValue parseValue() {
         skipBlanks();
@@ -349,7 +360,7 @@ final class ConfParser {
         return new ConfValue.StringValue(location, text.substring(1));
     }
 
-    // ---- texts
+    // Strings
 
     private String parseEscapedString() {
         ConfLocation start = cursor.location();
@@ -364,7 +375,7 @@ final class ConfParser {
         return text.toString();
     }
 
-    /** The next character, or what an escape stands for. */
+    /** Appends the next character, decoding an escape sequence if there is one. */
     private void appendChar(StringBuilder text) {
         ConfLocation location = cursor.location();
         int c = cursor.next();
@@ -402,7 +413,7 @@ final class ConfParser {
                 || c == '\'';
     }
 
-    /** The rest of a text without quotes, which a quote ends, too. */
+    /** Parses the rest of an unquoted string. A single quote also ends it. */
     private String parseUnquotedString() {
         StringBuilder text = new StringBuilder();
         while (!endsUnquoted(cursor.peek())) {
@@ -442,9 +453,9 @@ final class ConfParser {
         return c >= '0' && c <= '9';
     }
 
-    // ---- variables
+    // Variables
 
-    /** What a key of this block or one around it says, else the environment. */
+    /** Resolves a variable from the enclosing blocks, innermost first, and then from the environment. */
     private ConfValue resolveVariable(String name, ConfLocation location) {
         if (name.startsWith(BCRYPT_PREFIX)) {
             return new ConfValue.StringValue(location, "$" + name);

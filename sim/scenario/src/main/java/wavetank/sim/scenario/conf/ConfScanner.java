@@ -4,9 +4,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import wavetank.sim.scenario.SourceLocation;
 
-/** A position in the text of a configuration file. */
+/** A character scanner over a configuration file that tracks line and column. */
 final class ConfScanner {
-    /** What {@link #peek} gives at the end of the text; the server's parser, too, takes a zero character for it. */
+    /**
+     * Returned by {@link #peek} at the end of the input. The server's parser also treats a NUL character as the end.
+     */
     static final int END = 0;
 
     private final String file;
@@ -24,7 +26,7 @@ final class ConfScanner {
         return file;
     }
 
-    /** Where it stands; columns count characters from 1. */
+    /** Returns the current location. Columns count code points, starting at 1. */
     ConfLocation location() {
         return new ConfLocation(file, new SourceLocation(line, text.codePointCount(lineStart, position) + 1));
     }
@@ -37,7 +39,7 @@ final class ConfScanner {
         return position < text.length() ? text.codePointAt(position) : END;
     }
 
-    /** The character after the next one. */
+    /** Returns the character after the next one. */
     int peekSecond() {
         int second = position + Character.charCount(peek());
         return position < text.length() && second < text.length() ? text.codePointAt(second) : END;
@@ -55,7 +57,7 @@ final class ConfScanner {
         return c;
     }
 
-    /** Takes a character if it is the next one. */
+    /** Consumes the next character if it is the expected one, and returns whether it was. */
     boolean consume(int expected) {
         boolean matches = !isAtEnd() && peek() == expected;
         if (matches) {
@@ -64,7 +66,10 @@ final class ConfScanner {
         return matches;
     }
 
-    /** Takes what the pattern finds right here, and gives it; empty when that is nothing. */
+    /**
+     * Consumes and returns the match of the pattern at the current position, or returns an empty string if there is
+     * none.
+     */
     String consume(Pattern pattern) {
         Matcher matcher = pattern.matcher(text).region(position, text.length());
         if (!matcher.lookingAt()) {
@@ -77,9 +82,9 @@ final class ConfScanner {
         return consumed;
     }
 
-    // ---- kinds of characters, as the server's parser has them
+    // Character classes, as defined by the server's parser
 
-    /** Space or tab. */
+    /** Returns whether the character is a space or a tab. */
     static boolean isBlank(int c) {
         return c == ' ' || c == '\t';
     }
@@ -88,7 +93,7 @@ final class ConfScanner {
         return c == '\n' || c == '\r';
     }
 
-    /** Any white space of Unicode, ends of lines too. */
+    /** Returns whether the character is Unicode whitespace, including line terminators. */
     static boolean isSpace(int c) {
         return isBlank(c) || isLineEnd(c) || c == 0x0B || c == 0x0C || c == 0x85 || Character.isSpaceChar(c);
     }

@@ -15,7 +15,10 @@ import static wavetank.sim.scenario.conf.ConfType.URL;
 
 import java.util.List;
 
-/** What the blocks of a configuration of nats-server 2.14.5 may hold (NATS {@code opts.go}), and what a simulation makes of it. */
+/**
+ * The blocks and keys of a nats-server 2.14.5 configuration (NATS {@code opts.go}) and the simulator's support for each
+ * key.
+ */
 final class ConfSchema {
     private static final String NO_TLS = "connections are plain";
     private static final String NO_LIMIT = "there is no such limit";
@@ -93,7 +96,7 @@ final class ConfSchema {
             .notSimulated(DURATION, USES_DEFAULT, "write_deadline")
             .notSimulated(STRING, USES_DEFAULT, "write_timeout");
 
-    /** One of the clusters that a gateway leads to. */
+    /** An entry of a gateway's list of remote clusters. */
     static final ConfSection REMOTE = new ConfSection("gateways")
             .simulated(STRING, "name")
             .simulated(URL, "url")
@@ -158,7 +161,7 @@ final class ConfSchema {
             .simulated(INTEGER, "disk_max_stream_bytes|store_max_stream_bytes")
             .notSimulated(STRING, "replication runs in the system account", "cluster_traffic");
 
-    /** All, in the order of documentation. */
+    /** All sections, in documentation order. */
     static final List<ConfSection> ALL =
             List.of(TOP, CLUSTER, GATEWAY, REMOTE, JETSTREAM, LIMITS, AUTHORIZATION, USER, ACCOUNT, ACCOUNT_JETSTREAM);
 

@@ -10,18 +10,21 @@ import wavetank.sim.scenario.conf.ConfValue.Block;
 import wavetank.sim.scenario.conf.ConfValue.Field;
 import wavetank.sim.scenario.text.SpellingSuggester;
 
-/** The keys that may stand in a block, and what becomes of each; in any case of letters. */
+/** The keys that a configuration block accepts and how the simulator treats each of them. Keys are case-insensitive. */
 final class ConfSection {
-    /** What becomes of a key. */
+    /** The simulator's level of support for a key. */
     enum Support {
         SIMULATED,
-        /** Nothing that a simulation shows depends on it. */
+        /** Accepted silently, because it cannot affect a simulation. */
         IGNORED,
-        /** A warning names it. */
+        /** Accepted with a warning. */
         NOT_SIMULATED
     }
 
-    /** {@code names}: the first is the usual one. {@code fallback}: what a simulation does. */
+    /**
+     * A key. {@code names} lists the canonical name first, then the aliases. {@code fallback} describes what the
+     * simulator does if the key is not simulated.
+     */
     record KeySpec(List<String> names, ConfType type, Support support, String fallback) {
         String name() {
             return names.get(0);
@@ -32,7 +35,7 @@ final class ConfSection {
     private final List<KeySpec> keys = new ArrayList<>();
     private final Map<String, KeySpec> byName = new LinkedHashMap<>();
 
-    /** {@code name}: the block's, as documentation calls it. */
+    /** Creates a section. {@code name} identifies the block in messages and documentation. */
     ConfSection(String name) {
         this.name = name;
     }
@@ -45,17 +48,17 @@ final class ConfSection {
         return keys;
     }
 
-    /** Keys that are simulated; names of one key with | between. */
+    /** Adds simulated keys. The aliases of a key are separated by {@code |}. */
     ConfSection simulated(ConfType type, String... keyNames) {
         return add(type, Support.SIMULATED, "", keyNames);
     }
 
-    /** Keys whose effect no simulation could show. */
+    /** Adds keys that cannot affect a simulation. */
     ConfSection ignored(ConfType type, String... keyNames) {
         return add(type, Support.IGNORED, "", keyNames);
     }
 
-    /** Keys that are not simulated; {@code fallback} says how it is here. */
+    /** Adds keys that are not simulated. {@code fallback} describes what the simulator does. */
     ConfSection notSimulated(ConfType type, String fallback, String... keyNames) {
         return add(type, Support.NOT_SIMULATED, fallback, keyNames);
     }
@@ -69,7 +72,7 @@ final class ConfSection {
         return this;
     }
 
-    /** Checks a block and finds its values. Of a key that is there by two names the last counts. */
+    /** Validates a block and returns its values. If a key appears under two aliases, the last value wins. */
     SectionValues read(Block block, ConfWarnings warnings) {
         Map<String, ConfValue> values = new LinkedHashMap<>();
         for (Field field : block.fields().values()) {
@@ -108,7 +111,7 @@ final class ConfSection {
         return SpellingSuggester.didYouMean(unknownKey, byName.keySet());
     }
 
-    /** The values of a block, by the usual names of their keys. */
+    /** The values of a block, by canonical key name. */
     record SectionValues(ConfLocation location, Map<String, ConfValue> values) {
         Optional<ConfValue> find(String key) {
             return Optional.ofNullable(values.get(key));
@@ -142,7 +145,7 @@ final class ConfSection {
             return find(key).map(ConfType::strings).orElse(List.of());
         }
 
-        /** Where a value stands, or the block when there is none. */
+        /** Returns the location of the key's value, or of the block if the key is absent. */
         ConfLocation location(String key) {
             return find(key).map(ConfValue::location).orElse(location);
         }

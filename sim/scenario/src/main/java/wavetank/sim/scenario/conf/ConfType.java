@@ -12,7 +12,7 @@ import wavetank.sim.scenario.conf.ConfValue.StringValue;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** Kinds of values that the server asks for (NATS {@code opts.go}). */
+/** The value types that nats-server expects for its options (NATS {@code opts.go}). */
 enum ConfType {
     STRING("a text") {
         @Override
@@ -32,7 +32,7 @@ enum ConfType {
             return value instanceof BooleanValue;
         }
     },
-    /** A duration; a bare number is one of seconds, for old files. */
+    /** A duration string or, for backward compatibility, a number of seconds. */
     DURATION("a duration in quotes, such as \"2m\"") {
         @Override
         boolean matches(ConfValue value) {
@@ -44,7 +44,7 @@ enum ConfType {
             micros(value);
         }
     },
-    /** A duration that must be a text. */
+    /** A duration that must be given as a string. */
     QUOTED_DURATION("a duration in quotes, such as \"2m\"") {
         @Override
         boolean matches(ConfValue value) {
@@ -82,7 +82,7 @@ enum ConfType {
                     && URL_PATTERN.matcher(text.text().strip()).matches();
         }
     },
-    /** A port, or a host and a port. */
+    /** A port, or {@code host:port}. */
     ADDRESS("a port or HOST:PORT") {
         @Override
         boolean matches(ConfValue value) {
@@ -123,10 +123,10 @@ enum ConfType {
 
     abstract boolean matches(ConfValue value);
 
-    /** Looks closer at a value that fits. */
+    /** Validates the contents of a value that has the right type. */
     void validate(ConfValue value) {}
 
-    /** Refuses a value of another kind. */
+    /** Throws if the value has the wrong type or invalid contents. */
     void require(String key, ConfValue value) {
         if (!matches(value)) {
             throw value.location().error("'" + key + "' is " + description + ", not " + value.describe());
@@ -134,14 +134,14 @@ enum ConfType {
         validate(value);
     }
 
-    /** The port of an address. */
+    /** Returns the port of an address. */
     static int port(ConfValue value) {
         String text =
                 value instanceof IntegerValue integer ? Long.toString(integer.number()) : ((StringValue) value).text();
         return (int) Long.parseLong(text.substring(text.lastIndexOf(':') + 1));
     }
 
-    /** A duration in µs; a number counts seconds. */
+    /** Converts a duration to µs. A plain number means seconds. */
     static long micros(ConfValue value) {
         if (value instanceof IntegerValue integer) {
             return Math.min(integer.number(), Long.MAX_VALUE / Micros.SECOND) * Micros.SECOND;
@@ -157,7 +157,10 @@ enum ConfType {
         return value.location().error(String.valueOf(e.getMessage()));
     }
 
-    /** A size in bytes. In quotes K, M, G and T stand for powers of 1,024, without them for powers of 1,000. */
+    /**
+     * Converts a size to bytes. The suffixes K, M, G and T are powers of 1,024 in a quoted string and powers of 1,000
+     * otherwise.
+     */
     static long bytes(ConfValue value) {
         if (value instanceof IntegerValue integer) {
             return integer.number();
@@ -174,7 +177,7 @@ enum ConfType {
         return Long.parseLong(text.substring(0, last)) << 10 * ("KMGT".indexOf(text.charAt(last)) + 1);
     }
 
-    /** One text or several. */
+    /** Converts a string or a list of strings to a list. */
     static List<String> strings(ConfValue value) {
         return value instanceof ListValue items
                 ? items.values().stream().map(v -> ((StringValue) v).text()).toList()

@@ -3,14 +3,14 @@ package wavetank.sim.scenario.conf;
 import java.util.List;
 import java.util.Map;
 
-/** A value of a server's configuration file, as the server's own parser sees it. */
+/** A value in a nats-server configuration file, typed as the server's parser would type it. */
 sealed interface ConfValue {
     ConfLocation location();
 
-    /** What it is, in a message. */
+    /** Describes the value for use in error messages. */
     String describe();
 
-    /** The same value where a variable stands for it. */
+    /** Returns the same value at another location, such as that of a variable reference. */
     ConfValue withLocation(ConfLocation other);
 
     record StringValue(ConfLocation location, String text) implements ConfValue {
@@ -25,7 +25,7 @@ sealed interface ConfValue {
         }
     }
 
-    /** {@code literal}: as the file has it, {@code 1GB} for 1,073,741,824. */
+    /** An integer. {@code literal} is its source text, such as {@code 1GB} for 1,073,741,824. */
     record IntegerValue(ConfLocation location, long number, String literal) implements ConfValue {
         @Override
         public String describe() {
@@ -86,7 +86,7 @@ sealed interface ConfValue {
         }
     }
 
-    /** {@code fields}: by name, in order; of one that is there twice the last. */
+    /** A block of fields in source order. If a key is repeated, the last value wins. */
     record Block(ConfLocation location, Map<String, Field> fields) implements ConfValue {
         @Override
         public String describe() {
@@ -99,7 +99,7 @@ sealed interface ConfValue {
         }
     }
 
-    /** A key and what it says. */
+    /** A key-value pair. */
     final class Field {
         private final String name;
         private final ConfLocation location;
@@ -116,7 +116,7 @@ sealed interface ConfValue {
             return name;
         }
 
-        /** Where the key stands. */
+        /** Returns the location of the key. */
         ConfLocation location() {
             return location;
         }
@@ -125,7 +125,7 @@ sealed interface ConfValue {
             return value;
         }
 
-        /** Whether another value refers to it as a variable: then its name may be any. */
+        /** Returns whether the field is referenced as a variable, in which case its name need not be a known key. */
         boolean isVariable() {
             return variable;
         }

@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the user of the files should know: that something in them is not simulated, or assumed. */
+/** Warnings about configuration settings that are not simulated or whose values were assumed. */
 final class ConfWarnings {
-    /** As many other files as a note names. */
+    /** Maximum number of other files listed in one warning. */
     private static final int MAX_LISTED_FILES = 3;
 
     private final Map<String, List<ConfLocation>> locationsByText = new LinkedHashMap<>();
@@ -16,7 +16,10 @@ final class ConfWarnings {
         locationsByText.computeIfAbsent(text, t -> new ArrayList<>()).add(location);
     }
 
-    /** A line for each note: {@code n1.conf:12:3: warning: …}; what several files have in common is said once. */
+    /**
+     * Returns one line per warning, such as {@code n1.conf:12:3: warning: …}. Identical warnings from several files are
+     * merged.
+     */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         locationsByText.forEach(

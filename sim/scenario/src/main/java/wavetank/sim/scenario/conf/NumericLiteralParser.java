@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Values that begin with a digit: numbers, sizes, dates, addresses, and texts that only begin like one. */
+/**
+ * Parser for values that start with a digit: numbers, sizes, dates, IP addresses, and strings with a numeric prefix.
+ */
 final class NumericLiteralParser {
     private static final Pattern DIGITS = Pattern.compile("-?[0-9]+");
     private static final Pattern FRACTION = Pattern.compile("\\.[0-9]+");
@@ -16,7 +18,7 @@ final class NumericLiteralParser {
 
     private NumericLiteralParser() {}
 
-    /** {@code rest}: reads on when it is a text after all. */
+    /** Parses a value. {@code rest} reads the remainder if the value turns out to be a string. */
     static ConfValue parse(ConfScanner scanner, ConfLocation location, Supplier<String> rest) {
         String digits = scanner.consume(DIGITS);
         if (digits.isEmpty()) {
@@ -42,7 +44,7 @@ final class NumericLiteralParser {
         return new ConfValue.StringValue(location, digits + Character.toString(scanner.next()) + rest.get());
     }
 
-    /** A closing bracket does not end a number: to the server {@code [1]} is a list without an end. */
+    /** A closing bracket does not end a number, so the server treats {@code [1]} as an unterminated list. */
     private static boolean endsNumber(int c) {
         return c == ConfScanner.END
                 || ConfScanner.isLineEnd(c)
@@ -72,7 +74,7 @@ final class NumericLiteralParser {
         return new ConfValue.DateValue(location, year + rest);
     }
 
-    /** {@code k} is 1,000, {@code kb}, {@code ki} and {@code kib} are 1,024, and so on. */
+    /** Applies the unit suffix: {@code k} is 1,000; {@code kb}, {@code ki} and {@code kib} are 1,024; and so on. */
     private static ConfValue parseInteger(ConfLocation location, String digits, String suffix) {
         String unit = suffix.toLowerCase(Locale.ROOT);
         BigInteger factor = BigInteger.ONE;

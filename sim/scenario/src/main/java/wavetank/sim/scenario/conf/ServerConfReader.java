@@ -19,9 +19,12 @@ import wavetank.sim.scenario.topology.ServerConfig;
 import wavetank.sim.scenario.topology.ServerConfig.Sync;
 import wavetank.sim.scenario.topology.Topology;
 
-/** Takes what is simulated out of one server's configuration, and refuses what the server would (NATS {@code opts.go}, {@code validateOptions}). */
+/**
+ * Reader that extracts the simulated settings from one server's configuration and rejects what nats-server would reject
+ * (NATS {@code opts.go}, {@code validateOptions}).
+ */
 final class ServerConfReader {
-    /** NATS {@code lame_duck_duration}: not shorter. */
+    /** The minimum that NATS allows for {@code lame_duck_duration}. */
     private static final long MIN_LAME_DUCK_DURATION = 30 * Micros.SECOND;
 
     private final ConfWarnings warnings;
@@ -58,7 +61,7 @@ final class ServerConfReader {
                 new AccountReader(warnings).read(top));
     }
 
-    /** A block within a block; without any values when it is not there. */
+    /** Reads a nested block. A missing block is treated as empty. */
     private SectionValues readSection(SectionValues outer, String key, ConfSection section) {
         return section.read(outer.block(key).orElse(new Block(outer.location(), java.util.Map.of())), warnings);
     }
@@ -138,9 +141,9 @@ final class ServerConfReader {
         return port > 0 && port <= 65_535 ? OptionalInt.of(port) : OptionalInt.empty();
     }
 
-    // ---- JetStream
+    // JetStream
 
-    /** {@code jetstream: enabled}, or a block, which enables too. */
+    /** Reads {@code jetstream: enabled} or a {@code jetstream} block, which also enables JetStream. */
     private SectionValues readJetStream(SectionValues top) {
         Optional<ConfValue> value = top.find("jetstream");
         if (value.isPresent() && !(value.get() instanceof Block)) {
@@ -151,7 +154,7 @@ final class ServerConfReader {
         return readSection(top, "jetstream", ConfSchema.JETSTREAM);
     }
 
-    /** A switch that may be a word. */
+    /** Parses a boolean or one of the words {@code enabled}, {@code enable}, {@code disabled} and {@code disable}. */
     static boolean isEnabled(ConfValue value) {
         if (value instanceof BooleanValue flag) {
             return flag.value();

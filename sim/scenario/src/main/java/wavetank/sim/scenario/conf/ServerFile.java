@@ -6,12 +6,12 @@ import wavetank.sim.scenario.topology.AccountSpec;
 import wavetank.sim.scenario.topology.Topology;
 
 /**
- * What the file of one server says.
+ * The settings read from one server's configuration file.
  *
- * @param location of its name
- * @param cluster absent: it stands alone
- * @param routes how many other servers, or itself too, the file leads to
- * @param gateways the clusters that it leads to, its own perhaps among them
+ * @param location location of the server name
+ * @param cluster the cluster name; empty for a standalone server
+ * @param routes the configured routes, which may include the server itself
+ * @param gateways the remote clusters, which may include the server's own
  */
 record ServerFile(
         ConfLocation location,
@@ -21,11 +21,11 @@ record ServerFile(
         Routes routes,
         List<Gateway> gateways,
         Accounts accounts) {
-    /** Addresses of servers of the own cluster. */
+    /** The number of distinct route addresses. */
     record Routes(ConfLocation location, int count) {}
 
     record Gateway(ConfLocation location, String cluster) {}
 
-    /** {@code all}: the system account last, if it has users. */
+    /** The accounts. The system account comes last and is included only if it has users. */
     record Accounts(ConfLocation location, List<AccountSpec> all) {}
 }

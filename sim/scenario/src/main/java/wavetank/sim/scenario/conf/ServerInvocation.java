@@ -17,13 +17,14 @@ import wavetank.sim.scenario.text.SpellingSuggester;
 import wavetank.sim.scenario.text.SyntaxException;
 
 /**
- * How one server is started: {@code n1.conf}, or, where several share a file, what tells them apart as in a shell: {@code SERVER_NAME=n1 nats.conf}, {@code
- * nats.conf --name n1}. Flags are the server's own and win over the file.
+ * The shell-style invocation of one server: a configuration file with optional environment variables and flags, such as
+ * {@code n1.conf}, {@code SERVER_NAME=n1 nats.conf} or {@code nats.conf --name n1}. The flags are those of nats-server
+ * and override the file.
  */
 final class ServerInvocation {
     private static final Pattern ASSIGNMENT = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*=.*", Pattern.DOTALL);
 
-    /** The server's flags, and the key that each one stands for. */
+    /** The supported nats-server flags and the configuration key that each one sets. */
     private static final Map<String, String> FLAGS = flags();
 
     private final String file;
@@ -78,7 +79,10 @@ final class ServerInvocation {
         return new ServerInvocation(text);
     }
 
-    /** The file with what the flags say. {@code base}: the file that names this one, or empty. */
+    /**
+     * Parses the file and applies the flags. A relative path is resolved against the directory of {@code base}, unless
+     * {@code base} is empty.
+     */
     Block read(String base, ConfEnvironment environment) {
         String path = base.isEmpty() || file.startsWith("/") ? file : ConfEnvironment.resolveSibling(base, file);
         Block top = ConfParser.parseFile(path, withVariables(environment), null);

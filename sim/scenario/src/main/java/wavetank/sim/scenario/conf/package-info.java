@@ -1,7 +1,7 @@
 /**
- * Configuration files of real servers as a topology. {@link wavetank.sim.scenario.conf.ClusterConfReader} reads them all and joins them; {@code ConfParser} knows the
- * language, {@code ConfSection} what may stand in a block, {@code ConfSchema} what becomes of each key: it is simulated, it has no effect that a simulation could
- * show, or it is named in a warning.
+ * Builds a topology from nats-server configuration files. {@link wavetank.sim.scenario.conf.ClusterConfReader} is the entry
+ * point. {@code ConfParser} parses the language, {@code ConfSection} validates a block, and {@code ConfSchema} lists each key
+ * as simulated, ignored, or reported with a warning.
  */
 @NullMarked
 package wavetank.sim.scenario.conf;

@@ -13,7 +13,7 @@ import wavetank.sim.scenario.yaml.NodeParser;
 import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** Accounts, their users and limits. */
+/** Parser for the {@code accounts} section: accounts, users and limits. */
 final class AccountParser {
     private static final Key<String> USER = Key.required("user", NodeParsers.text(), "Name of the user.");
     private static final Key<String> PASSWORD = Key.required("password", NodeParsers.text(), "The user's password.");
@@ -63,7 +63,7 @@ final class AccountParser {
 
     private AccountParser() {}
 
-    /** The complaint about a user whom no account has. */
+    /** Returns an error message if no account has this user. */
     static Optional<String> checkUser(List<AccountSpec> accounts, String user) {
         List<String> known = accounts.stream()
                 .flatMap(account -> account.users().stream())
@@ -101,7 +101,7 @@ final class AccountParser {
                 f.get(LIMITS, defaults.limits()));
     }
 
-    /** The accounts of the file, and {@code APP} if it is not among them; the system account last. */
+    /** Returns the accounts with {@code APP} added if it is missing and the system account moved to the end. */
     static List<AccountSpec> withDefaultAccount(List<AccountSpec> accounts) {
         List<AccountSpec> all = new ArrayList<>(accounts);
         if (all.stream().noneMatch(a -> a.name().equals(AccountSpec.APP))) {

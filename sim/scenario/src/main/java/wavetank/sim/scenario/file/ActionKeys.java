@@ -9,13 +9,13 @@ import wavetank.sim.scenario.yaml.Key;
 import wavetank.sim.scenario.yaml.MapParser;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** What the forms of all actions share. */
+/** Helpers for defining action keys. */
 final class ActionKeys {
     static final Key<ServerSelector> TARGET = Key.required("target", CommonParsers.SELECTOR, "Which servers.");
 
     private ActionKeys() {}
 
-    /** An action whose value is its target or a map with {@code target}. */
+    /** Defines an action whose value is either a server selector or a map with a {@code target} key. */
     static Key<Action> serverAction(
             String keyword, String description, Function<ParsedFields, Action> factory, Key<?>... extraKeys) {
         return Key.optional(
@@ -24,7 +24,10 @@ final class ActionKeys {
                 description);
     }
 
-    /** The form of an action that is the value of {@code targetKey} alone, or a map with that key and its own. */
+    /**
+     * Returns a parser for a map with {@code targetKey} and the action's other keys. The value of {@code targetKey} alone is
+     * accepted as a shorthand.
+     */
     static MapParser<Action> targetedParser(
             Key<ServerSelector> targetKey, Function<ParsedFields, Action> factory, Key<?>... extraKeys) {
         List<Key<?>> keys = new ArrayList<>();
@@ -33,7 +36,7 @@ final class ActionKeys {
         return withHints(MapParser.of(factory, keys).withShorthand(targetKey));
     }
 
-    /** What people may write into an action and belongs beside it. */
+    /** Adds error hints for entry-level keys that are mistakenly nested inside the action. */
     static <T> MapParser<T> withHints(MapParser<T> parser) {
         for (String key : List.of("at", "after", "when", "for", "every", "as", "via", "expect", "note", "answers")) {
             parser.hint(key, "it stands beside the action, not inside it");

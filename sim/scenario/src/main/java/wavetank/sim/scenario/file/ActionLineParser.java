@@ -22,15 +22,20 @@ import wavetank.sim.scenario.yaml.NameKind;
 import wavetank.sim.scenario.yaml.YamlNode;
 
 /**
- * Reads an entry of a timeline from one line, as people type it: {@code kill leader of ORDERS --for 10s}, {@code partition n1 n2 --from n3},
- * {@code nats stream report}, {@code advance 5s}, {@code until ORDERS has a leader within 20s}. A verb, what it is done to, and after {@code --}
- * the keys that would stand beside or inside the action in a file, hyphens for their spaces. It is turned into the map that a file would have and
- * read by the same forms.
+ * Parser for the one-line form of a timeline entry, used by the shell and {@code ctl}:
+ * {@code kill leader of ORDERS --for 10s}, {@code partition n1 n2 --from n3}, {@code nats stream report},
+ * {@code advance 5s}, {@code until ORDERS has a leader within 20s}.
+ *
+ * <p>A line consists of a verb, a target and {@code --key value} options, in which hyphens replace the spaces of a key.
+ * The line is converted to the equivalent YAML map and then parsed like an entry in a file.
  */
 public final class ActionLineParser {
-    /** What a line may name besides what its scenario says: what is there now. */
+    /**
+     * The streams and consumers that currently exist. A line may reference them even if the scenario does not declare
+     * them.
+     */
     public record KnownAssets(List<String> streams, List<String> consumers) {
-        /** Nothing else. */
+        /** No streams or consumers. */
         public static final KnownAssets NONE = new KnownAssets(List.of(), List.of());
 
         public KnownAssets {
@@ -39,21 +44,23 @@ public final class ActionLineParser {
         }
     }
 
-    /** What was read. {@code node}: the entry as a file would have it. */
+    /** A parsed entry and its equivalent YAML node. */
     public record ParsedEntry(TimelineEntry parseEntry, YamlNode node) {}
 
     private static final Pattern OPTION = Pattern.compile("\\s--([a-z][a-z-]*)(?:\\s+|$)");
     private static final Pattern WITHIN = Pattern.compile("\\s+within\\s+(\\S+)\\s*$");
     private static final Pattern ARROW = Pattern.compile("->");
 
-    /** Verbs that only the line has, and the keys that they stand for. */
+    /** Verbs that exist only in the one-line form, mapped to their keys in a file. */
     private static final Map<String, String> VERB_ALIASES =
             ImmutableMap.of("advance", "wait", "until", "when", "nats", "run");
 
-    /** Verbs whose rest is one text, dashes and all. */
+    /** Verbs that take the rest of the line verbatim, without option parsing. */
     private static final List<String> VERBATIM_VERBS = List.of("nats", "run", "show", "explain", "mark", "api");
 
-    /** What an action's value is called when it stands in a map. */
+    /**
+     * The map key of an action's positional argument, for actions where it is not {@code target} or {@code parseServers}.
+     */
     private static final Map<String, String> MAIN_KEYS =
             ImmutableMap.of("partition", "groups", "drop", "messages", "add server", "name");
 
@@ -66,11 +73,12 @@ public final class ActionLineParser {
     }
 
     /**
-     * Reads a line.
+     * Parses a line.
      *
-     * @param source what messages call the place, before the number of the line, from 1
-     * @param scenario the scenario with what has been played as its timeline
-     * @throws ScenarioException when it is none: what is wrong, where, and what would be right
+     * @param source the name to show as the file in error messages
+     * @param number the 1-based line number
+     * @param scenario the scenario, with the entries executed so far as its timeline
+     * @throws ScenarioException if the line is invalid
      */
     public static ParsedEntry parse(String source, int number, String text, Scenario scenario, KnownAssets known) {
         InputLine line = new InputLine(source, number, text);
@@ -81,7 +89,7 @@ public final class ActionLineParser {
         return new ParsedEntry(entry, value);
     }
 
-    /** Everything that a line can begin with, in the order of the documentation. */
+    /** Returns all verbs, in documentation order. */
     public static List<String> verbs() {
         List<String> verbs = new ArrayList<>(List.of("nats", "advance", "until"));
         ActionParser.ALL.forEach(key -> verbs.add(key.name()));
@@ -89,7 +97,7 @@ public final class ActionLineParser {
         return verbs;
     }
 
-    /** What an action is about, in a sentence; empty for what is none. */
+    /** Returns the description of an action, or empty if the verb is not an action. */
     public static Optional<String> describe(String verb) {
         return ActionParser.ALL.stream()
                 .filter(key -> key.name().equals(verb))
@@ -154,7 +162,7 @@ public final class ActionLineParser {
         return position;
     }
 
-    /** The longest verb that the line begins with. */
+    /** Returns the longest verb that the line starts with. */
     private String findVerb(int start) {
         String best = "";
         List<String> all = new ArrayList<>(verbs());
@@ -192,7 +200,10 @@ public final class ActionLineParser {
         return line.map(request);
     }
 
-    /** {@code VERB WHAT --key value …}: keys of an entry stand beside, the others inside. */
+    /**
+     * Parses {@code VERB TARGET --key value …}. Entry-level keys go into the entry's map and all others into the
+     * action's.
+     */
     private YamlNode parseWithOptions(String verb, int rest) {
         Matcher option = OPTION.matcher(text);
         boolean found = option.find(Math.max(rest - 1, 0));
@@ -328,7 +339,7 @@ public final class ActionLineParser {
         return bar < 0 || bar > to ? to : bar;
     }
 
-    /** A selector, or the names of several servers: {@code n1 n2}, {@code n1, n2}. */
+    /** Parses a selector or a list of server names, such as {@code n1 n2} or {@code n1, n2}. */
     private YamlNode parseServers(int from, int to) {
         String argument = text.substring(from, to).strip();
         boolean isNameList = argument.matches("\\S+?(\\s*,\\s*|\\s+)\\S.*")

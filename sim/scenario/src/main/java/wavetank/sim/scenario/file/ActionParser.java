@@ -20,7 +20,10 @@ import wavetank.sim.scenario.yaml.NameKind;
 import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** The table of actions: process and clock here, the others from their own classes. */
+/**
+ * The table of all action keys. Process and clock actions are defined here; network, disk and operator actions have
+ * their own classes.
+ */
 final class ActionParser {
     private static final Key<CrashPoint> DURING = Key.optional(
             "during", NodeParsers.choice("crash point", CrashPoint.class), "Instant between two disk effects.");
@@ -64,7 +67,7 @@ final class ActionParser {
     private static final Key<Double> FACTOR = Key.optional(
             "factor", NodeParsers.doubleRange(1, 1_000_000), "Times the modelled service time; default 10.");
 
-    /** All actions by their word, in the order of the documentation. */
+    /** All action keys, in documentation order. */
     static final List<Key<? extends Action>> ALL = all();
 
     private ActionParser() {}

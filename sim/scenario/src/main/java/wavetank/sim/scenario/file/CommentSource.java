@@ -2,11 +2,14 @@ package wavetank.sim.scenario.file;
 
 import java.util.List;
 
-/** What a written scenario says to its readers. */
+/** The source of the comments in a generated scenario file. */
 public interface CommentSource {
-    /** Sentences above a top-level key. */
+    /** Returns the comments to write above a top-level key. */
     List<String> above(String key);
 
-    /** What stands behind a stream ({@code ORDERS}), a consumer ({@code ORDERS > NEW}) or {@code messages of ORDERS}; may be empty. */
+    /**
+     * Returns the end-of-line comment for a stream ({@code ORDERS}), a consumer ({@code ORDERS > NEW}) or a message
+     * count ({@code messages of ORDERS}). An empty string means no comment.
+     */
     String inline(String item);
 }

@@ -28,7 +28,7 @@ import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.NodeSchema;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** Forms that many parts of the file use. Times are µs, sizes bytes. */
+/** Parsers shared by several sections of a scenario file. Durations are in µs, sizes in bytes. */
 final class CommonParsers {
     static final NodeParser<Long> DURATION = NodeParsers.parsed(DurationFormat::parse, "5s", "250us", "1m30s");
     static final NodeParser<Long> POSITIVE_DURATION =
@@ -187,7 +187,7 @@ final class CommonParsers {
         return command;
     }
 
-    /** A name that another part of the file must give. */
+    /** Returns a parser for a name that must be declared elsewhere in the file. */
     static NodeParser<String> nameReference(NameKind kind) {
         return NodeParsers.of(
                 value -> {
@@ -198,7 +198,7 @@ final class CommonParsers {
                 new NodeSchema.Text(List.of(), List.of()));
     }
 
-    /** The stream that a workload works on; a command may make it. */
+    /** A reference to a stream that is declared in the file or created by a command. */
     static final NodeParser<String> STREAM = NodeParsers.of(
             value -> {
                 String name = value.parse(text -> NameParser.assetName("stream", text));
@@ -207,7 +207,7 @@ final class CommonParsers {
             },
             new NodeSchema.Text(List.of(), List.of()));
 
-    /** A name that this part of the file gives. */
+    /** Returns a parser that validates a name and declares it. */
     static NodeParser<String> nameDeclaration(NameKind kind, Function<String, String> validator) {
         return NodeParsers.of(
                 value -> {

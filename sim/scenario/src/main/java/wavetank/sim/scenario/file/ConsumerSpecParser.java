@@ -14,7 +14,7 @@ import wavetank.sim.scenario.yaml.NodeParser;
 import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** Consumers of a stream. */
+/** Parser for the items of a stream's {@code consumers} list. */
 final class ConsumerSpecParser {
     private static final Key<String> NAME = Key.optional(
             "name", NodeParsers.parsed(text -> NameParser.assetName("consumer", text)), "Name of the consumer.");

@@ -15,9 +15,9 @@ import wavetank.sim.scenario.yaml.MapParser;
 import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** Disk faults; their target is called {@code servers}. */
+/** Parser for disk fault actions. Their target key is {@code servers}. */
 final class DiskActionParser {
-    /** Which part of a file: a word, or the n-th record. */
+    /** A region of a file, with a record number if the region is a single record. */
     private record FilePosition(FileRegion region, OptionalLong record) {}
 
     private static final Pattern RECORD = Pattern.compile("record (\\d{1,18})");

@@ -22,9 +22,9 @@ import wavetank.sim.scenario.topology.LatencySpec;
 import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlWriter;
 
-/** Writes faults as a file has them: what {@link ActionParser} reads. */
+/** Writer that formats faults in the syntax that {@link ActionParser} parses. */
 public final class FaultWriter {
-    /** The keys and values of one fault, in order. */
+    /** The ordered key-value pairs of one fault. */
     private static final class FlowMap {
         final Map<String, String> entries = new LinkedHashMap<>();
 
@@ -197,7 +197,7 @@ public final class FaultWriter {
         return "{" + String.join(", ", texts) + "}";
     }
 
-    /** An item of the list that a scenario has of them: {@code {at: 10s, kill: n1, for: 5s}}. */
+    /** Converts a fault to an item of the {@code faults} list, such as {@code {at: 10s, kill: n1, for: 5s}}. */
     public static YamlNode toNode(TimelineEntry fault) {
         Action action = fault.action().orElseThrow();
         FlowMap entry = new FlowMap()
@@ -207,7 +207,7 @@ public final class FaultWriter {
         return YamlWriter.parse(formatMap(entry));
     }
 
-    /** Whom it hits, or a map if there is more to say. */
+    /** Formats the action's value: just the target, or a map if the action has options. */
     private static String formatValue(Action action) {
         FlowMap pairs = new FlowMap();
         if (action instanceof Action.ServerAction serverAction) {

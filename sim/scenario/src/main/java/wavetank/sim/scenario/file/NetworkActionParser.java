@@ -30,7 +30,7 @@ import wavetank.sim.scenario.yaml.NodeSchema;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** Network faults. */
+/** Parser for network fault actions. */
 final class NetworkActionParser {
     private static final Pattern LINK = Pattern.compile("(.+?)\\s*(<->|->)\\s*(.+)");
     private static final Pattern FAULT = Pattern.compile("F\\d+");

@@ -20,7 +20,7 @@ import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** Links and disks. */
+/** Parser for the {@code network} and {@code disk} sections. */
 final class NetworkSpecParser {
     static final Key<LatencySpec> LATENCY = Key.optional("latency", CommonParsers.LATENCY, "How long a message takes.");
     static final Key<Double> LOSS =
@@ -122,7 +122,9 @@ final class NetworkSpecParser {
         }
     }
 
-    /** What comes over TCP comes once, and in order. {@code suffix}: the end of the error. */
+    /**
+     * Rejects a nonzero duplicate or reorder probability, which TCP cannot exhibit. {@code suffix} ends the error message.
+     */
     private static void rejectOnTcp(
             String link, Key<Double> key, OptionalDouble fraction, YamlNode value, String suffix) {
         if (fraction.orElse(0) > 0) {

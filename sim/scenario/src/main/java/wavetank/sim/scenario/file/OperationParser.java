@@ -16,13 +16,13 @@ import wavetank.sim.scenario.yaml.NodeSchema;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** What operators and clients do. */
+/** Parser for operator and client actions. */
 final class OperationParser {
-    /** What {@code explain} can be asked. */
+    /** The topics that {@code explain} supports. */
     private static final List<String> EXPLAIN_TOPICS =
             List.of("placement", "leader", "lag", "quorum", "peer-remove", "step", "violation");
 
-    /** Who always exists, in the system account. */
+    /** The built-in user of the system account. */
     private static final String ADMIN = "admin";
 
     private static final Key<TextTemplate> SUBJECT =

@@ -20,15 +20,18 @@ import wavetank.sim.scenario.yaml.NameKind;
 import wavetank.sim.scenario.yaml.ParseContext;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** Notes the names that a sentence uses, to be checked when the whole file is known. */
+/**
+ * Validator for the names used in selectors, conditions and expectations. The checks are deferred until the whole file
+ * has been parsed.
+ */
 final class ReferenceChecker {
-    /** Brings streams whose names only the backup has. */
+    /** A restore command creates streams whose names appear only in the backup. */
     private static final String RESTORE = " restore ";
 
     private final ParseContext context;
     private final Function<String, SourceLocation> locator;
 
-    /** {@code locator}: where in the file a name of the sentence stands. */
+    /** Creates a checker. {@code locator} maps a name to its location in the file. */
     ReferenceChecker(ParseContext context, Function<String, SourceLocation> locator) {
         this.context = context;
         this.locator = locator;
@@ -168,7 +171,10 @@ final class ReferenceChecker {
         context.requireDeclared(kind, name, locator.apply(name));
     }
 
-    /** A stream or consumer may also be made by a command, so one that a command names is let through. */
+    /**
+     * Checks a stream or consumer name. A name that appears in a command is accepted, because the command may create
+     * it.
+     */
     private void checkAsset(NameKind kind, String name, String displayName) {
         context.defer(
                 locator.apply(displayName),
@@ -181,7 +187,7 @@ final class ReferenceChecker {
         return commandTexts(scenario).stream().anyMatch(text -> text.contains(name) || text.contains(RESTORE));
     }
 
-    /** What the timeline says to the cluster. */
+    /** Returns the text of all commands and API requests in the timeline. */
     static List<String> commandTexts(Scenario scenario) {
         return scenario.timeline().stream()
                 .flatMap(entry -> entry.action().stream())
@@ -208,7 +214,7 @@ final class ReferenceChecker {
                         "no server has the tag '" + tag + "'"));
     }
 
-    /** NATS: tags are compared without case. */
+    /** NATS compares tags case-insensitively. */
     private static boolean hasTag(List<String> tags, String tag) {
         return tags.stream().anyMatch(tag::equalsIgnoreCase);
     }
@@ -242,8 +248,8 @@ final class ReferenceChecker {
     }
 
     /**
-     * Whether such an entry comes before the place. What stands outside the timeline looks back on all of it; the expectations of an
-     * entry know what its own action did.
+     * Returns whether a matching timeline entry precedes the location. All entries precede a location outside the
+     * timeline, and an entry precedes its own expectations.
      */
     private boolean isPrecededBy(Scenario scenario, SourceLocation location, Predicate<TimelineEntry> predicate) {
         Optional<ParseContext.Span> enclosing = context.entrySpans().stream()

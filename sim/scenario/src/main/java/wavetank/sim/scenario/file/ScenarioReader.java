@@ -11,24 +11,24 @@ import wavetank.sim.scenario.yaml.ParseContext;
 import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;
 
-/** Reads scenario files. */
+/** The entry point for parsing scenario files. */
 public final class ScenarioReader {
     private ScenarioReader() {}
 
     /**
-     * Reads the text of a file.
+     * Parses a scenario.
      *
-     * @param fileName as messages and output call it
-     * @throws ScenarioException at the first mistake, with its place in the file
+     * @param fileName the name to show in messages and output
+     * @throws ScenarioException at the first error
      */
     public static Scenario read(String fileName, String text) {
         return read(fileName, text, Optional.empty());
     }
 
     /**
-     * Reads the text of a file and puts other servers and accounts in place of its own.
+     * Parses a scenario, replacing its servers and accounts with {@code override} if that is present.
      *
-     * @throws ScenarioException at the first mistake, such as a server that is not among the others
+     * @throws ScenarioException at the first error, such as a reference to a server that the replacement lacks
      */
     public static Scenario read(String fileName, String text, Optional<ClusterDefinition> override) {
         YamlNode root = YamlReader.read(fileName, text)
@@ -48,7 +48,10 @@ public final class ScenarioReader {
         return scenario;
     }
 
-    /** What earlier parts of a file must know of later ones; complaints wait until those parts are read. */
+    /**
+     * Collects the default account, entry spans and labels, which may be used before they are declared. Errors are
+     * reported later, by the main pass.
+     */
     private static void prescan(YamlNode root) {
         ParseContext context = root.context();
         context.setFirstAccount(AccountSpec.APP);

@@ -34,7 +34,7 @@ import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParseContext;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** The table of a scenario file's top-level keys, in their usual order. */
+/** The top-level keys of a scenario file, in their conventional order. */
 final class ScenarioSchema {
     private static final Key<String> TITLE = Key.required("scenario", NodeParsers.text(), "One-line title.");
     private static final Key<String> ABOUT = Key.optional("about", NodeParsers.text(), "Why it is interesting.");
@@ -191,7 +191,7 @@ final class ScenarioSchema {
         return TopologyParser.singleCluster(cluster, f.get(SERVERS));
     }
 
-    /** Servers that others than the file itself say; its {@code config} wins over theirs. */
+    /** Returns the topology from configuration files. The scenario's {@code config} overrides their options. */
     private static Topology externalTopology(ParsedFields f, ClusterDefinition definition) {
         ParseContext context = f.context();
         boolean isFromFiles = f.has(SERVERS) && f.nodeOf(SERVERS).isMap();

@@ -18,7 +18,10 @@ import wavetank.sim.scenario.topology.NetworkSpec.PairRule;
 import wavetank.sim.scenario.topology.ServerConfig;
 import wavetank.sim.scenario.topology.ServerProfile;
 
-/** Writes a scenario's cluster, links, streams and load as a person would, with room for comments; not its timeline and what follows it. */
+/**
+ * Writer that formats a scenario's topology, network, streams and workloads as commented YAML. It omits the timeline
+ * and the sections after it.
+ */
 public final class ScenarioWriter {
     private static final int WIDTH = 118;
 
@@ -49,7 +52,7 @@ public final class ScenarioWriter {
         return text.toString();
     }
 
-    /** A sentence as lines of a comment. */
+    /** Formats text as a word-wrapped YAML comment. */
     public static String formatComment(String sentence) {
         StringBuilder text = new StringBuilder("#");
         int column = 1;
@@ -68,7 +71,7 @@ public final class ScenarioWriter {
         return config.equals(ServerConfig.NONE) ? "" : "config: " + TopologyWriter.formatConfig(config) + "\n";
     }
 
-    // ---- links
+    // Network
 
     private static String formatNetwork(NetworkSpec network) {
         if (network.equals(NetworkSpec.DEFAULT)) {
@@ -98,7 +101,7 @@ public final class ScenarioWriter {
         }
     }
 
-    // ---- streams and clients
+    // Streams and workloads
 
     private static String formatStreams(Scenario scenario, CommentSource comments) {
         StringBuilder text = new StringBuilder(scenario.streams().isEmpty() ? "" : "streams:\n");

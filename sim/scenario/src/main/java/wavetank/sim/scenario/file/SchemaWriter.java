@@ -11,8 +11,8 @@ import wavetank.sim.scenario.yaml.Key;
 import wavetank.sim.scenario.yaml.NodeSchema;
 
 /**
- * A JSON schema (draft 07) of the format for editors, made from the reader's own tables. It is more lenient than the reader: it knows
- * keys, words and bounds, not the sentences inside texts.
+ * Generator of the JSON Schema (draft 07) for scenario files, derived from the parser's key tables. The schema is more
+ * lenient than the parser: it checks keys, keywords and ranges, but not the syntax inside strings.
  */
 public final class SchemaWriter {
     private final JsonGenerator json;
@@ -21,7 +21,7 @@ public final class SchemaWriter {
         this.json = json;
     }
 
-    /** The schema's text. */
+    /** Returns the schema as JSON. */
     public static String schema() {
         StringWriter text = new StringWriter();
         ObjectWriteContext indented = new ObjectWriteContext.Base() {
@@ -94,7 +94,7 @@ public final class SchemaWriter {
         }
     }
 
-    /** {@code includeBooleans}: the two truth values of YAML besides. */
+    /** Writes a string array, followed by {@code true} and {@code false} if {@code includeBooleans} is set. */
     private void writeStrings(String name, List<String> values, boolean includeBooleans) {
         json.writeArrayPropertyStart(name);
         values.forEach(json::writeString);

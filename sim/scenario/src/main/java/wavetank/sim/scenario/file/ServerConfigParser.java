@@ -13,7 +13,7 @@ import wavetank.sim.scenario.yaml.NodeParser;
 import wavetank.sim.scenario.yaml.NodeParsers;
 import wavetank.sim.scenario.yaml.ParsedFields;
 
-/** Options of servers, of all or of one. */
+/** Parser for a {@code config} map, at the top level or in one server. */
 final class ServerConfigParser {
     private static final Key<Sync> SYNC_INTERVAL = Key.optional(
             "sync_interval",
@@ -47,7 +47,7 @@ final class ServerConfigParser {
 
     private ServerConfigParser() {}
 
-    /** {@code always}, or how long between two syncs. */
+    /** Parses {@code always} or a sync interval. */
     private static Sync parseSync(String text) {
         if (text.equals("always")) {
             return Sync.ALWAYS;

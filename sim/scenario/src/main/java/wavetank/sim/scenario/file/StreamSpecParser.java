@@ -34,16 +34,19 @@ import wavetank.sim.scenario.yaml.NodeSchema;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** Streams; keys with the API's names go into the API's configuration. */
+/**
+ * Parser for the {@code streams} section. Keys that are named as in the JetStream API map directly to the stream
+ * configuration.
+ */
 final class StreamSpecParser {
-    /** A key of the API's stream configuration and where its value goes. */
+    /** A stream configuration key and the setter for its value. */
     private record Setting<T>(Key<T> key, BiConsumer<StreamConfig.Builder, T> setter) {
         void apply(ParsedFields f, StreamConfig.Builder builder) {
             f.find(key).ifPresent(value -> setter.accept(builder, value));
         }
     }
 
-    /** Bytes that a stored message takes besides its payload, at least. */
+    /** Minimum storage overhead per message, in bytes. */
     private static final int MESSAGE_OVERHEAD = 30;
 
     private static final NodeParser<Long> MAX_LONG = NodeParsers.longRange(-1, Long.MAX_VALUE);
@@ -211,7 +214,7 @@ final class StreamSpecParser {
         return keys;
     }
 
-    /** Names of all keys of a stream. */
+    /** Returns the names of all stream keys. */
     static List<String> keys() {
         return streamKeys().stream().map(Key::name).toList();
     }
@@ -316,7 +319,9 @@ final class StreamSpecParser {
         });
     }
 
-    /** Messages that nobody takes would never be stored; those that no server has room for would be published for hours. */
+    /**
+     * Rejects preloaded messages if the stream has no subject to publish them to, or if they cannot fit on any server.
+     */
     private static void checkMessages(ParsedFields f, StreamSpec stream) {
         if (f.has(MESSAGES) && stream.effectiveSubjects().isEmpty()) {
             throw f.error(

@@ -23,9 +23,11 @@ import wavetank.sim.scenario.StreamSpec;
 import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.SizeFormat;
 
-/** Writes streams and their consumers as {@link StreamSpecParser} reads them. What servers take for granted is left out. */
+/**
+ * Writer that formats streams and consumers in the syntax that {@link StreamSpecParser} parses. Default values are omitted.
+ */
 final class StreamWriter {
-    /** A key and its value in a file; empty: the value need not be said. */
+    /** A key and the function that formats its value. An empty result omits the key. */
     private record KeyWriter(String key, Function<StreamConfig, String> value) {}
 
     private static final long NANOS_PER_MICRO = 1_000;
@@ -73,7 +75,7 @@ final class StreamWriter {
 
     private StreamWriter() {}
 
-    /** Lines of an item of a list, indented by two; {@code defaultAccount} need not be named. */
+    /** Formats a stream as a list item indented by two spaces. The account is omitted if it is {@code defaultAccount}. */
     static String formatItem(StreamSpec stream, String defaultAccount, CommentSource comments) {
         List<String> lines = new ArrayList<>();
         lines.add("name: " + TopologyWriter.quote(stream.name()) + comment(comments.inline(stream.name())));
@@ -128,7 +130,7 @@ final class StreamWriter {
         return parts.size() == 1 ? TopologyWriter.quote(consumer.name()) : TopologyWriter.flowMap(parts);
     }
 
-    // ---- values
+    // Value formatting
 
     private static KeyWriter number(String key, ToLongFunction<StreamConfig> value, long defaultValue) {
         return new KeyWriter(key, c -> {
@@ -161,7 +163,7 @@ final class StreamWriter {
         return nanos <= 0 ? "" : DurationFormat.formatCompact(Math.max(1, nanos / NANOS_PER_MICRO));
     }
 
-    /** NATS {@code StreamDefaultDuplicatesWindow}, or the age that messages reach, if that is less. */
+    /** Returns NATS {@code StreamDefaultDuplicatesWindow}, or the stream's maximum age if that is shorter. */
     private static String defaultDuplicateWindow(StreamConfig config) {
         long age = config.maxAgeNanos();
         return duration(age > 0 ? Math.min(age, DEFAULT_DUPLICATE_WINDOW) : DEFAULT_DUPLICATE_WINDOW);

@@ -25,7 +25,10 @@ import wavetank.sim.scenario.yaml.NodeSchema;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** The timeline: entries of one moment, at most one action, and what goes with it. */
+/**
+ * Parser for the {@code timeline} and {@code faults} sections. An entry has one trigger, at most one action, and
+ * options.
+ */
 final class TimelineParser {
     private static final Key<Long> AT = Key.optional("at", CommonParsers.DURATION, "Time after t0.");
     private static final Key<Long> AFTER =
@@ -46,7 +49,7 @@ final class TimelineParser {
             Key.optional("as", NodeParsers.parsed(NameParser::label, "victim"), "Name for the chosen servers.");
     private static final Key<String> NOTE = Key.optional("note", NodeParsers.text(), "Words for the reader.");
 
-    /** What stands beside an action. */
+    /** The entry-level keys other than the action. */
     static final List<Key<?>> ENTRY_OPTIONS =
             List.of(AT, AFTER, WHEN, WITHIN, EVERY, FOR, VIA, ANSWERS, EXPECT, AS, NOTE);
 
@@ -56,7 +59,7 @@ final class TimelineParser {
     static final NodeParser<List<TimelineEntry>> TIMELINE =
             NodeParsers.of(TimelineParser::timeline, new NodeSchema.ListOf(ENTRY.schema()));
 
-    /** Faults beside the timeline. */
+    /** The {@code faults} section, which is scheduled independently of the timeline. */
     static final NodeParser<List<TimelineEntry>> FAULTS =
             NodeParsers.of(TimelineParser::faults, new NodeSchema.ListOf(ENTRY.schema()));
 
@@ -70,7 +73,7 @@ final class TimelineParser {
         return keys;
     }
 
-    /** Any text, the empty one too: it takes the default. */
+    /** Returns a parser for a prompt reply. An empty string accepts the prompt's default. */
     private static NodeParser<TextTemplate> answer() {
         return NodeParsers.of(CommonParsers.TEMPLATE::parse, new NodeSchema.Text(List.of(), List.of()));
     }
@@ -120,7 +123,10 @@ final class TimelineParser {
         return faults;
     }
 
-    /** An entry that waits for something may still make the run longer: nobody knows before. */
+    /**
+     * Rejects an entry that cannot end before the run does. Time spent waiting for conditions is unknown and not
+     * counted.
+     */
     private static void checkEnd(YamlNode item, long earliest) {
         item.context().defer(item.location(), scenario -> {
             long end = scenario.runForMicros().orElse(Micros.NEVER);
@@ -231,7 +237,7 @@ final class TimelineParser {
         }
     }
 
-    /** Whether {@code as} and {@code that server} have something to name. */
+    /** Returns whether the action selects servers that {@code as} and {@code that server} can refer to. */
     static boolean selectsServers(Optional<Action> action) {
         return action.isPresent()
                 && (action.get() instanceof Action.ServerAction

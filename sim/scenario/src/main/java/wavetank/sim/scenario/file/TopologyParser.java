@@ -22,9 +22,9 @@ import wavetank.sim.scenario.yaml.NodeSchema;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** Servers, clusters, accounts and the servers' options. */
+/** Parser for the {@code servers} and {@code clusters} sections. */
 final class TopologyParser {
-    /** Servers before they have names: a number, or a list. */
+    /** The value of a {@code servers} key: either a count or an explicit list. */
     record ServerList(int count, List<Topology.Server> named, YamlNode node) {}
 
     private static final int MAX_PORT = 65_535;
@@ -76,7 +76,7 @@ final class TopologyParser {
             "Configuration files of real servers, one a server.");
     private static final MapParser<List<String>> FILES = MapParser.of(f -> f.get(CONFIG_FILES), CONFIG_FILES);
 
-    /** Servers of a scenario: their number, a list, or their configuration files, which {@link #readConfFiles} reads. */
+    /** The top-level {@code servers} key: a count, a list, or configuration files, which {@link #readConfFiles} reads. */
     static final NodeParser<ServerList> SERVERS_OR_FILES =
             NodeParsers.mapOr(NodeParsers.of(value -> new ServerList(0, List.of(), value), FILES.schema()), SERVERS);
 
@@ -104,7 +104,7 @@ final class TopologyParser {
         return new ServerList(0, named, value);
     }
 
-    /** A lone cluster with servers n1, n2, …. */
+    /** Creates a single-cluster topology. Servers given as a count are named n1, n2 and so on. */
     static Topology singleCluster(String cluster, ServerList servers) {
         List<Topology.Server> created = servers.named();
         if (created.isEmpty()) {
@@ -124,7 +124,7 @@ final class TopologyParser {
         return cluster;
     }
 
-    /** What the configuration files say that {@code servers} names, if it names any. */
+    /** Reads the configuration files listed under {@code servers}, or returns empty if it lists none. */
     static Optional<ClusterDefinition> readConfFiles(YamlNode servers) {
         if (!servers.isMap()) {
             return Optional.empty();

@@ -19,7 +19,10 @@ import wavetank.sim.scenario.yaml.YamlNode;
 import wavetank.sim.scenario.yaml.YamlReader;
 import wavetank.sim.scenario.yaml.YamlWriter;
 
-/** Writes the servers and accounts of a scenario as a file has them, so that it needs no other files. */
+/**
+ * Writer that formats a scenario's servers and accounts as YAML, so that the scenario does not depend on configuration
+ * files.
+ */
 public final class TopologyWriter {
     private static final List<String> REPLACED_KEYS = List.of("servers", "cluster", "clusters", "accounts", "user");
 
@@ -28,12 +31,15 @@ public final class TopologyWriter {
 
     private TopologyWriter() {}
 
-    /** A scenario of servers alone. */
+    /** Formats a scenario file that contains only the title, servers and accounts. */
     public static String format(Scenario scenario) {
         return "scenario: " + quote(scenario.title()) + "\n" + formatKeys(scenario);
     }
 
-    /** The text of the scenario's file, with its servers and accounts written out if {@code overridden} than its own are meant or other files say them. */
+    /**
+     * Returns the scenario file {@code text} in self-contained form. The servers and accounts are inlined if they come
+     * from configuration files or if {@code overridden} is set; otherwise the text is returned unchanged.
+     */
     public static String inlineTopology(String text, Scenario scenario, boolean overridden) {
         YamlNode root = YamlReader.read(scenario.file(), text).orElseThrow();
         if (!overridden && !root.find("servers").map(YamlNode::isMap).orElse(false)) {
@@ -46,7 +52,10 @@ public final class TopologyWriter {
         return YamlWriter.write(root, REPLACED_KEYS, keys);
     }
 
-    /** The keys {@code clusters}, {@code accounts} and {@code user}, the latter two where they are not as usual. */
+    /**
+     * Formats the {@code clusters} key, and the {@code accounts} and {@code user} keys if they differ from the
+     * defaults.
+     */
     static String formatKeys(Scenario scenario) {
         StringBuilder text = new StringBuilder("clusters:\n");
         for (Topology.Cluster cluster : scenario.topology().clusters()) {
@@ -163,7 +172,7 @@ public final class TopologyWriter {
         return "[" + String.join(", ", items) + "]";
     }
 
-    /** A plain word or subject as it is, all else in double quotes. */
+    /** Returns the string as a YAML scalar, in double quotes unless it is a plain word or subject. */
     static String quote(String text) {
         if (PLAIN.matcher(text).matches() && !YAML_KEYWORDS.matcher(text).matches()) {
             return text;

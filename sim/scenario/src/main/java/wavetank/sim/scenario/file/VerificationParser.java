@@ -31,7 +31,7 @@ import wavetank.sim.scenario.yaml.ParseContext;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** Random faults, and what decides whether a run passes. */
+/** Parser for the {@code nemesis}, {@code settle}, {@code checks}, {@code parseAllow} and {@code expect} sections. */
 final class VerificationParser {
     private static final Pattern BEFORE_END = Pattern.compile("\\s*(\\S+)\\s+before\\s+end\\s*");
 
@@ -87,11 +87,11 @@ final class VerificationParser {
             VerificationParser::parseAllow,
             new NodeSchema.AnyOf(List.of(CHECK.schema(), new NodeSchema.ListOf(CHECK.schema()), new NodeSchema.Any())));
 
-    /** Expectations of the whole run. */
+    /** The top-level expectations. */
     static final NodeParser<List<DeclaredExpectation>> EXPECT =
             NodeParsers.oneOrMore(NodeParsers.of(VerificationParser::parseRunExpectation, new NodeSchema.Any()));
 
-    /** Expectations of an entry. */
+    /** The expectations of a timeline entry. */
     static final NodeParser<List<DeclaredExpectation>> ENTRY_EXPECT =
             NodeParsers.oneOrMore(NodeParsers.of(VerificationParser::parseExpectation, new NodeSchema.Any()));
 

@@ -22,11 +22,14 @@ import wavetank.sim.scenario.yaml.NodeSchema;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** What clients do. {@code validateName}, {@code account}, {@code from} and {@code to time} may stand beside the kind or inside it. */
+/**
+ * Parser for the {@code workload} section. The keys {@code validateName}, {@code account}, {@code from} and {@code to time} may
+ * appear next to the workload type or inside its map.
+ */
 final class WorkloadParser {
     private record KindFields(ParsedFields fields, Function<WorkloadSpec.Common, WorkloadSpec> factory) {}
 
-    /** A workload that may still lack its name. */
+    /** A parsed workload whose name may still have to be generated. */
     private record UnnamedWorkload(
             Optional<String> validateName, String kind, Function<String, WorkloadSpec> factory) {}
 
@@ -121,7 +124,7 @@ final class WorkloadParser {
         return workloads;
     }
 
-    /** {@code publish}, {@code publish 2}, …. */
+    /** Generates a unique name: {@code publish}, {@code publish 2} and so on. */
     private static String generateName(UnnamedWorkload unnamed, YamlNode value) {
         String name = unnamed.kind();
         for (int k = 2; value.context().isDeclared(NameKind.WORKLOAD, name); k++) {
@@ -200,7 +203,7 @@ final class WorkloadParser {
         return patternTokens.length == tokens.length;
     }
 
-    /** Whether a command of the timeline may make or change a stream. */
+    /** Returns whether a timeline command might create or update a stream. */
     private static boolean mayCreateStreams(Scenario scenario) {
         return ReferenceChecker.commandTexts(scenario).stream()
                 .anyMatch(text -> text.matches(

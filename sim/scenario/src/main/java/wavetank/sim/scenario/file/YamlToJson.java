@@ -8,7 +8,7 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** JSON that says what a YAML value says; scalars become what the core schema takes them for. */
+/** Converter from YAML nodes to JSON. Scalars are typed according to the YAML core schema. */
 final class YamlToJson {
     private static final JsonFactory FACTORY = new JsonFactory();
 

@@ -1,8 +1,8 @@
 /**
- * The scenario file: {@link wavetank.sim.scenario.file.ScenarioReader} reads one, {@link wavetank.sim.scenario.file.ScenarioSchema} is
- * the table of its keys and the place to start when one is added. Every part of the file has a class with its tables; {@link
- * wavetank.sim.scenario.file.ReferenceChecker} knows which names a sentence uses. The same tables give the JSON schema ({@link
- * wavetank.sim.scenario.file.SchemaWriter}).
+ * Reads and writes scenario files. {@link wavetank.sim.scenario.file.ScenarioReader} is the entry point.
+ * {@link wavetank.sim.scenario.file.ScenarioSchema} lists the top-level keys and is the place to start when adding one;
+ * each section has its own parser class. {@link wavetank.sim.scenario.file.ReferenceChecker} validates references to names, and
+ * {@link wavetank.sim.scenario.file.SchemaWriter} derives the JSON schema from the same key tables.
  */
 @NullMarked
 package wavetank.sim.scenario.file;

@@ -7,14 +7,14 @@ import wavetank.sim.scenario.NumericComparison;
 import wavetank.sim.scenario.NumericComparison.Operator;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** Reads {@code : 5}, {@code : <= 5}, {@code > 5}, {@code between 1 and 5}. */
+/** Parser for comparisons such as {@code : 5}, {@code : <= 5}, {@code > 5} and {@code between 1 and 5}. */
 public final class ComparisonParser {
     private static final Pattern BETWEEN = Pattern.compile("\\s*:?\\s*between\\s+(\\S+)\\s+and\\s+(\\S+)\\s*");
     private static final Pattern OPERATOR_AND_NUMBER = Pattern.compile("\\s*(:?)\\s*(<=|>=|==|<|>|=|)\\s*(.*?)\\s*");
 
     private ComparisonParser() {}
 
-    /** {@code numberParser}: reads one of the numbers. */
+    /** Parses a comparison, using {@code numberParser} for the operands. */
     public static NumericComparison parse(String text, ToLongFunction<String> numberParser) {
         Matcher between = BETWEEN.matcher(text);
         if (between.matches()) {

@@ -9,7 +9,7 @@ import wavetank.sim.scenario.Condition;
 import wavetank.sim.scenario.text.Numbers;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** Reads conditions. */
+/** Parser for conditions such as {@code ORDERS has a leader}. */
 public final class ConditionParser {
     private static final Pattern AND = Pattern.compile("\\s+and\\s+");
 
@@ -47,7 +47,7 @@ public final class ConditionParser {
 
     private ConditionParser() {}
 
-    /** Reads a condition, or several that are joined with {@code and}. */
+    /** Parses one condition, or several joined by {@code and}. */
     public static Condition parse(String text) {
         List<Condition> parts = new ArrayList<>();
         Matcher and = AND.matcher(text);

@@ -17,11 +17,11 @@ import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.Numbers;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** Reads expectations. */
+/** Parser for expectations such as {@code lost: 0}. */
 public final class ExpectationParser {
     private static final Pattern IN_SEEDS = Pattern.compile("(.*?)\\s+in at least (\\S+?)\\s*% of seeds\\s*");
 
-    /** All forms, made once; given how texts are read that output is compared with. */
+    /** The patterns, compiled once. Each yields a function of the template parser, which differs per file. */
     private static final List<PhrasePattern<Function<TemplateParser, Expectation>>> PHRASES = new ArrayList<>();
 
     private static final List<String> EXAMPLES = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class ExpectationParser {
 
     private final TemplateParser templates;
 
-    /** {@code templates}: reads the texts that output is compared with. */
+    /** Creates a parser that uses {@code templates} for expected command output. */
     public ExpectationParser(TemplateParser templates) {
         this.templates = templates;
     }
@@ -74,12 +74,12 @@ public final class ExpectationParser {
         PHRASES.add(PhrasePattern.of(syntax, slots -> templates -> factory.apply(slots)));
     }
 
-    /** A form whose only slot is such a text. */
+    /** Adds a pattern whose only slot is a template. */
     private static void addWithTemplate(String syntax, Function<TextTemplate, Expectation> factory) {
         PHRASES.add(PhrasePattern.of(syntax, slots -> templates -> factory.apply(slots.read(0, templates::parse))));
     }
 
-    /** Reads an expectation; a YAML pair is given as {@code key: value}. */
+    /** Parses an expectation. A YAML pair must be passed as {@code key: value}. */
     public Expectation parse(String text) {
         Matcher inSeeds = IN_SEEDS.matcher(text);
         if (inSeeds.matches()) {

@@ -8,7 +8,7 @@ import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.SyntaxException;
 import wavetank.sim.scenario.topology.LatencySpec;
 
-/** Reads latencies. */
+/** Parser for latency distributions such as {@code 1ms..3ms} and {@code lognormal(1ms, 8ms)}. */
 public final class LatencyParser {
     private static final String EXPECTED =
             "such as 1ms, 1ms..3ms, normal(5ms, 1ms), exp(1ms, 3ms), lognormal(1ms, 8ms) or a list of 11 quantiles";
@@ -67,7 +67,7 @@ public final class LatencyParser {
         return new LatencySpec.Uniform(min, max);
     }
 
-    /** Eleven durations, ascending. */
+    /** Parses exactly eleven durations in ascending order. */
     public static LatencySpec parseQuantiles(List<String> texts) {
         List<Long> micros = new ArrayList<>();
         for (String text : texts) {

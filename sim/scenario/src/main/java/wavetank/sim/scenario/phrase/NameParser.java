@@ -4,9 +4,9 @@ import java.util.regex.Pattern;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** What may be a name. */
+/** Parser for the names in a scenario. The methods throw {@link SyntaxException} for an invalid name. */
 public final class NameParser {
-    /** NATS: stream and consumer names have no space, dot, wildcard or path separator. */
+    /** NATS stream and consumer names cannot contain spaces, dots, wildcards or path separators. */
     private static final Pattern ASSET = Pattern.compile("[^\\s.*>/\\\\:,\\[\\]{}]{1,255}");
 
     private static final Pattern SERVER = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]*");
@@ -14,7 +14,7 @@ public final class NameParser {
 
     private NameParser() {}
 
-    /** A stream's or consumer's name. */
+    /** Validates a stream or consumer name. */
     public static String assetName(String kind, String text) {
         if (!ASSET.matcher(text).matches()) {
             throw new SyntaxException(0, "bad " + kind + " name '" + text + "' (no spaces and none of . * > / \\ : ,)");
@@ -22,7 +22,7 @@ public final class NameParser {
         return text;
     }
 
-    /** A server's, cluster's or account's name. */
+    /** Validates a server, cluster or account name. */
     public static String serverName(String kind, String text) {
         if (!SERVER.matcher(text).matches()) {
             throw new SyntaxException(0, "bad " + kind + " name '" + text + "' (letters, digits, _ - and .)");
@@ -34,7 +34,7 @@ public final class NameParser {
         return SERVER.matcher(text).matches();
     }
 
-    /** What {@code as} calls servers. */
+    /** Validates a label declared with {@code as}. */
     public static String label(String text) {
         if (!LABEL.matcher(text).matches()) {
             throw new SyntaxException(0, "bad name '" + text + "' (a letter, then letters, digits, _ and -)");
@@ -42,7 +42,7 @@ public final class NameParser {
         return text;
     }
 
-    /** {@code ORDERS}, {@code ORDERS > WORK} or {@code meta}. */
+    /** Parses a group reference: {@code ORDERS}, {@code ORDERS > WORK} or {@code meta}. */
     public static GroupRef group(String text) {
         int arrow = text.indexOf('>');
         if (arrow < 0) {

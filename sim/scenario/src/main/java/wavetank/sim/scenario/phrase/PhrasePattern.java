@@ -11,11 +11,11 @@ import wavetank.sim.scenario.text.SpellingSuggester;
 import wavetank.sim.scenario.text.SyntaxException;
 
 /**
- * One form of sentence, such as {@code replica <server> of <group> lags by at least <number>}: fixed words, and slots in angle
- * brackets. A colon after a word may be left out.
+ * A pattern of literal words and slots in angle brackets, such as
+ * {@code replica <server> of <group> lags by at least <number>}. A colon after a word is optional in the input.
  */
 final class PhrasePattern<T> {
-    /** The filled slots of a text, from 0. */
+    /** The slot values of a match, indexed from 0. */
     static final class Slots {
         private final MatchResult match;
 
@@ -27,7 +27,7 @@ final class PhrasePattern<T> {
             return match.group(slot + 1);
         }
 
-        /** Reads a slot; trouble is placed in the whole text. */
+        /** Parses a slot. Error offsets are made relative to the whole input. */
         <V> V read(int slot, Function<String, V> reader) {
             try {
                 return reader.apply(text(slot));
@@ -53,12 +53,12 @@ final class PhrasePattern<T> {
         return new PhrasePattern<>(syntax, factory);
     }
 
-    /** The form with examples in its slots. */
+    /** Returns the pattern with example values in its slots. */
     String example() {
         return example;
     }
 
-    /** The value, when the text has this form. */
+    /** Returns the parsed value, or empty if the text does not match. */
     Optional<T> match(String text) {
         Matcher matcher = pattern.matcher(text);
         return matcher.matches() ? Optional.of(factory.apply(new Slots(matcher.toMatchResult()))) : Optional.empty();
@@ -113,7 +113,7 @@ final class PhrasePattern<T> {
                 .replace("<text>", "text");
     }
 
-    /** Finds the form that a text is nearest to, word by word. */
+    /** Returns the example with the smallest word-level edit distance to the text. */
     static String nearest(String text, List<String> examples) {
         String best = examples.get(0);
         double bestCost = Double.MAX_VALUE;
@@ -137,7 +137,9 @@ final class PhrasePattern<T> {
         return words;
     }
 
-    /** Edits between two lists of words: a word left out or too much costs 1, another word at most 1.2. */
+    /**
+     * Returns the edit distance between two word lists. An insertion or deletion costs 1, a substitution at most 1.2.
+     */
     private static double wordDistance(List<String> a, List<String> b) {
         double[][] d = new double[a.size() + 1][b.size() + 1];
         for (int i = 0; i <= a.size(); i++) {

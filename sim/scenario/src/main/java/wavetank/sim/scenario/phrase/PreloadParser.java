@@ -7,9 +7,9 @@ import wavetank.sim.scenario.text.Numbers;
 import wavetank.sim.scenario.text.SizeFormat;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** Reads {@code 1385 x 9KiB}. */
+/** Parser for a message count and size, such as {@code 1385 x 9KiB}. */
 public final class PreloadParser {
-    /** NATS server/const.go MAX_PAYLOAD_SIZE: what servers take unless told otherwise. */
+    /** The server's default maximum payload (NATS {@code MAX_PAYLOAD_SIZE}). */
     private static final long MAX_PAYLOAD_BYTES = 1 << 20;
 
     private static final Pattern PRELOAD = Pattern.compile("([\\d,]+)\\s*(?:x|×)\\s*(\\S+)");
@@ -24,7 +24,7 @@ public final class PreloadParser {
         return new StreamSpec.Preload(Numbers.parse(matcher.group(1)), parseMessageSize(matcher.group(2)));
     }
 
-    /** The size of one message, at most what a server takes. */
+    /** Parses a message size in bytes, which must not exceed the default maximum payload. */
     public static int parseMessageSize(String text) {
         long size = SizeFormat.parse(text);
         if (size > MAX_PAYLOAD_BYTES) {

@@ -7,7 +7,7 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.scenario.Rate;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** Reads {@code 100/s}, {@code 6/m}, {@code 0.5/s}. */
+/** Parser for rates such as {@code 100/s}, {@code 6/m} and {@code 0.5/s}. */
 public final class RateParser {
     private static final Pattern RATE = Pattern.compile("(\\d{1,7})(?:\\.(\\d{1,3}))?\\s?/\\s?(ms|s|m|h)");
 

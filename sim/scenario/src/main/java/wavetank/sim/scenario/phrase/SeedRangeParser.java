@@ -5,16 +5,16 @@ import java.util.regex.Pattern;
 import wavetank.sim.scenario.Seeds;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** Reads seeds, for files and for {@code --seeds}. */
+/** Parser for seed ranges in scenario files and in {@code --seeds}. */
 public final class SeedRangeParser {
     private static final Pattern RANGE = Pattern.compile("(-?\\d{1,18})(?:\\s*\\.\\.\\s*(-?\\d{1,18}))?");
 
-    /** Each run waits in memory for its turn. */
+    /** The range is limited because all runs are queued in memory. */
     private static final long MAX_SEEDS = 1_000_000;
 
     private SeedRangeParser() {}
 
-    /** Reads {@code 42} or {@code 1..100}. */
+    /** Parses {@code 42} or {@code 1..100}. */
     public static Seeds.Range parse(String text) {
         Matcher range = RANGE.matcher(text.strip());
         if (!range.matches()) {

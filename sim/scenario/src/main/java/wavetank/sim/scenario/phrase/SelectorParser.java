@@ -7,7 +7,7 @@ import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.ServerSelector;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** Reads selectors. */
+/** Parser for server selectors such as {@code leader of ORDERS}. */
 public final class SelectorParser {
     private static final int MAX_LENGTH = 2_000;
 
@@ -43,19 +43,19 @@ public final class SelectorParser {
         return List.copyOf(examples);
     }
 
-    /** The words that select servers by themselves. */
+    /** Returns the selectors that consist of a single keyword. */
     public static List<String> keywords() {
         return EXAMPLES.stream().filter(example -> example.indexOf(' ') < 0).toList();
     }
 
-    /** The form that begins with a word, when there is one: {@code leader of X} for {@code leader}. */
+    /** Returns an example of a selector that starts with the word, such as {@code leader of X} for {@code leader}. */
     public static Optional<String> exampleStartingWith(String word) {
         return EXAMPLES.stream()
                 .filter(example -> example.startsWith(word + " "))
                 .findFirst();
     }
 
-    /** Reads a selector; a single word that is no form of its own is a server's name. */
+    /** Parses a selector. A single word that is not a keyword is a server name. */
     public static ServerSelector parse(String text) {
         String s = text.strip();
         if (s.length() > MAX_LENGTH) {
@@ -85,7 +85,7 @@ public final class SelectorParser {
         }
     }
 
-    /** The parts between commas outside brackets. */
+    /** Parses a list, splitting it at commas outside brackets. */
     private static List<ServerSelector> parseList(String text) {
         List<ServerSelector> members = new ArrayList<>();
         int depth = 0;

@@ -10,12 +10,13 @@ import wavetank.sim.scenario.text.ShellWords;
 import wavetank.sim.scenario.text.SyntaxException;
 
 /**
- * Reads texts with <code>${selector}</code> in them.
+ * Parser for strings with <code>${selector}</code> placeholders.
  *
- * @param isLabel whether a bare word in braces is a name that {@code as} gives, and not a server
+ * @param isLabel tests whether a bare word in a placeholder is a label declared with {@code as} rather than a
+ *     server name
  */
 public record TemplateParser(Predicate<String> isLabel) {
-    /** Reads any text. */
+    /** Parses a string into literals and placeholders. */
     public TextTemplate parse(String text) {
         List<TextTemplate.Part> parts = new ArrayList<>();
         int at = 0;
@@ -48,7 +49,7 @@ public record TemplateParser(Predicate<String> isLabel) {
         }
     }
 
-    /** Reads a command of the {@code nats} tool. */
+    /** Parses a {@code nats} CLI command. */
     public NatsCommandLine parseCommand(String text) {
         List<String> words = ShellWords.split(text);
         if (words.isEmpty() || !words.get(0).equals("nats")) {
@@ -60,7 +61,7 @@ public record TemplateParser(Predicate<String> isLabel) {
         return new NatsCommandLine(parse(text), arguments(words.subList(1, words.size())));
     }
 
-    /** The words of a line, quotes taken off. */
+    /** Splits a line into unquoted arguments and parses each one. */
     public List<TextTemplate> parseArguments(String text) {
         return arguments(ShellWords.split(text));
     }

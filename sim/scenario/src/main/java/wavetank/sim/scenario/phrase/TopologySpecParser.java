@@ -10,16 +10,16 @@ import java.util.regex.Pattern;
 import wavetank.sim.scenario.text.SyntaxException;
 import wavetank.sim.scenario.topology.Topology;
 
-/** Reads the short form of the command line: {@code C1:5}, {@code c1:3,c2:3}. */
+/** Parser for the value of {@code --topology}, such as {@code C1:5} or {@code c1:3,c2:3}. */
 public final class TopologySpecParser {
-    /** In all clusters together: sets of servers are bits of one number. */
+    /** Maximum number of servers across all clusters. Server sets are stored as 64-bit masks. */
     public static final int MAX_SERVERS = 64;
 
     private static final Pattern CLUSTER = Pattern.compile("([\\p{L}\\p{N}_.-]+):(\\d{1,4})");
 
     private TopologySpecParser() {}
 
-    /** What is wrong with it if it has more servers than can be simulated. */
+    /** Returns an error message if the topology has too many servers. */
     public static Optional<String> checkSize(Topology topology) {
         int servers = topology.servers().size();
         return servers > MAX_SERVERS

@@ -1,7 +1,7 @@
 /**
- * Reads the sentences of scenario files: selectors, conditions, expectations, command lines, latencies, rates. Each class has a
- * {@code parse} that gives a value of the model or a {@link wavetank.sim.scenario.text.SyntaxException} with the offset of the
- * trouble and what would be right. Knows nothing of YAML, so that {@code ctl} and the shell can use it too.
+ * Parsers for the string-valued syntax of scenarios: selectors, conditions, expectations, commands, latencies and
+ * rates. Each {@code parse} method returns a model value or throws a {@link wavetank.sim.scenario.text.SyntaxException}
+ * with the offset of the error. The package does not depend on YAML.
  */
 @NullMarked
 package wavetank.sim.scenario.phrase;

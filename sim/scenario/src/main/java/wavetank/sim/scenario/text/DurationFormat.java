@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import wavetank.core.kernel.Micros;
 
-/** Durations in text; the values are virtual µs. */
+/** Parsing and formatting of durations. Values are in virtual µs. */
 public final class DurationFormat {
     private static final String EXPECTED = "such as 250us, 1ms, 5s, 2m, 1h or 1m30s";
     private static final Pattern PART = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)(us|µs|μs|ms|s|m|h)");
@@ -19,7 +19,11 @@ public final class DurationFormat {
 
     private DurationFormat() {}
 
-    /** Reads a duration of at least 0, rounded to 1 µs: units largest first, each at most once. */
+    /**
+     * Parses a non-negative duration, rounded to 1 µs. Units must be in descending order and may not repeat.
+     *
+     * @throws SyntaxException if the text is not such a duration
+     */
     public static long parse(String text) {
         String s = text.strip();
         if (s.startsWith("-")) {
@@ -28,7 +32,7 @@ public final class DurationFormat {
         return parseUnsigned(s, s);
     }
 
-    /** Reads a duration that may begin with a sign. */
+    /** Parses a duration with an optional sign. */
     public static long parseSigned(String text) {
         String s = text.strip();
         if (s.startsWith("-")) {
@@ -78,7 +82,10 @@ public final class DurationFormat {
                 });
     }
 
-    /** All digits that count, units as Go prints them: {@code 1m7.304118s}, {@code 5m0s}, {@code 250µs}, {@code 0s}. */
+    /**
+     * Formats a duration at full precision in the style of Go: {@code 1m7.304118s}, {@code 5m0s}, {@code 250µs},
+     * {@code 0s}.
+     */
     public static String format(long micros) {
         if (micros < 0) {
             return "-" + format(-micros);
@@ -95,12 +102,14 @@ public final class DurationFormat {
         return hoursAndMinutes(micros) + trimmed(micros % Micros.MINUTE, Micros.SECOND, 6) + "s";
     }
 
-    /** As people type it: without letters that keyboards lack, and without zeros at its end, {@code 24h}. */
+    /** Formats a duration for a scenario file, in ASCII and without trailing zero units: {@code 24h}, {@code 250us}. */
     public static String formatCompact(long micros) {
         return format(micros).replace("µ", "u").replaceFirst("(?<=[hm])0s$", "").replaceFirst("(?<=h)0m$", "");
     }
 
-    /** For lines that stand below each other: always milliseconds, {@code 24.010s}, {@code 1m7.304s}; cut, not rounded. */
+    /**
+     * Formats a duration truncated to exactly three decimals, for aligned columns: {@code 24.010s}, {@code 1m7.304s}.
+     */
     public static String formatMillis(long micros) {
         if (micros < 0) {
             return "-" + formatMillis(-micros);
@@ -109,13 +118,13 @@ public final class DurationFormat {
         return hoursAndMinutes(micros) + millis / 1000 + "." + padded(millis % 1000, 3) + "s";
     }
 
-    /** A length of time in prose: {@code 4.862 s}; cut to milliseconds. */
+    /** Formats a duration as seconds, truncated to milliseconds: {@code 4.862 s}. */
     public static String formatSeconds(long micros) {
         long millis = micros / Micros.MILLISECOND;
         return millis / 1000 + "." + padded(millis % 1000, 3) + " s";
     }
 
-    /** One decimal, cut: {@code 14.9}. */
+    /** Formats a duration as seconds without a unit, truncated to one decimal: {@code 14.9}. */
     public static String formatTenths(long micros) {
         long tenths = micros / (100 * Micros.MILLISECOND);
         return tenths / 10 + "." + tenths % 10;

@@ -1,7 +1,7 @@
 package wavetank.sim.scenario.text;
 
-/** A constant that has a name in files and output. */
+/** An enum constant with a keyword in scenario files and output. */
 public interface Keyword {
-    /** The name as users write it, such as {@code message blocks}. */
+    /** Returns the keyword, such as {@code message blocks}. */
     String keyword();
 }

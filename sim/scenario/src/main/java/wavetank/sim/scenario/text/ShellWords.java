@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Splits a command line as a POSIX shell does, as far as quoting goes; <code>${…}</code> is kept whole, spaces and all. */
+/**
+ * Splitting and quoting of command lines by POSIX shell quoting rules. A <code>${…}</code> placeholder is never split,
+ * even if it contains spaces.
+ */
 public final class ShellWords {
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.,:/@%+=-]+");
 
@@ -18,12 +21,16 @@ public final class ShellWords {
         this.text = text;
     }
 
-    /** The words of a line; single quotes, double quotes and the backslash quote. */
+    /**
+     * Splits a line into words, honoring single quotes, double quotes and backslash escapes.
+     *
+     * @throws SyntaxException if a quote or placeholder is unterminated
+     */
     public static List<String> split(String line) {
         return new ShellWords(line).splitAll();
     }
 
-    /** A word as it can be typed: in quotes if a shell would make anything else of it. */
+    /** Quotes a word if a shell would otherwise split or expand it. */
     public static String quote(String word) {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Numbers of bytes in text. */
+/** Parsing and formatting of byte sizes. */
 public final class SizeFormat {
     private static final Pattern SIZE = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)\\s?([KMGT]i?B|B|)");
     private static final Map<String, Long> UNITS = Map.of(
@@ -23,12 +23,12 @@ public final class SizeFormat {
 
     private SizeFormat() {}
 
-    /** Reads {@code 256B}, {@code 4KiB}, {@code 1MB}, or a bare number of bytes. */
+    /** Parses {@code 256B}, {@code 4KiB}, {@code 1MB} or a plain number of bytes. */
     public static long parse(String text) {
         return parse(text, text, "size", "such as 256B, 4KiB or 1MB");
     }
 
-    /** Reads {@code 1MB/s}; the value is bytes per second. */
+    /** Parses a bandwidth such as {@code 1MB/s} into bytes per second. */
     public static long parseBandwidth(String text) {
         String expected = "such as 1MB/s or 64KiB/s";
         String s = text.strip();
@@ -65,7 +65,10 @@ public final class SizeFormat {
         return unit;
     }
 
-    /** Rounded, as the real tool does: {@code 13 MiB}, {@code 1.5 KiB}, {@code 512 B}; one digit after the point below 10. */
+    /**
+     * Formats a size rounded as by the {@code nats} CLI, with one decimal below 10: {@code 13 MiB}, {@code 1.5 KiB},
+     * {@code 512 B}.
+     */
     public static String formatRounded(long bytes) {
         String[] names = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
         int unit = 0;
@@ -81,12 +84,12 @@ public final class SizeFormat {
         return number + " " + names[unit];
     }
 
-    /** The largest unit of 1,024 that leaves a whole number: {@code 4KiB}, {@code 256B}. */
+    /** Formats a size exactly, in the largest binary unit that divides it: {@code 4KiB}, {@code 256B}. */
     public static String format(long bytes) {
         return format(bytes, 1024, "B", "KiB", "MiB", "GiB", "TiB");
     }
 
-    /** Bytes per second, in units of 1,000 or 1,024, whichever is shorter: {@code 1MB/s}, {@code 64KiB/s}. */
+    /** Formats bytes per second in decimal or binary units, whichever is shorter: {@code 1MB/s}, {@code 64KiB/s}. */
     public static String formatBandwidth(long bytes) {
         String binary = format(bytes);
         String decimal = format(bytes, 1000, "B", "KB", "MB", "GB", "TB");

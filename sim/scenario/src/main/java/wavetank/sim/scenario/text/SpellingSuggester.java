@@ -3,19 +3,21 @@ package wavetank.sim.scenario.text;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds what somebody may have meant. */
+/** Spelling suggestions for error messages. */
 public final class SpellingSuggester {
     private SpellingSuggester() {}
 
-    /** {@code  (did you mean 'x'?)} with a space before it, or nothing when no candidate is near. */
+    /** Returns {@code (did you mean 'x'?)} with a leading space, or an empty string if no candidate is close. */
     public static String didYouMean(String word, Iterable<String> candidates) {
         return nearest(word, candidates)
                 .map(candidate -> " (did you mean '" + candidate + "'?)")
                 .orElse("");
     }
 
-    /** The nearest candidate, of equals one of the word's own length, then the first; none when more than a third of the word would have to change; of
-     * a word of one or two letters, none may. */
+    /**
+     * Returns the closest candidate. Ties go to a candidate of the same length as the word, then to the first. The edit
+     * distance may be at most a third of the word's length, and must be 0 for words shorter than three characters.
+     */
     public static Optional<String> nearest(String word, Iterable<String> candidates) {
         Optional<String> best = Optional.empty();
         int maxDistance = word.length() < 3 ? 0 : Math.max(1, word.length() / 3);
@@ -44,7 +46,7 @@ public final class SpellingSuggester {
         return s.toLowerCase(Locale.ROOT).replace('_', ' ').replace('-', ' ');
     }
 
-    /** Insertions, deletions, replacements and swaps of neighbours that lead from one text to the other. */
+    /** Returns the edit distance, counting insertions, deletions, substitutions and adjacent transpositions. */
     public static int editDistance(String a, String b) {
         int[][] d = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {

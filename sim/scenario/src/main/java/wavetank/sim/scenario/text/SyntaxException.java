@@ -1,10 +1,10 @@
 package wavetank.sim.scenario.text;
 
-/** A text that is none of the forms asked for. The message says what it is and what would be right. */
+/** Thrown when a string cannot be parsed. The message states what is invalid and what was expected. */
 public final class SyntaxException extends RuntimeException {
     private final int offset;
 
-    /** {@code offset}: where in the text the trouble begins, in UTF-16 units from 0. */
+    /** Creates an exception. {@code offset} is the 0-based position of the error, in UTF-16 code units. */
     public SyntaxException(int offset, String message) {
         super(message);
         this.offset = offset;
@@ -14,7 +14,9 @@ public final class SyntaxException extends RuntimeException {
         return offset;
     }
 
-    /** The same trouble in a text in which this one begins at {@code start}. */
+    /**
+     * Returns a copy whose offset is relative to an enclosing string in which the parsed text begins at {@code start}.
+     */
     public SyntaxException shiftedBy(int start) {
         return new SyntaxException(offset + start, String.valueOf(getMessage()));
     }

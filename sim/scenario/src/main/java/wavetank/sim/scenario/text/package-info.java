@@ -1,6 +1,6 @@
 /**
- * Small forms of text that scenario files and run output share: durations, sizes, numbers, shell quoting, near words. Knows no
- * other package of ours but the unit of virtual time.
+ * Text utilities shared by scenario files and run output: durations, sizes, numbers, shell quoting and spelling
+ * suggestions.
  */
 @NullMarked
 package wavetank.sim.scenario.text;

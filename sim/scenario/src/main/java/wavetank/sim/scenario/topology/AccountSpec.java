@@ -5,12 +5,12 @@ import java.util.Locale;
 import wavetank.core.api.AccountLimits;
 
 /**
- * An account. The system account exists besides; where it is listed, its users are such that it has more.
+ * An account declared by a scenario. The system account always exists; declaring it adds users to it.
  *
- * @param jetStream whether it may use JetStream
+ * @param jetStream whether JetStream is enabled for the account
  */
 public record AccountSpec(String name, List<User> users, boolean jetStream, AccountLimits limits) {
-    /** The account that always exists. */
+    /** Name of the application account, which always exists. */
     public static final String APP = "APP";
 
     public static final String APP_USER = "app";
@@ -23,7 +23,7 @@ public record AccountSpec(String name, List<User> users, boolean jetStream, Acco
         users = List.copyOf(users);
     }
 
-    /** Who asks when nobody is named: the first user of the first account with JetStream, which also has what names no account. */
+    /** Returns the user for commands that do not specify one: the first user of the first JetStream-enabled account. */
     public static String defaultUser(List<AccountSpec> accounts) {
         return accounts.stream()
                 .filter(account -> account.jetStream() && !account.users().isEmpty())
@@ -32,7 +32,7 @@ public record AccountSpec(String name, List<User> users, boolean jetStream, Acco
                 .orElse(APP_USER);
     }
 
-    /** An account with one user, whose name and password are the account's name in small letters. */
+    /** Creates an account with a single user whose name and password are the account name in lower case. */
     public static AccountSpec named(String name) {
         String user = name.toLowerCase(Locale.ROOT);
         return new AccountSpec(name, List.of(new User(user, user)), true, AccountLimits.UNLIMITED);

@@ -3,10 +3,10 @@ package wavetank.sim.scenario.topology;
 import java.util.List;
 
 /**
- * What servers' configurations give a scenario to stand on.
+ * The servers and accounts defined by a set of nats-server configuration files.
  *
- * @param user who runs commands that name nobody
- * @param warnings what is not simulated or assumed, with its place, a line each
+ * @param user the user for commands that do not specify one
+ * @param warnings one-line warnings, with locations, about settings that are not simulated or were assumed
  */
 public record ClusterDefinition(Topology topology, List<AccountSpec> accounts, String user, List<String> warnings) {
     public ClusterDefinition {

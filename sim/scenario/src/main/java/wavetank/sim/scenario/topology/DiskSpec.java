@@ -4,9 +4,9 @@ import static wavetank.core.kernel.Micros.MILLISECOND;
 
 import wavetank.sim.scenario.text.Keyword;
 
-/** How long disks take, and how much damage a scenario may do to them. {@code read} is per 64 KiB. */
+/** Disk latencies and the disk fault budget. The {@code read} latency is per 64 KiB. */
 public record DiskSpec(LatencySpec write, LatencySpec fsync, LatencySpec read, Budget budget) {
-    /** Whether the last good copy of a committed record may be hit. */
+    /** Limits whether disk faults may destroy the last intact copy of a committed record. */
     public enum Budget implements Keyword {
         RECOVERABLE("recoverable"),
         UNRESTRICTED("unrestricted");
@@ -23,7 +23,10 @@ public record DiskSpec(LatencySpec write, LatencySpec fsync, LatencySpec read, B
         }
     }
 
-    /** The sync time is fitted to real hand-overs of leadership, see {@code ./wavetank conformance}; the others are choices. */
+    /**
+     * The fsync latency is fitted to leadership transfers measured on real servers (see {@code wavetank conformance}).
+     * The other values are estimates.
+     */
     public static final DiskSpec DEFAULT = new DiskSpec(
             new LatencySpec.Fixed(30),
             new LatencySpec.Lognormal(1_600, 13 * MILLISECOND),

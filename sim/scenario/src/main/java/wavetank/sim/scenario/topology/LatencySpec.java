@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import wavetank.sim.scenario.text.DurationFormat;
 
-/** How long something takes: a distribution over virtual µs. */
+/** A latency distribution in virtual µs. */
 public sealed interface LatencySpec {
-    /** As a file says it. */
+    /** Returns the distribution in scenario syntax. */
     String text();
 
     record Fixed(long micros) implements LatencySpec {
@@ -23,7 +23,7 @@ public sealed interface LatencySpec {
         }
     }
 
-    /** Cut at 0. */
+    /** A normal distribution, clamped at 0. */
     record Normal(long mean, long deviation) implements LatencySpec {
         @Override
         public String text() {
@@ -31,7 +31,7 @@ public sealed interface LatencySpec {
         }
     }
 
-    /** {@code min} plus an exponential part; {@code mean} is that of the whole. */
+    /** {@code min} plus an exponentially distributed delay. {@code mean} is the mean of the sum. */
     record Exponential(long min, long mean) implements LatencySpec {
         @Override
         public String text() {
@@ -46,7 +46,7 @@ public sealed interface LatencySpec {
         }
     }
 
-    /** The quantiles 0, 10, … 100 %, ascending, linear between. */
+    /** The 0th, 10th, … 100th percentiles in ascending order, with linear interpolation between them. */
     record Quantiles(List<Long> micros) implements LatencySpec {
         public Quantiles {
             micros = List.copyOf(micros);

@@ -5,11 +5,12 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * What a rule says about links; absent = left to the next more general rule. Shares are 0 to 1 per message.
+ * Network link settings. An empty value is inherited from the next more general rule. Probabilities are per message,
+ * from 0 to 1.
  *
- * @param reorder share of messages with an extra draw of latency
+ * @param reorder probability that a message is delayed by a second latency sample
  * @param bandwidth bytes per second
- * @param capacity queued messages
+ * @param capacity maximum number of queued messages
  */
 public record LinkRule(
         Optional<LatencySpec> latency,
@@ -26,7 +27,7 @@ public record LinkRule(
             OptionalLong.empty(),
             OptionalLong.empty());
 
-    /** A rule that says only how long messages take. */
+    /** Creates a rule that sets only the latency. */
     public static LinkRule ofLatency(LatencySpec latency) {
         return new LinkRule(
                 Optional.of(latency),
@@ -37,7 +38,7 @@ public record LinkRule(
                 OptionalLong.empty());
     }
 
-    /** This rule, with {@code defaults} where it is silent. */
+    /** Returns this rule with its empty values taken from {@code defaults}. */
     public LinkRule withDefaults(LinkRule defaults) {
         return new LinkRule(
                 latency.or(defaults::latency),

@@ -5,12 +5,12 @@ import static wavetank.core.kernel.Micros.MILLISECOND;
 import java.util.List;
 import wavetank.sim.scenario.text.Keyword;
 
-/** Links between servers and clients. {@code route}, {@code gateway} and {@code client} have their defaults filled in. */
+/** The network settings of a scenario. {@code route}, {@code gateway} and {@code client} include their defaults. */
 public record NetworkSpec(
         Transport transport, LinkRule route, LinkRule gateway, LinkRule client, List<PairRule> pairs) {
-    /** What kind of connection carries the messages. */
+    /** The delivery semantics of server-to-server links. */
     public enum Transport implements Keyword {
-        /** In order, nothing twice; a loss becomes a delay. */
+        /** Ordered delivery without duplicates. A lost packet shows up as a delay. */
         TCP("tcp"),
         DATAGRAM("datagram");
 
@@ -26,10 +26,10 @@ public record NetworkSpec(
         }
     }
 
-    /** A rule for one direction of one pair of servers. */
+    /** A rule for the link from one server to another. */
     public record PairRule(String from, String to, LinkRule rule) {}
 
-    /** Choices of this project, to be measured. */
+    /** The default latencies are estimates, not measurements. */
     public static final LinkRule DEFAULT_ROUTE = LinkRule.ofLatency(new LatencySpec.Lognormal(250, MILLISECOND));
 
     public static final LinkRule DEFAULT_GATEWAY =
@@ -44,7 +44,11 @@ public record NetworkSpec(
         pairs = List.copyOf(pairs);
     }
 
-    /** The rule in force from one server to another; later pair rules win. {@code sameCluster}: a route, else a gateway. */
+    /**
+     * Returns the effective rule for the link from one server to another. Later pair rules override earlier ones.
+     *
+     * @param sameCluster true for a route, false for a gateway
+     */
     public LinkRule between(String from, String to, boolean sameCluster) {
         LinkRule rule = sameCluster ? route : gateway;
         for (PairRule pair : pairs) {

@@ -7,11 +7,12 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.scenario.text.DurationFormat;
 
 /**
- * Servers' own options; names as in the server's configuration. What is absent is not set.
+ * Simulated nats-server options, named as in the server's configuration file. An empty value means that the option is
+ * not set.
  *
- * @param uniqueTag prefix such as {@code az:}
- * @param metaCompact entries in the meta group's log before a snapshot
- * @param metaCompactSize bytes of them
+ * @param uniqueTag a tag prefix such as {@code az:}
+ * @param metaCompact number of meta log entries that triggers a snapshot
+ * @param metaCompactSize size of the meta log, in bytes, that triggers a snapshot
  */
 public record ServerConfig(
         Optional<Sync> sync,
@@ -22,7 +23,7 @@ public record ServerConfig(
         Optional<String> uniqueTag,
         OptionalLong metaCompact,
         OptionalLong metaCompactSize) {
-    /** When stores are synced: after every write, or so often. */
+    /** The fsync policy: after every write, or at a fixed interval. */
     public record Sync(boolean always, long intervalMicros) {
         public static final Sync ALWAYS = new Sync(true, 2 * Micros.MINUTE);
     }
@@ -32,7 +33,7 @@ public record ServerConfig(
 
     public static final long DEFAULT_LAME_DUCK_GRACE_PERIOD = 10 * Micros.SECOND;
 
-    /** Nothing is set. */
+    /** A configuration with no option set. */
     public static final ServerConfig NONE = new ServerConfig(
             Optional.empty(),
             OptionalLong.empty(),
@@ -43,7 +44,7 @@ public record ServerConfig(
             OptionalLong.empty(),
             OptionalLong.empty());
 
-    /** What cannot be together. */
+    /** Returns an error message if the options contradict each other. */
     public Optional<String> validate() {
         long duration = lameDuckDurationMicros.orElse(DEFAULT_LAME_DUCK_DURATION);
         long grace = lameDuckGracePeriodMicros.orElse(DEFAULT_LAME_DUCK_GRACE_PERIOD);
@@ -53,7 +54,7 @@ public record ServerConfig(
                         + " must be shorter than lame_duck_duration " + DurationFormat.format(duration));
     }
 
-    /** What this one sets, and of the rest what the other one does. */
+    /** Returns this configuration with its unset options taken from {@code other}. */
     public ServerConfig withDefaults(ServerConfig other) {
         return new ServerConfig(
                 sync.or(() -> other.sync),
@@ -66,7 +67,7 @@ public record ServerConfig(
                 firstPresent(metaCompactSize, other.metaCompactSize));
     }
 
-    /** What this one sets otherwise than the other does. */
+    /** Returns only the options whose values differ from those in {@code other}. */
     public ServerConfig difference(ServerConfig other) {
         return new ServerConfig(
                 sync.filter(value -> !sync.equals(other.sync)),

@@ -2,7 +2,7 @@ package wavetank.sim.scenario.topology;
 
 import wavetank.sim.scenario.text.Keyword;
 
-/** Which timers the RAFT groups run with. */
+/** The set of Raft timeouts: those of a production server or those of the nats-server test suite. */
 public enum TimingProfile implements Keyword {
     PRODUCTION("production"),
     TEST_SUITE("test-suite");

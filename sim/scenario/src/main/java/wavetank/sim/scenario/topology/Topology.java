@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Clusters and their servers; several clusters are joined by a full mesh of gateways. */
+/** The clusters of a scenario and their servers. Multiple clusters are connected by a full mesh of gateways. */
 public record Topology(List<Cluster> clusters) {
-    /** NATS limits of a server's JetStream unless a file sets others: 1 GiB memory, 10 GiB file. */
+    /** Default JetStream limits of a server: 1 GiB of memory and 10 GiB of file storage. */
     public static final long DEFAULT_MAX_MEMORY = 1L << 30;
 
     public static final long DEFAULT_MAX_FILE = 10L << 30;
 
-    /** Servers in topology order. */
+    /** A cluster and its servers, in declaration order. */
     public record Cluster(String name, List<Server> servers) {
         public Cluster {
             servers = List.copyOf(servers);
@@ -21,12 +21,12 @@ public record Topology(List<Cluster> clusters) {
     }
 
     /**
-     * One server.
+     * A server definition.
      *
-     * @param maxMemory bytes that JetStream may use in memory
-     * @param maxFile bytes that JetStream may use in files
-     * @param config its own options
-     * @param ports where it listens when it is served
+     * @param maxMemory JetStream memory limit in bytes
+     * @param maxFile JetStream file storage limit in bytes
+     * @param config options specific to this server
+     * @param ports the ports it listens on under {@code wavetank serve}
      */
     public record Server(
             String name, List<String> tags, long maxMemory, long maxFile, ServerConfig config, Ports ports) {
@@ -34,7 +34,7 @@ public record Topology(List<Cluster> clusters) {
             tags = List.copyOf(tags);
         }
 
-        /** The same, with these options before its own. */
+        /** Returns a copy in which the given options override the server's own. */
         Server withOverrides(ServerConfig overrides) {
             return new Server(name, tags, maxMemory, maxFile, overrides.withDefaults(config), ports);
         }
@@ -44,7 +44,7 @@ public record Topology(List<Cluster> clusters) {
         }
     }
 
-    /** Ports for clients and for monitoring; absent: by the server's place in the topology. */
+    /** The client and monitoring ports. An empty port is derived from the server's index in the topology. */
     public record Ports(OptionalInt clients, OptionalInt monitoring) {
         public static final Ports NONE = new Ports(OptionalInt.empty(), OptionalInt.empty());
     }
@@ -53,17 +53,17 @@ public record Topology(List<Cluster> clusters) {
         clusters = List.copyOf(clusters);
     }
 
-    /** Cluster {@code C1} with servers n1 … nk. */
+    /** Creates a single cluster {@code C1} with servers n1, n2 and so on. */
     public static Topology ofServers(int count) {
         return new Topology(List.of(new Cluster("C1", numberedServers(count, ""))));
     }
 
-    /** A cluster whose servers are called n1-c1 … for the name C1. */
+    /** Creates a cluster with numbered servers. For the name {@code C1} they are n1-c1, n2-c1 and so on. */
     public static Cluster cluster(String name, int count) {
         return new Cluster(name, numberedServers(count, "-" + name.toLowerCase(Locale.ROOT)));
     }
 
-    /** The same, with these options before the servers' own. */
+    /** Returns a copy in which the given options override those of every server. */
     public Topology withOverrides(ServerConfig config) {
         return new Topology(clusters.stream()
                 .map(c -> new Cluster(
@@ -80,7 +80,7 @@ public record Topology(List<Cluster> clusters) {
         return servers;
     }
 
-    /** All servers, cluster after cluster. */
+    /** Returns all servers, ordered by cluster. */
     public List<Server> servers() {
         return clusters.stream().flatMap(c -> c.servers().stream()).toList();
     }
@@ -89,7 +89,7 @@ public record Topology(List<Cluster> clusters) {
         return servers().stream().map(Server::name).toList();
     }
 
-    /** The cluster of a server. */
+    /** Returns the cluster that contains the server, or empty if there is no such server. */
     public Optional<Cluster> clusterOf(String server) {
         return clusters.stream()
                 .filter(c -> c.servers().stream().anyMatch(s -> s.name().equals(server)))

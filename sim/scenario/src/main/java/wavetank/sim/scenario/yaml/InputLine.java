@@ -15,7 +15,10 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
-/** A line that somebody typed, as values that know their place in it; so the forms of files read it, and complain as they do. */
+/**
+ * A line of interactive input from which YAML nodes with source locations can be built. This lets the file parsers
+ * process the line and report errors at the right column.
+ */
 public final class InputLine {
     private static final String YAML_START_CHARS = "[{\"'";
 
@@ -24,7 +27,7 @@ public final class InputLine {
     private final String text;
     private final ParseContext context;
 
-    /** {@code source} and {@code line}, from 1: as messages call the place. */
+    /** Creates a line. {@code source} and the 1-based {@code line} number appear in error messages. */
     public InputLine(String source, int line, String text) {
         this.source = source;
         this.line = line;
@@ -44,7 +47,9 @@ public final class InputLine {
         return context;
     }
 
-    /** What is between two places of the line: flow-style YAML if it looks like that, else a text. */
+    /**
+     * Returns a node for a range of the line: flow-style YAML if it starts with a bracket or quote, otherwise a string.
+     */
     public YamlNode value(int from, int to) {
         int start = skipSpace(from, to);
         int end = to;
@@ -70,12 +75,12 @@ public final class InputLine {
         return new YamlNode(parsed.node(), context);
     }
 
-    /** What is between two places, as a text whatever it looks like. */
+    /** Returns a string node for a range of the line, without interpreting it. */
     public YamlNode text(int from, int to) {
         return text(text.substring(from, to), from, to);
     }
 
-    /** A text that stands for what is between two places. */
+    /** Returns a string node with the given contents, located at a range of the line. */
     public YamlNode text(String replacement, int from, int to) {
         return new YamlNode(
                 new ScalarNode(Tag.STR, true, replacement, ScalarStyle.PLAIN, mark(from), mark(to)), context);
@@ -86,7 +91,7 @@ public final class InputLine {
         return new YamlNode(new SequenceNode(Tag.SEQ, true, nodes, FlowStyle.FLOW, mark(from), mark(to)), context);
     }
 
-    /** A map; keys that are not typed stand at the beginning of what they belong to. */
+    /** Returns a map node. Each key is located at the start of its value. */
     public YamlNode map(Map<String, YamlNode> pairs) {
         List<NodeTuple> tuples = new ArrayList<>();
         for (Map.Entry<String, YamlNode> pair : new LinkedHashMap<>(pairs).entrySet()) {
@@ -99,7 +104,7 @@ public final class InputLine {
                 new MappingNode(Tag.MAP, true, tuples, FlowStyle.FLOW, mark(0), mark(text.length())), context);
     }
 
-    /** Something is wrong at an offset of the line. */
+    /** Creates an exception located at an offset in the line. */
     public wavetank.sim.scenario.ScenarioException error(int offset, String problem) {
         return text(offset, offset).error(problem);
     }

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.text.SpellingSuggester;
 
-/** A map with a table of keys. Keys that are not in the table are errors, unless they have the form of free keys. */
+/**
+ * Parser for a YAML map with a fixed set of keys. Any other key is an error unless it matches the optional key pattern.
+ */
 public final class MapParser<T> implements NodeParser<T> {
     private record PatternKeys(Pattern pattern, String example, NodeParser<?> parser) {}
 
@@ -25,7 +27,7 @@ public final class MapParser<T> implements NodeParser<T> {
         this.factory = factory;
     }
 
-    /** {@code factory} gets the fields when all required keys are there. */
+    /** Creates a parser. {@code factory} is called only if all required keys are present. */
     public static <T> MapParser<T> of(Function<ParsedFields, T> factory, Key<?>... keys) {
         return of(factory, List.of(keys));
     }
@@ -40,19 +42,19 @@ public final class MapParser<T> implements NodeParser<T> {
         return parser;
     }
 
-    /** A value that is no map is the value of this key. */
+    /** Accepts a non-map value as shorthand for a map with only this key. */
     public MapParser<T> withShorthand(Key<?> key) {
         shorthandKey = key;
         return this;
     }
 
-    /** What to say instead of a guess when this unknown key is found. */
+    /** Sets the hint that replaces the spelling suggestion when this unknown key is found. */
     public MapParser<T> hint(String key, String text) {
         hints.put(key, text);
         return this;
     }
 
-    /** Keys of this form are allowed too, such as {@code example}. */
+    /** Also accepts keys that match the pattern. {@code example} is shown in error messages. */
     public MapParser<T> withPatternKeys(Pattern pattern, String example, NodeParser<?> parser) {
         patternKeys = new PatternKeys(pattern, example, parser);
         return this;

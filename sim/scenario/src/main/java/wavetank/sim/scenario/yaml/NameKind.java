@@ -2,13 +2,13 @@ package wavetank.sim.scenario.yaml;
 
 import wavetank.sim.scenario.text.Keyword;
 
-/** Kinds of names that one part of a file gives and another uses. */
+/** The kinds of name that a scenario declares and references. */
 public enum NameKind implements Keyword {
     CLUSTER("cluster"),
     SERVER("server"),
     ACCOUNT("account"),
     STREAM("stream"),
-    /** By {@code STREAM > CONSUMER}. */
+    /** Qualified as {@code STREAM > CONSUMER}. */
     CONSUMER("consumer"),
     WORKLOAD("workload");
 

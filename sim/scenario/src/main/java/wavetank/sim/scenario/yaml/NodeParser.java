@@ -1,10 +1,14 @@
 package wavetank.sim.scenario.yaml;
 
-/** A kind of value: how to read it, and what editors are told about it. */
+/** A parser for one type of YAML value, together with the value's schema. */
 public interface NodeParser<T> {
-    /** Reads a value, or throws a {@link wavetank.sim.scenario.ScenarioException} at its place. */
+    /**
+     * Parses a node.
+     *
+     * @throws wavetank.sim.scenario.ScenarioException if the node is invalid
+     */
     T parse(YamlNode value);
 
-    /** What an editor may offer and check. */
+    /** Returns the schema of the accepted values, for editor completion and validation. */
     NodeSchema schema();
 }

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import wavetank.sim.scenario.text.Keyword;
 import wavetank.sim.scenario.text.SpellingSuggester;
 
-/** The forms that others are made of. */
+/** Basic node parsers and combinators. */
 public final class NodeParsers {
     private static final Pattern INTEGER = Pattern.compile("[-+]?\\d{1,18}");
 
     private NodeParsers() {}
 
-    /** A form from its two halves. */
+    /** Creates a parser from a function and a schema. */
     public static <T> NodeParser<T> of(Function<YamlNode, T> parse, NodeSchema schema) {
         return new NodeParser<>() {
             @Override
@@ -32,7 +32,10 @@ public final class NodeParsers {
         };
     }
 
-    /** A form that is made when a value needs it: most files have a few of all keys, and large forms take a start's time. */
+    /**
+     * Returns a parser that obtains its delegate only when used. Most files use few sections, and initializing all
+     * parsers would slow down startup.
+     */
     public static <T> NodeParser<T> lazy(Supplier<NodeParser<T>> parser) {
         return new NodeParser<>() {
             @Override
@@ -47,7 +50,7 @@ public final class NodeParsers {
         };
     }
 
-    /** Any text that is not blank. */
+    /** Returns a parser for non-blank strings. */
     public static NodeParser<String> text(String... examples) {
         return of(NodeParsers::parseNonBlank, new NodeSchema.Text(List.of(), List.of(examples)));
     }
@@ -60,17 +63,17 @@ public final class NodeParsers {
         return text;
     }
 
-    /** A text that a parser reads. */
+    /** Returns a parser that applies a string parser to a scalar. */
     public static <T> NodeParser<T> parsed(Function<String, T> parser, String... examples) {
         return of(value -> value.parse(parser), new NodeSchema.Text(List.of(), List.of(examples)));
     }
 
-    /** A whole number with both bounds included. */
+    /** Returns a parser for integers in an inclusive range. */
     public static NodeParser<Long> longRange(long min, long max) {
         return of(value -> parseLong(value, min, max), new NodeSchema.IntegerRange(min, max));
     }
 
-    /** As {@link #longRange}, as an int. */
+    /** Like {@link #longRange}, but for {@code int} values. */
     public static NodeParser<Integer> intRange(int min, int max) {
         return of(value -> (int) parseLong(value, min, max), new NodeSchema.IntegerRange(min, max));
     }
@@ -86,7 +89,7 @@ public final class NodeParsers {
         return n;
     }
 
-    /** A number with both bounds included. */
+    /** Returns a parser for decimal numbers in an inclusive range. */
     public static NodeParser<Double> doubleRange(double min, double max) {
         return of(value -> parseDouble(value, min, max), new NodeSchema.DecimalRange(min, max));
     }
@@ -118,14 +121,14 @@ public final class NodeParsers {
         };
     }
 
-    /** One of the words of an enum; {@code kind} names the choice in messages. */
+    /** Returns a parser for the keywords of an enum. {@code kind} names the value in error messages. */
     public static <E extends Enum<E> & Keyword> NodeParser<E> choice(String kind, Class<E> type) {
         Map<String, E> keywords = new LinkedHashMap<>();
         Arrays.stream(type.getEnumConstants()).forEach(e -> keywords.put(e.keyword(), e));
         return choice(kind, keywords);
     }
 
-    /** One of these words. */
+    /** Returns a parser for the keys of the given map. */
     public static <T> NodeParser<T> choice(String kind, Map<String, T> keywords) {
         List<String> names = List.copyOf(keywords.keySet());
         return of(value -> parseChoice(kind, keywords, value), new NodeSchema.Text(names, List.of()));
@@ -143,12 +146,12 @@ public final class NodeParsers {
         return result;
     }
 
-    /** A list. */
+    /** Returns a parser for a list. */
     public static <T> NodeParser<List<T>> list(NodeParser<T> itemParser) {
         return of(value -> parseItems(itemParser, value.list()), new NodeSchema.ListOf(itemParser.schema()));
     }
 
-    /** A list, or one value for a list of one. */
+    /** Returns a parser for a list that also accepts a single item. */
     public static <T> NodeParser<List<T>> oneOrMore(NodeParser<T> itemParser) {
         return of(
                 value -> parseItems(itemParser, value.isList() ? value.list() : List.of(value)),
@@ -166,12 +169,12 @@ public final class NodeParsers {
         return List.copyOf(items);
     }
 
-    /** A form with another way to read it. */
+    /** Returns a parser that transforms the result of another. */
     public static <A, B> NodeParser<B> map(NodeParser<A> parser, Function<A, B> mapper) {
         return of(value -> mapper.apply(parser.parse(value)), parser.schema());
     }
 
-    /** A map is read by one form, everything else by another. */
+    /** Returns a parser that uses {@code map} for map nodes and {@code other} for all other nodes. */
     public static <T> NodeParser<T> mapOr(NodeParser<T> map, NodeParser<T> other) {
         return of(
                 value -> value.isMap() ? map.parse(value) : other.parse(value),

@@ -3,16 +3,19 @@ package wavetank.sim.scenario.yaml;
 import java.util.List;
 import java.util.Optional;
 
-/** What a JSON schema says about a value; the subset of draft 07 that the forms need. */
+/** The schema of a YAML value, limited to the subset of JSON Schema draft 07 that the parsers need. */
 public sealed interface NodeSchema {
-    /** A text; YAML may take it for a number or a truth value, so those are let through unless {@code keywords} are given. */
+    /**
+     * A string. Numbers and booleans are also accepted, since YAML may type a scalar that way, unless {@code keywords}
+     * restricts the values.
+     */
     record Text(List<String> keywords, List<String> examples) implements NodeSchema {}
 
     record IntegerRange(long min, long max) implements NodeSchema {}
 
     record DecimalRange(double min, double max) implements NodeSchema {}
 
-    /** {@code yes}, {@code no}, {@code true}, {@code false}. */
+    /** One of {@code yes}, {@code no}, {@code true} and {@code false}. */
     record YesNo() implements NodeSchema {}
 
     record ListOf(NodeSchema item) implements NodeSchema {}

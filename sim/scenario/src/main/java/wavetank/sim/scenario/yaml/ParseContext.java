@@ -15,15 +15,15 @@ import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.text.SpellingSuggester;
 import wavetank.sim.scenario.topology.ClusterDefinition;
 
-/** What one reading of a file knows so far: its text, the names it gives, and what must be checked at its end. */
+/** The state of parsing one file: its text, the names declared so far, and the checks deferred until the end. */
 public final class ParseContext {
-    /** Looks at the whole; gives what is wrong, if anything. */
+    /** A check of the complete scenario that returns an error message if it fails. */
     @FunctionalInterface
     public interface DeferredCheck {
         Optional<String> findProblem(Scenario scenario);
     }
 
-    /** The part of a file that something takes up; {@code end} is behind it. */
+    /** A range in the file. {@code end} is exclusive. */
     public record Span(SourceLocation start, SourceLocation end) {
         public boolean contains(SourceLocation location) {
             return start.compareTo(location) <= 0 && location.compareTo(end) < 0;
@@ -50,7 +50,7 @@ public final class ParseContext {
         return file;
     }
 
-    /** A line of the text, from 1. */
+    /** Returns a line by its 1-based number. */
     String line(int number) {
         return lines.get(number - 1);
     }
@@ -59,24 +59,24 @@ public final class ParseContext {
         return new ScenarioException(file, clamp(location), problem);
     }
 
-    /** The parser counts an end it does not see, so its last place may be behind the text. */
+    /** Clamps a location to the text. The YAML parser can report positions past the end. */
     private SourceLocation clamp(SourceLocation location) {
         int line = Math.min(location.line(), lines.size());
         String text = line(line);
         return new SourceLocation(line, Math.min(location.column(), text.codePointCount(0, text.length()) + 1));
     }
 
-    /** Names that {@code as} gives anywhere in the file. */
+    /** Returns the labels declared with {@code as} anywhere in the file. */
     public Set<String> labels() {
         return labels;
     }
 
-    /** The entries of the timeline, in order. */
+    /** Returns the spans of the timeline entries, in order. */
     public List<Span> entrySpans() {
         return entrySpans;
     }
 
-    /** The account of what names none. */
+    /** Returns the default account for streams and workloads. */
     public String firstAccount() {
         return firstAccount;
     }
@@ -85,7 +85,7 @@ public final class ParseContext {
         firstAccount = name;
     }
 
-    /** The servers and accounts, where others than the file itself say them. */
+    /** Returns the servers and accounts if they come from configuration files rather than from the scenario. */
     public Optional<ClusterDefinition> clusterDefinition() {
         return clusterDefinition;
     }
@@ -94,12 +94,16 @@ public final class ParseContext {
         clusterDefinition = Optional.of(definition);
     }
 
-    /** The names that are given there are nobody's. */
+    /** Removes the names declared within the span. */
     public void undeclareWithin(Span span) {
         names.values().forEach(locations -> locations.values().removeIf(span::contains));
     }
 
-    /** Gives a name; twice is an error. */
+    /**
+     * Declares a name.
+     *
+     * @throws ScenarioException if the name is already declared
+     */
     public void declare(NameKind kind, String name, SourceLocation location) {
         SourceLocation other = namesOf(kind).putIfAbsent(name, location);
         if (other != null) {
@@ -121,14 +125,14 @@ public final class ParseContext {
         return names.computeIfAbsent(kind, k -> new LinkedHashMap<>());
     }
 
-    /** Uses a name, which must have been given when the file ends. */
+    /** Registers a deferred check that the name is declared somewhere in the file. */
     public void requireDeclared(NameKind kind, String name, SourceLocation location) {
         defer(
                 location,
                 scenario -> isDeclared(kind, name) ? Optional.empty() : Optional.of(unknownNameMessage(kind, name)));
     }
 
-    /** The complaint about a name that nobody gives. */
+    /** Returns the error message for an undeclared name. */
     public String unknownNameMessage(NameKind kind, String name) {
         Collection<String> known = declared(kind);
         String suggestion = SpellingSuggester.didYouMean(name, known);
@@ -144,12 +148,12 @@ public final class ParseContext {
         return " (known: " + listed + (known.size() > 8 ? ", …" : "") + ")";
     }
 
-    /** Checks something once the whole file is known. */
+    /** Registers a check to run after the whole file has been parsed. */
     public void defer(SourceLocation location, DeferredCheck check) {
         pendingChecks.add(new PendingCheck(location, check));
     }
 
-    /** Runs the checks in the order of the file. */
+    /** Runs the deferred checks in source order and throws at the first failure. */
     public void runDeferredChecks(Scenario scenario) {
         pendingChecks.sort((a, b) -> a.location().compareTo(b.location()));
         for (PendingCheck pending : pendingChecks) {

@@ -8,9 +8,9 @@ import java.util.Optional;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.SourceLocation;
 
-/** The values of a map, read by a table of keys. */
+/** The parsed values of a YAML map, accessed by {@link Key}. */
 public final class ParsedFields {
-    /** A pair whose key is not in the table. */
+    /** A pair whose key matched the map's key pattern instead of a fixed key. */
     public record PatternField(YamlNode key, YamlNode nodeOf, Object parse) {}
 
     private record Field(SourceLocation keyLocation, YamlNode nodeOf, Object parse) {}
@@ -31,7 +31,7 @@ public final class ParsedFields {
         patternFields.add(new PatternField(key, value, parsed));
     }
 
-    /** The map, or the value that stands for it. */
+    /** Returns the map node, or the shorthand value that replaced it. */
     public YamlNode node() {
         return node;
     }
@@ -44,12 +44,15 @@ public final class ParsedFields {
         return fields.containsKey(key.name());
     }
 
-    /** The value of a key that is there. */
+    /** Returns the value of a key that is known to be present. */
     public <T> T get(Key<T> key) {
         return find(key).orElseThrow(() -> new AssertionError(key.name()));
     }
 
-    /** Unchecked, but a key's name is unique in its table and its form made the value. */
+    /**
+     * Returns the value of a key, if present. The cast is safe because key names are unique within a map and the key's
+     * own parser produced the value.
+     */
     @SuppressWarnings("unchecked")
     public <T> Optional<T> find(Key<T> key) {
         return Optional.ofNullable(fields.get(key.name())).map(field -> (T) field.parse());
@@ -59,29 +62,32 @@ public final class ParsedFields {
         return find(key).orElse(defaultValue);
     }
 
-    /** Pairs with free keys, in order. */
+    /** Returns the pairs that matched the key pattern, in source order. */
     public List<PatternField> patternFields() {
         return patternFields;
     }
 
-    /** The value's node. */
+    /** Returns the node of the key's value, or the map node if the key is absent. */
     public YamlNode nodeOf(Key<?> key) {
         Field field = fields.get(key.name());
         return field == null ? node : field.nodeOf();
     }
 
-    /** Where the key stands; the map's place when it is not there. */
+    /** Returns the location of the key, or of the map if the key is absent. */
     public SourceLocation location(Key<?> key) {
         Field field = fields.get(key.name());
         return field == null ? node.location() : field.keyLocation();
     }
 
-    /** Something is wrong with a key's value. */
+    /** Creates an exception located at the key's value. */
     public ScenarioException error(Key<?> key, String problem) {
         return nodeOf(key).error(problem);
     }
 
-    /** Two keys that cannot stand together; the complaint is at the second. */
+    /**
+     * Throws if both keys are present. The error is located at the later key, and {@code suffix} is appended to its
+     * message.
+     */
     public void requireExclusive(Key<?> first, Key<?> second, String suffix) {
         if (has(first) && has(second)) {
             SourceLocation location =

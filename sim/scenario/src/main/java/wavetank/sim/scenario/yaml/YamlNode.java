@@ -18,9 +18,9 @@ import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.text.SyntaxException;
 
-/** A node of the tree with its place. */
+/** A YAML node with its source location. Accessors throw {@link ScenarioException} if the node has the wrong type. */
 public final class YamlNode {
-    /** One pair of a map. */
+    /** A key-value pair of a map. */
     public record Pair(YamlNode key, YamlNode value) {}
 
     private static final String MERGE = "<<";
@@ -41,12 +41,12 @@ public final class YamlNode {
         return node;
     }
 
-    /** Where it begins. */
+    /** Returns the start of the node. */
     public SourceLocation location() {
         return YamlReader.toLocation(node.getStartMark());
     }
 
-    /** Where it ends. */
+    /** Returns the end of the node. */
     public SourceLocation endLocation() {
         return YamlReader.toLocation(node.getEndMark());
     }
@@ -63,12 +63,12 @@ public final class YamlNode {
         return node instanceof ScalarNode && !isNull();
     }
 
-    /** Nothing, or {@code null}, or {@code ~}. */
+    /** Returns whether the node is empty, {@code null} or {@code ~}. */
     public boolean isNull() {
         return node.getTag().equals(Tag.NULL);
     }
 
-    /** What YAML takes the scalar for: the last word of its tag, such as {@code int}. */
+    /** Returns the last segment of the node's YAML tag, such as {@code int}. */
     public String tag() {
         String tag = node.getTag().getValue();
         return tag.substring(tag.lastIndexOf(':') + 1);
@@ -78,12 +78,12 @@ public final class YamlNode {
         return context.error(location(), problem);
     }
 
-    /** Something is wrong at an offset of the scalar's text. */
+    /** Converts a syntax error in the scalar's text to an exception located in the file. */
     public ScenarioException error(SyntaxException e) {
         return context.error(locationAt(e.offset()), String.valueOf(e.getMessage()));
     }
 
-    /** The scalar's text as written, without its quotes. */
+    /** Returns the scalar's text without quotes. */
     public String text() {
         if (node instanceof ScalarNode scalar && !isNull()) {
             return scalar.getValue();
@@ -91,7 +91,7 @@ public final class YamlNode {
         throw error("a text is wanted here, not " + describeType());
     }
 
-    /** Reads the scalar's text; trouble is placed in the file. */
+    /** Parses the scalar's text, converting syntax errors to exceptions located in the file. */
     public <T> T parse(Function<String, T> parser) {
         try {
             return parser.apply(text());
@@ -100,7 +100,10 @@ public final class YamlNode {
         }
     }
 
-    /** The place of an offset in the scalar's text; its beginning when the text is not written on one line as it is. */
+    /**
+     * Returns the location of an offset in the scalar's text. Falls back to the start of the node if the text does not
+     * appear verbatim on one line.
+     */
     public SourceLocation locationAt(int offset) {
         if (node instanceof ScalarNode scalar
                 && offset > 0
@@ -127,7 +130,7 @@ public final class YamlNode {
         return line.startsWith(value, line.offsetByCodePoints(0, column + quote));
     }
 
-    /** The place of a name in the scalar's text. */
+    /** Returns the location of the first occurrence of a name in the scalar's text. */
     public SourceLocation locationOf(String name) {
         return node instanceof ScalarNode scalar
                 ? locationAt(Math.max(0, scalar.getValue().indexOf(name)))
@@ -143,7 +146,7 @@ public final class YamlNode {
         throw error("a list is wanted here, not " + describeType());
     }
 
-    /** The pairs of a map, merge keys resolved; a key twice is an error. */
+    /** Returns the pairs of a map with merge keys resolved. A duplicate key is an error. */
     public List<Pair> pairs() {
         if (node instanceof MappingNode) {
             return List.copyOf(byKey().values());
@@ -177,7 +180,7 @@ public final class YamlNode {
                 && scalar.getValue().equals(MERGE);
     }
 
-    /** The text of a key, whatever YAML takes it for. */
+    /** Returns the text of a key, regardless of its YAML type. */
     public String keyText() {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();
@@ -185,7 +188,7 @@ public final class YamlNode {
         throw error("a key is a text, not " + describeType());
     }
 
-    /** The value of a key of this map, if it is a map and has it. */
+    /** Returns the value for a key, or empty if the key is absent or this node is not a map. */
     public Optional<YamlNode> find(String key) {
         if (!isMap()) {
             return Optional.empty();
@@ -193,7 +196,7 @@ public final class YamlNode {
         return Optional.ofNullable(byKey().get(key)).map(Pair::value);
     }
 
-    /** In words. */
+    /** Describes the node's type for use in error messages. */
     public String describeType() {
         if (isNull()) {
             return "nothing";

@@ -21,12 +21,12 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.SourceLocation;
 
-/** YAML 1.2 text, core schema, one document. */
+/** Reader for a single YAML 1.2 document with the core schema. */
 public final class YamlReader {
-    /** Deeper than anything that has a meaning, and shallow enough for every stack. */
+    /** Far deeper than any valid scenario, yet shallow enough not to overflow the stack. */
     private static final int MAX_DEPTH = 50;
 
-    /** Problems that the parser sees only where something else begins, or at the end of the file. */
+    /** Errors that the parser detects only at a later token or at the end of the file. */
     private static final List<String> LATE_DETECTED_PROBLEMS =
             List.of("found unexpected end of stream", "could not find expected ':'");
 
@@ -36,7 +36,10 @@ public final class YamlReader {
             .setCodePointLimit(Integer.MAX_VALUE)
             .build();
 
-    /** Ends where the composer, which is recursive, could not follow: too deep, or at an alias inside its own anchor, a tree without end. */
+    /**
+     * A parser that rejects excessive nesting and self-referencing aliases, which would overflow the stack during
+     * recursive traversal.
+     */
     private final class BoundedParser extends ParserImpl {
         private final Deque<String> openAnchors = new ArrayDeque<>();
 
@@ -71,7 +74,11 @@ public final class YamlReader {
         this.context = new ParseContext(file, text);
     }
 
-    /** The root of the tree; empty when the text has no content. Errors are a {@link ScenarioException}. */
+    /**
+     * Returns the root node, or empty if the document has no content.
+     *
+     * @throws ScenarioException if the text is not valid YAML
+     */
     public static Optional<YamlNode> read(String file, String text) {
         return new YamlReader(file, text.startsWith("\uFEFF") ? text.substring(1) : text).root();
     }
@@ -105,7 +112,7 @@ public final class YamlReader {
     }
 
     private static boolean isPrintable(int c) {
-        boolean isAscii = c >= ' ' && c <= '~'; // as nearly all are
+        boolean isAscii = c >= ' ' && c <= '~'; // fast path
         return isAscii || (StreamReader.isPrintable(c) && Character.getType(c) != Character.SURROGATE);
     }
 

@@ -8,18 +8,18 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** A tree with something less: a value's parts are the items of a list or the pairs of a map, counted from 0. Nothing here changes a tree. */
+/** Non-destructive edits of YAML trees. The children of a node are its list items or map pairs, indexed from 0. */
 public final class YamlTreeEditor {
     private YamlTreeEditor() {}
 
-    /** How many there are; a text has none. */
+    /** Returns the number of children, which is 0 for a scalar. */
     public static int count(YamlNode parent) {
         return parent.node() instanceof SequenceNode list
                 ? list.getValue().size()
                 : parent.node() instanceof MappingNode map ? map.getValue().size() : 0;
     }
 
-    /** An item, or the value of a pair. */
+    /** Returns a list item or the value of a map pair. */
     public static YamlNode get(YamlNode parent, int index) {
         Node node = parent.node() instanceof SequenceNode list
                 ? list.getValue().get(index)
@@ -27,14 +27,14 @@ public final class YamlTreeEditor {
         return new YamlNode(node, parent.context());
     }
 
-    /** The key of a pair; empty for an item. */
+    /** Returns the key of a map pair, or an empty string for a list item. */
     public static String key(YamlNode parent, int index) {
         return parent.node() instanceof MappingNode map
                 ? new YamlNode(map.getValue().get(index).getKeyNode(), parent.context()).keyText()
                 : "";
     }
 
-    /** The whole without some of its parts. */
+    /** Returns a copy without the children in the half-open range from {@code from} to {@code to}. */
     public static YamlNode without(YamlNode parent, int from, int to) {
         if (parent.node() instanceof SequenceNode list) {
             return list(parent, list, without(list.getValue(), from, to));
@@ -49,7 +49,7 @@ public final class YamlTreeEditor {
         return remaining;
     }
 
-    /** The whole with another part in place of one. */
+    /** Returns a copy with one child replaced. */
     public static YamlNode with(YamlNode parent, int index, YamlNode replacement) {
         if (parent.node() instanceof SequenceNode list) {
             return list(parent, list, with(list.getValue(), index, old -> replacement.node()));

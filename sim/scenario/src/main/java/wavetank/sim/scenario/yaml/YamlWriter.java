@@ -16,7 +16,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** Writes trees as YAML text. */
+/** Helpers for building YAML nodes and serializing them. */
 public final class YamlWriter {
     private static final int WIDTH = 120;
 
@@ -30,7 +30,7 @@ public final class YamlWriter {
 
     private YamlWriter() {}
 
-    /** A map without the keys that {@code extraPairs} has, and with those of {@code extraPairs} at its end. */
+    /** Serializes a map, omitting the keys in {@code omittedKeys} and appending the pairs in {@code extraPairs}. */
     public static String write(YamlNode map, List<String> omittedKeys, Map<String, YamlNode> extraPairs) {
         List<NodeTuple> tuples = new ArrayList<>();
         for (YamlNode.Pair pair : map.pairs()) {
@@ -54,18 +54,18 @@ public final class YamlWriter {
         return text.toString();
     }
 
-    /** What a text says that is YAML. */
+    /** Parses a YAML snippet into a node. */
     public static YamlNode parse(String text) {
         return YamlReader.read("text", text).orElseThrow();
     }
 
-    /** A list with an item on each line. */
+    /** Returns a block-style list, with one item per line. */
     public static YamlNode blockList(List<YamlNode> items, ParseContext context) {
         List<Node> nodes = items.stream().map(YamlNode::node).toList();
         return new YamlNode(new SequenceNode(Tag.SEQ, nodes, FlowStyle.BLOCK), context);
     }
 
-    /** A map with one key more. */
+    /** Returns a copy of the map with one more pair. */
     public static YamlNode with(YamlNode map, String key, YamlNode value) {
         List<NodeTuple> tuples = new ArrayList<>(((MappingNode) map.node()).getValue());
         tuples.add(new NodeTuple(scalar(key), value.node()));

@@ -1,9 +1,10 @@
 /**
- * From YAML to typed values, with the position of everything. {@link wavetank.sim.scenario.yaml.YamlReader} gives the tree, a {@link
- * wavetank.sim.scenario.yaml.NodeParser} reads a value of it, {@link wavetank.sim.scenario.yaml.MapParser} is a table of keys; the same
- * tables make the JSON schema for editors. What must wait until the whole file is known (names, sizes of clusters) goes into
- * {@link wavetank.sim.scenario.yaml.ParseContext}. Scalars are read from their text, never from what YAML makes of them, so that
- * {@code 2.10} stays a version.
+ * Converts YAML to typed values while keeping source locations. {@link wavetank.sim.scenario.yaml.YamlReader} produces
+ * the node tree, a {@link wavetank.sim.scenario.yaml.NodeParser} parses a node, and
+ * {@link wavetank.sim.scenario.yaml.MapParser} parses a map from a table of keys. The same tables generate the JSON
+ * schema. Checks that need the whole file are deferred through {@link wavetank.sim.scenario.yaml.ParseContext}.
+ *
+ * <p>Scalars are parsed from their source text, not from their YAML type, so that {@code 2.10} stays a version number.
  */
 @NullMarked
 package wavetank.sim.scenario.yaml;

@@ -20,9 +20,12 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.Scenario;
 
-/** The two scenarios of the documentation's page on administration show its samples, and pass whatever the seed. */
+/**
+ * Checks that the two administration scenarios reproduce the samples in the NATS documentation on cluster
+ * administration, and pass for any seed.
+ */
 final class AdministrationPageTest {
-    /** More of them: {@code ./wavetank sweep scenarios/administration.yaml --seeds 1..1000}. */
+    /** For more seeds, run {@code ./wavetank sweep scenarios/administration.yaml --seeds 1..1000}. */
     private static final int CAMPAIGN_SEEDS = 40;
 
     private static final String ONE_CLUSTER = "administration.yaml";
@@ -32,14 +35,18 @@ final class AdministrationPageTest {
     private static final String SUPERCLUSTER_STEP_DOWN = "6-meta-step-down-supercluster";
 
     /**
-     * What some runs print instead of a sample. 9: the new replica has caught up at once, because its member was there when the leader's entry that counts it
-     * came; in a real server it is still being made then, and hears of the leader a heartbeat later. 6: the votes were faster between the clusters than the old
-     * leader's last entries, so that the new leader waits for its first answers from there until the next heartbeat; the tool asks in vain meanwhile.
+     * Alternative output that some seeds produce.
+     *
+     * <p>Sample 9: the new replica catches up at once, because its Raft node already exists when the leader's add-peer
+     * entry arrives. A real server is still creating the node then, and learns of the leader one heartbeat later.
+     *
+     * <p>Sample 6: the votes cross the gateways faster than the old leader's last entries. The new leader gets its
+     * first responses from the other clusters only with the next heartbeat, and the CLI's polls fail until then.
      */
     private static final ImmutableMap<String, String> ALTERNATIVE_SAMPLES =
             ImmutableMap.of(OUTDATED, "9-stream-info-caught-up", SUPERCLUSTER_STEP_DOWN, "6-meta-step-down-late");
 
-    /** The samples, by scenario. */
+    /** Sample names by scenario. */
     private static final SortedMap<String, List<String>> SAMPLES = new TreeMap<>();
 
     static {
@@ -62,7 +69,10 @@ final class AdministrationPageTest {
                         SUPERCLUSTER_STEP_DOWN));
     }
 
-    /** {@code $ 2: nats server report jetstream}: what the second run of that command printed. */
+    /**
+     * Matches a header such as {@code $ 2: nats server report jetstream}, which selects the output of the command's
+     * second execution.
+     */
     private static final Pattern COMMAND = Pattern.compile("\\$ (\\d): (.*)\n");
 
     private static RecordingOutput run(String file, long seed, CliStyle style) {
@@ -74,7 +84,7 @@ final class AdministrationPageTest {
         return recorder;
     }
 
-    /** What is wrong with a sample in a run; empty when nothing is. */
+    /** Returns the difference between a sample and the run's output, or an empty string. */
     private static String difference(String name, RecordingOutput recorder) {
         String text = RunResources.resource("page/" + name + ".txt");
         StringBuilder output = new StringBuilder();
@@ -89,7 +99,7 @@ final class AdministrationPageTest {
                 .orElse("");
     }
 
-    /** The samples that are not in a run, with what is wrong. */
+    /** Returns the difference for each sample that the run does not reproduce. */
     private static SortedMap<String, String> differences(String file, RecordingOutput recorder) {
         SortedMap<String, String> all = new TreeMap<>();
         for (String sample : SAMPLES.getOrDefault(file, List.of())) {
@@ -126,7 +136,7 @@ final class AdministrationPageTest {
         checkSeeds(file, 1, CAMPAIGN_SEEDS, style);
     }
 
-    /** Some runs may print something else: see {@link #ALTERNATIVE_SAMPLES}. */
+    /** Checks a range of seeds. Up to a third of them can produce one of the {@link #ALTERNATIVE_SAMPLES}. */
     private static void checkSeeds(String file, long from, long to, CliStyle style) {
         int alternativeCount = 0;
         for (long seed = from; seed <= to; seed++) {

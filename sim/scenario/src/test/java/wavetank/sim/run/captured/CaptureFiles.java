@@ -7,7 +7,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Captured requests and answers; they lie with the tests that had them first. */
+/** Loads captured requests and responses from the test resources of this and other packages. */
 final class CaptureFiles {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
     private static final List<String> RESOURCE_ROOTS = List.of("/oracle/", "/natscli/oracle/", "/run/captured/");

@@ -17,13 +17,15 @@ import wavetank.sim.run.RunResources;
 import wavetank.sim.run.command.CommandResult;
 
 /**
- * Captured sessions played against simulated servers, each command at its captured time, each output held against the captured one but for
- * times, ids and counters of requests. A line of a session is a time in seconds and {@code ! kill server}, {@code $ capture : command} or,
- * not compared, {@code ~ capture : command}; {@code < answers} follow a command that asks. Seeds are those whose free choices, which
- * replacement and which next leader, are the captured ones.
+ * Replays captured CLI sessions against simulated servers. Each command runs at its captured time, and its output is
+ * compared except for times, IDs and request counters.
+ *
+ * <p>A session line is a time in seconds followed by {@code ! kill server}, {@code $ capture : command} or, for output
+ * that is not compared, {@code ~ capture : command}. A command that prompts is followed by {@code < answers}. Each seed
+ * was chosen to give the captured replacement peers and leaders.
  */
 final class CapturedCliSessionTest {
-    /** When the first command runs, after the cluster is up. */
+    /** Delay between cluster startup and the first command. */
     private static final long START_DELAY_MICROS = SECOND;
 
     private static final Pattern STEP =

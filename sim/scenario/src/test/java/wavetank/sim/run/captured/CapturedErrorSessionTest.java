@@ -12,11 +12,13 @@ import wavetank.sim.run.RunResources;
 import wavetank.sim.run.command.CommandResult;
 
 /**
- * What went wrong in front of the real cluster goes wrong in the same words here. A dialogue has blocks: {@code $ command} with {@code = exit status} and the
- * {@link OutputPattern} of its output, or {@code ! kill servers}, {@code ! start servers}, {@code ! wait seconds}.
+ * Checks that failing CLI commands print the same errors as against a real cluster.
+ *
+ * <p>A session file consists of blocks: {@code $ command} followed by {@code = exit status} and a {@link OutputPattern} of the
+ * output, or one of {@code ! kill servers}, {@code ! start servers} and {@code ! wait seconds}.
  */
 final class CapturedErrorSessionTest {
-    /** In the race of answers to a purge, the refusal wins as it did when the dialogue was captured. */
+    /** With this seed, the error wins the race between the responses to a purge, as in the capture. */
     private static final long SEED = 3;
 
     private static final String THREE =

@@ -7,25 +7,25 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 import wavetank.sim.run.RunResources;
 
-/** Answers in JSON, captured or simulated, made comparable. */
+/** Helpers for comparing captured and simulated JSON responses. */
 public final class CapturedJson {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     private CapturedJson() {}
 
-    /** A captured answer as it went over the wire, without the blanks that the capture added. */
+    /** Returns a captured response in wire format, without the whitespace that the capture added. */
     public static String compact(String resource) {
         return MAPPER.readTree(RunResources.resource(resource)).toString();
     }
 
-    /** An answer without the top-level fields that differ from run to run; its other fields in order. */
+    /** Formats a response without the given top-level fields, keeping the order of the others. */
     public static String without(List<String> fields, JsonNode response) {
         ObjectNode copy = (ObjectNode) response.deepCopy();
         copy.remove(fields);
         return copy.toPrettyString();
     }
 
-    /** All values of a text, as an array. */
+    /** Parses a sequence of JSON values into an array. */
     static JsonNode parseAll(String json) {
         List<JsonNode> all = new ArrayList<>();
         MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(json).forEachRemaining(all::add);

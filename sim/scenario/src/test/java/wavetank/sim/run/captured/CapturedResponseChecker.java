@@ -22,7 +22,7 @@ import wavetank.sim.wire.HeaderBlock;
 
 /** Asks a cluster what real servers were asked, and compares the answers; see {@code sim/conformance/answers/capture.py}. */
 public final class CapturedResponseChecker {
-    /** What stands for an answer that is long, or did not come. */
+    /** Words that a capture uses for a long success response, for "no responders" and for a timeout. */
     private static final Set<String> PLACEHOLDERS = Set.of("fine", "nobody", "silence");
 
     private final ClusterFixture fixture;
@@ -38,7 +38,7 @@ public final class CapturedResponseChecker {
                 fixture, "APP", "_INBOX.flow.>", (subject, received) -> flowMessages.add(received));
     }
 
-    /** Asks what the lines of a capture ask, and compares each answer. */
+    /** Replays each line of a capture and asserts that the response matches. */
     public void assertMatches(String capture) {
         SoftAssertions softly = new SoftAssertions();
         for (String line :
@@ -65,7 +65,7 @@ public final class CapturedResponseChecker {
         softly.assertAll();
     }
 
-    /** Sends a message of a fast batch, and gives all that its client has heard since the one before. */
+    /** Sends one message of a fast batch and returns everything that the client received since the previous one. */
     private String sendFastBatchMessage(String message, Headers headers, String body) {
         String[] parts = message.split("@");
         flowClient.publish(
@@ -103,7 +103,7 @@ public final class CapturedResponseChecker {
         return json.replaceAll("\"\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z\"", "\"T\"");
     }
 
-    /** What does not depend on who leads and when. */
+    /** Removes the parts of a response that depend on the leader or the time. */
     public static String normalize(String response) {
         if (PLACEHOLDERS.contains(response)) {
             return response;

@@ -15,8 +15,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Two answers held against each other field by field, but for ids, times, durations and counters that depend on all that was before. A
- * field is a value, or the order of an object's keys. Servers, streams and consumers in a list are told by their names.
+ * Compares two JSON responses field by field, masking IDs, times, durations and counters that depend on earlier
+ * activity.
+ *
+ * <p>Each value counts as a field, and so does the key order of each object. Servers, streams and consumers in an array
+ * are matched by name.
  */
 public final class JsonDiff {
     private static final String ANY_NUMBER = "<N>";
@@ -26,10 +29,10 @@ public final class JsonDiff {
             Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?Z|<TIME>");
     private static final String ZERO_TIME = "0001-01-01T00:00:00Z";
 
-    /** Only zero or not zero counts: durations and what depends on the moment. */
+    /** Timing-dependent fields that are compared only as zero or non-zero. */
     private static final Set<String> AMOUNTS = Set.of("active", "lag");
 
-    /** Anything goes, if it is there: the memory and load of real processes, their traffic, and counters of all that was before. */
+    /** Fields whose value is ignored: memory, load and traffic of real processes, and cumulative counters. */
     private static final Set<String> COUNTERS = Set.of(
             "server.seq",
             "api.total",
@@ -56,13 +59,13 @@ public final class JsonDiff {
             "received_from_clients.msgs",
             "received_from_clients.bytes");
 
-    /** The same wherever they stand: counts of traffic and of log entries, measures of a real process, its ports. */
+    /** Field names whose value is ignored at any path: traffic and log counters, process statistics and ports. */
     private static final Pattern MEASUREMENTS = Pattern.compile(
             "(in|out)(_client)?_(msgs|bytes)|mem|cpu|cores|gomaxprocs|port|http_port|cluster_port|cid|rid|rtt|subscriptions|total_connections"
                     + "|committed|applied|pindex|term|pterm|last_replicated_index|cache_hit_rate|pending_size"
                     + "|inbound_connections|n\\d-c\\d|num_(subscriptions|removes|matches|inserts|cache)|(max|avg)_fanout");
 
-    /** Names in the order of a hash table. */
+    /** Arrays of names in hash order. */
     private static final Pattern UNORDERED = Pattern.compile("\\.(accounts|missing)$");
 
     private static final Pattern WAL = Pattern.compile(".*\\.wal\\.\\w+");
@@ -74,17 +77,17 @@ public final class JsonDiff {
     private final List<String> differences = new ArrayList<>();
     private int fields;
 
-    /** Everything in which {@code got} is not what was captured, as path, wanted and got. */
+    /** Returns the differences found, each with its path, expected value and actual value. */
     public List<String> differences() {
         return differences;
     }
 
-    /** How many fields were compared. */
+    /** Returns the number of fields compared. */
     public int fieldCount() {
         return fields;
     }
 
-    /** {@code path}: what the two are, the head of each difference's path. */
+    /** Compares two values. {@code path} is the prefix for the paths of their differences. */
     public void compare(String path, JsonNode expected, JsonNode actual) {
         if (expected.isObject() && actual.isObject()) {
             compareObjects(path, expected, actual);
@@ -98,7 +101,7 @@ public final class JsonDiff {
         }
     }
 
-    /** Groups are called by chance: what tells them apart is their kind, and who is in them. */
+    /** Replaces random Raft group names with names derived from the group's kind and members. */
     private static JsonNode withNormalizedGroupNames(JsonNode object) {
         if (object.propertyNames().stream().noneMatch(key -> GROUP.matcher(key).matches())) {
             return object;
@@ -252,7 +255,7 @@ public final class JsonDiff {
         }
     }
 
-    /** What was captured and is not there: each of its fields is a difference. */
+    /** Records every field of a captured value as missing. */
     public void recordMissing(String path, JsonNode expected) {
         recordLeaves(path, expected, " but got nothing");
     }
@@ -273,7 +276,7 @@ public final class JsonDiff {
         }
     }
 
-    /** A fact that is no field of an answer, such as whether there was one. */
+    /** Compares a value that is not a JSON field, such as whether a response arrived. */
     public void compareValue(String path, String expected, String actual) {
         compareField(path, expected, actual);
     }

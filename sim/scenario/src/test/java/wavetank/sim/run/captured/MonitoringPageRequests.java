@@ -4,18 +4,18 @@ import java.util.Locale;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Pages of the monitoring port as requests to the system account: the same services answer both. */
+/** Converts HTTP monitoring requests to the equivalent system account requests. */
 final class MonitoringPageRequests {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     private MonitoringPageRequests() {}
 
-    /** {@code jsz?accounts=true} is JSZ. */
+    /** Returns the service name of a page: {@code JSZ} for {@code jsz?accounts=true}. */
     static String service(String page) {
         return page.split("\\?", 2)[0].toUpperCase(Locale.ROOT);
     }
 
-    /** The query as the request's body, for that server only. */
+    /** Converts the page's query to a request body that is filtered to one server. */
     static String options(String page, String server) {
         ObjectNode options = MAPPER.createObjectNode();
         options.put("server_name", server);

@@ -5,18 +5,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What the tool prints, without what hangs on the moment. */
+/** Masks the parts of {@code nats} CLI output that vary between runs. */
 final class OutputMasks {
-    /** Lines that stand in the order of a hash table, or in which several servers told something at one moment. */
+    /** Lines whose order is arbitrary: hash order, or simultaneous reports from several servers. */
     private static final Pattern ANY_ORDER = Pattern.compile("(Nats-[\\w-]+|Kind): |<clock> \\[|"
             + "│ n\\d-c\\d\\*? │|Replica: |(<id> )?n\\d-c\\d (rtt=|<measure>)|<clock> Nats server '|│ │ │ │ <gateway>");
 
-    /** What the tool's own connection has got hangs on the digits of counters, and on how much of it had come when it asked. */
+    /** The traffic of the CLI's own connection, which depends on the length of counters and on timing. */
     private static final String OWN_TRAFFIC = "(│ \\$SYS +│ +\\S+ +)(?:│ +\\d+ +){2}(?:│ +[\\d.]+ \\w+ +){2}│ +\\d+ +";
 
     private OutputMasks() {}
 
-    /** Without what differs from run to run; widths of columns follow from it, so blanks and rules are left out too. */
+    /**
+     * Masks times, IDs and request counters. Also collapses spaces and table borders, because column widths depend on
+     * the masked values.
+     */
     static List<String> maskTimesAndIds(String text) {
         return text.replaceAll("\\b\\d\\d:\\d\\d:\\d\\d\\b", "<clock>")
                 .replaceAll("\\d{4}-\\d\\d-\\d\\d <clock>", "<date>")
@@ -32,7 +35,7 @@ final class OutputMasks {
                 .toList();
     }
 
-    /** The same, and without what hangs on chance, on a process's load, and on how fast replicas catch up. */
+    /** Additionally masks values that depend on random choices, process load and catch-up speed. */
     static List<String> maskNondeterministic(String text) {
         return sortUnorderedRuns(maskTimesAndIds(maskProcessStats(maskConnections(maskIds(text.replace('\u00a0', ' '))))
                 .replaceAll("New leader elected \"\\S+\"", "New leader elected \"<server>\"")
@@ -45,7 +48,7 @@ final class OutputMasks {
                 .replaceAll("[\\d,]+ operations? behind", "<lag>")));
     }
 
-    /** Without what is called by chance, and the time in the subject of an acknowledgment. */
+    /** Masks random IDs and the timestamp in ack subjects. */
     private static String maskIds(String text) {
         return text.replaceAll("(: pinned|Unpinned client|batch ID:) \\w{22}", "$1 <id>")
                 .replaceAll("\\[\\w{22}]", "[<id>]")
@@ -54,7 +57,7 @@ final class OutputMasks {
                 .replaceAll("@ \\w{3} +\\d+ [\\d:.]+", "@ <time>");
     }
 
-    /** Without numbers, addresses and traffic of connections. */
+    /** Masks connection IDs, addresses and traffic. */
     private static String maskConnections(String text) {
         return text.replaceAll("(?:127\\.0\\.0\\.1|n\\d-c\\d):\\d+", "<address>")
                 .replaceAll("(?m)^│ +\\d+ +│ NATS CLI", "│ <cid> │ NATS CLI")
@@ -70,7 +73,7 @@ final class OutputMasks {
                 .replaceAll("(?m)(│ \\d+ +│ \\d+ +│ +│ +│ \\d+ +│ +│ +│).*", "$1 <traffic>");
     }
 
-    /** Without the memory, load and counters of a process, and the digest of its configuration. */
+    /** Masks the memory, load and counters of a process, and its configuration digest. */
     private static String maskProcessStats(String text) {
         return text.replaceAll("(?m)(│ 2\\.14\\.5 +│ yes +│).*", "$1 <load>")
                 .replaceAll(
@@ -83,14 +86,14 @@ final class OutputMasks {
                 .replaceAll("CPU [\\d.]+|cpu=\\d+|mem=\\d+|subscriptions=\\d+", "<measure>");
     }
 
-    /** Where nobody said who shall lead and who shall hold what: without the names of those who do. */
+    /** Masks the names of leaders and replicas, for sessions that do not fix the placement. */
     static List<String> maskPlacement(List<String> lines) {
         return sortUnorderedRuns(lines.stream()
                 .map(line -> line.replaceAll("^(Leader|Replica): n\\d-c1", "$1: <server>"))
                 .toList());
     }
 
-    /** Rows of servers stand in the order in which these answered: adjacent ones are sorted. */
+    /** Sorts each block of adjacent lines whose order is arbitrary. */
     private static List<String> sortUnorderedRuns(List<String> lines) {
         List<String> all = new ArrayList<>(lines);
         int start = 0;

@@ -10,9 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A text with holes, to hold against what was printed. {@code <server>} is any server; {@code <server:new>} is the same one wherever it stands. A line of dots
- * stands for any lines. Lines that begin with {@code ~ } and stand together may come in any order. In a table, blanks after a hole stretch and shrink, but all
- * lines must be equally long.
+ * Expected output with placeholders.
+ *
+ * <p>{@code <server>} matches any server name; {@code <server:new>} must match the same name at every occurrence. A
+ * line of dots matches any number of lines. Adjacent lines that start with {@code ~ } match in any order. In a table,
+ * the padding after a placeholder is flexible, but all rows must have the same length.
  */
 final class OutputPattern {
     private static final ImmutableMap<String, String> PLACEHOLDERS = ImmutableMap.<String, String>builder()
@@ -32,16 +34,16 @@ final class OutputPattern {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("<([a-z0-9 ]+)(?::([a-z]+))?>( *)");
 
-    /** A line, its place in the file, the names of its holes in order ("" for those without). */
+    /** A pattern line, its line number, and the names of its placeholders in order ("" if unnamed). */
     private record Line(int number, String text, Pattern pattern, List<String> names) {}
 
-    /** Any lines. */
+    /** Matches any number of lines. */
     private static final List<Line> GAP = List.of();
 
     private final List<List<Line>> parts = new ArrayList<>();
     private final String name;
 
-    /** The output that is being compared, and how far it could be followed. */
+    /** The output being compared. */
     private List<String> output = List.of();
 
     private int furthest;
@@ -91,7 +93,7 @@ final class OutputPattern {
         return new Line(number, text, Pattern.compile(pattern.toString()), List.copyOf(names));
     }
 
-    /** What keeps a text from being this sample, to read; empty when nothing does. */
+    /** Describes where the text fails to match, or returns empty if it matches. */
     Optional<String> difference(String text) {
         output = text.stripTrailing().lines().toList();
         furthest = -1;
@@ -161,7 +163,7 @@ final class OutputPattern {
         }
     }
 
-    /** A line of a table is as long as the one above. */
+    /** Returns whether a table row has the same length as the row above. */
     private boolean isAligned(int index) {
         return index == 0
                 || !isTableLine(output.get(index))
@@ -174,7 +176,7 @@ final class OutputPattern {
         return line.startsWith("|") || line.startsWith("+-");
     }
 
-    /** What the named holes hold, this line included; empty if the line is another. */
+    /** Matches one line and returns the updated bindings of the named placeholders, or empty if it does not match. */
     private static Optional<SortedMap<String, String>> bind(
             Line line, String text, SortedMap<String, String> bindings) {
         Matcher found = line.pattern().matcher(text);

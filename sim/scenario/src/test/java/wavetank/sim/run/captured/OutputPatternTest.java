@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A sample takes what it should and refuses what it should. */
 final class OutputPatternTest {
     private static Optional<String> compare(String sample, String text) {
         return new OutputPattern("s", sample).difference(text);

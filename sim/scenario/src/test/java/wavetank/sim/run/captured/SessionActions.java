@@ -6,7 +6,7 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 
-/** What is done to a server in a captured session. */
+/** Applies the process actions of a captured session to a simulated server. */
 final class SessionActions {
     private SessionActions() {}
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.run.CompletedRun;
 
-/** Commands that only listen go on beside the timeline. */
+/** Tests subscribing commands, which keep running in the background while the timeline continues. */
 final class BackgroundCommandsTest {
     private static final String HEAD =
             """

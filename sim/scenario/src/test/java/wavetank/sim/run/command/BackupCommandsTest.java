@@ -14,7 +14,7 @@ import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
 import wavetank.sim.scenario.GroupRef;
 
-/** {@code nats stream backup}, {@code restore} and those of whole accounts at simulated servers. */
+/** Tests the stream and account backup and restore commands against simulated servers. */
 final class BackupCommandsTest {
     private static final String STATE = "stream state ORDERS --json";
 
@@ -62,7 +62,7 @@ final class BackupCommandsTest {
                 .contains("Sent 1 chunks\n", "Messages: 10\n");
     }
 
-    /** Nobody here has sent the messages that it brings. */
+    /** The checker must accept restored messages that no client of this run published. */
     @Test
     void scenarioCanStartFromBackup(@TempDir Path folder) {
         fillAndBackUp(folder);
@@ -80,7 +80,7 @@ final class BackupCommandsTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** It does not begin anew, so most messages are given out by nobody here. */
+    /** The consumer keeps its position, so most messages are never delivered in this run. */
     @Test
     void restoredConsumerResumesAtItsPosition(@TempDir Path folder) {
         fill();
@@ -117,7 +117,7 @@ final class BackupCommandsTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** Seen with real servers. */
+    /** Observed on real servers. */
     @Test
     void restoreFailsWithoutEnoughStorage(@TempDir Path folder) {
         fillAndBackUp(folder);
@@ -157,7 +157,7 @@ final class BackupCommandsTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** Seen with the real tool. */
+    /** Observed with the real CLI. */
     @Test
     void backupTimesOutWhenItsServerDies(@TempDir Path folder) {
         fixture.nats("stream add ONE --subjects one --defaults");

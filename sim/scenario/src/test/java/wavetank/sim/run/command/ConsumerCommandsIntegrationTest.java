@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.run.ClusterFixture;
 
-/** Commands on consumers, as the simulated cluster answers them. */
+/** Tests {@code nats consumer} commands against simulated servers. */
 final class ConsumerCommandsIntegrationTest {
     private static ClusterFixture fixture;
 
@@ -31,7 +31,7 @@ final class ConsumerCommandsIntegrationTest {
         assertThat(stdout("consumer edit ORDERS NEW --max-deliver 9 -f")).contains(position);
     }
 
-    /** Rule C2 is no obstacle. */
+    /** This does not violate invariant C2. */
     @Test
     void consumerCanBeResetBeyondLastSequence() {
         fixture.nats("consumer add ORDERS LATER --pull --defaults");
@@ -49,7 +49,7 @@ final class ConsumerCommandsIntegrationTest {
         fixture.nats("consumer add ORDERS IDLE --pull --defaults");
         assertThat(stdout("consumer info ORDERS IDLE")).contains("Required API Level: 0 ");
         fixture.nats("consumer pause ORDERS IDLE 1h -f");
-        fixture.advance(SECOND); // its servers hear of it after the answer
+        fixture.advance(SECOND); // the replicas apply the change after the response
         assertThat(stdout("consumer info ORDERS IDLE")).contains("Required API Level: 1 ");
         fixture.nats("consumer resume ORDERS IDLE -f");
         fixture.advance(SECOND);

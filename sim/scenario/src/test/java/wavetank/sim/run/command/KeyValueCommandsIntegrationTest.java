@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
 
-/** {@code nats kv …} at simulated servers, also where some of them fail. */
+/** Tests {@code nats kv} commands against simulated servers, including server failures. */
 final class KeyValueCommandsIntegrationTest {
     private static final String HEAD =
             """

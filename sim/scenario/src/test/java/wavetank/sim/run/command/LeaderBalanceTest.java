@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.run.CompletedRun;
 
 /**
- * Leaders are spread over the servers, from the same beginning as in folder 03 of the captures and in the same words. Where the real tool follows chance, in the order
- * of servers and in what moves first, names decide here.
+ * Tests leader balancing from the initial state of capture folder 03, with the same output. Where the real CLI picks
+ * servers and streams in random order, the simulator orders them by name.
  */
 final class LeaderBalanceTest {
     private static final String BALANCE = "nats stream cluster balance";

@@ -9,7 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.scenario.GroupRef;
 
-/** Commands of the tool and what the simulated servers make of them, as seen with natscli v0.4.0 and nats-server 2.14.5. */
+/**
+ * Tests {@code nats} CLI commands against simulated servers, as observed with natscli v0.4.0 and nats-server 2.14.5.
+ */
 final class NatsCliIntegrationTest {
     private static final String CROWDED =
             """

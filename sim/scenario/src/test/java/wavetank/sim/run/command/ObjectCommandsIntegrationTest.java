@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import wavetank.sim.run.ClusterFixture;
 
-/** {@code nats object …} at simulated servers. */
+/** Tests {@code nats object} commands against simulated servers. */
 final class ObjectCommandsIntegrationTest {
     private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 1);
 
-    /** More bytes than a message holds, and each value of a byte. */
+    /** The file spans several chunks and contains every byte value. */
     @Test
     void putAndGetRoundTrip(@TempDir Path folder) throws IOException {
         byte[] content = new byte[300_000];

@@ -23,8 +23,11 @@ import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.run.command.SimConnection;
 
 /**
- * What acknowledgments do, and what of them a consumer's state shows: the same steps at the same times as with three servers of nats-server 2.14.5. A step is: what, of which
- * consumer or which message that has come (−1: the last), with what, and what followed. How long a request took there was not captured: the pauses after them are estimates.
+ * Replays acknowledgment sequences captured from a three-server nats-server 2.14.5 cluster and compares the consumer
+ * state.
+ *
+ * <p>Each step has an operation, a consumer name or message index (-1 for the last), an argument and the expected
+ * result. Request durations were not captured, so the pauses are estimates.
  */
 final class ConsumerAckTest {
     private static final Set<String> STATE =
@@ -34,7 +37,7 @@ final class ConsumerAckTest {
             ClusterFixture.start("scenario: acks\nclusters: [{name: C1, servers: 3}]\n", 4);
     private final SimClient client = fixture.run().cluster().connect(fixture.server("n1-c1"), "APP", "app");
 
-    /** All that has come, and what has come since somebody last looked. */
+    /** All messages delivered so far. */
     private final List<Delivery> messages = new ArrayList<>();
 
     private final List<String> recent = new ArrayList<>();

@@ -10,7 +10,10 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.captured.CapturedResponseChecker;
 
-/** Consumers that no server can make, for their names or what they share with others: a cluster has them on its list all the same, as nats-server 2.14.5 does. */
+/**
+ * Tests consumers that no server can create because of their name or a conflict with another consumer. Like nats-server
+ * 2.14.5, the cluster still keeps their assignments.
+ */
 final class FailedConsumerAssignmentTest {
     private static final String NAME = "x".repeat(256);
 

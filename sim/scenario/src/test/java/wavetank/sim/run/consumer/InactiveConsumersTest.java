@@ -6,7 +6,7 @@ import static wavetank.core.kernel.Micros.SECOND;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.run.ClusterFixture;
 
-/** A consumer that nobody uses for its threshold is removed on all servers; one that somebody waits at is not. */
+/** Checks that a consumer is removed from all servers after its inactivity threshold, unless a pull is waiting. */
 final class InactiveConsumersTest {
     private final ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 1);
 
@@ -52,7 +52,7 @@ final class InactiveConsumersTest {
         assertThat(info()).contains("\"num_pending\"");
     }
 
-    /** Seen: no more does what a server cannot read. */
+    /** Observed on real servers, also for a malformed request. */
     @Test
     void rejectedPullDoesNotKeepConsumerAlive() {
         create("{\"name\":\"E\",\"ack_policy\":\"explicit\",\"max_batch\":2}");

@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.run.CompletedRun;
 
-/** A stream that moves to another cluster takes all its consumers along, with what they have given out. */
+/** Checks that a stream that moves to another cluster takes all its consumers and their delivery state with it. */
 final class MovedConsumersTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})

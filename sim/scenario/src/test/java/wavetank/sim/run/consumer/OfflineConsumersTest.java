@@ -9,7 +9,9 @@ import tools.jackson.databind.JsonNode;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.captured.CapturedJson;
 
-/** What the meta leader says of consumers none of whose servers is online; as nats-server 2.14.5 does. */
+/**
+ * Compares the meta leader's responses about consumers whose servers are all offline with those of nats-server 2.14.5.
+ */
 final class OfflineConsumersTest {
     private final ClusterFixture fixture = ClusterFixture.start(
             ClusterFixture.FIVE

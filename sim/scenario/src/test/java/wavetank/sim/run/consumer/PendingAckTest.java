@@ -19,7 +19,7 @@ import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 final class PendingAckTest {
-    /** Its acknowledgment falls due, and there is nothing to give out again: time must go on. */
+    /** The ack wait expires with nothing to redeliver. Virtual time must still advance. */
     @Test
     @Timeout(60)
     void deletingPendingMessageDoesNotStallConsumer() {
@@ -39,7 +39,9 @@ final class PendingAckTest {
         assertThat(result.verdict()).as("%s", recorder.failures()).isEqualTo(RunResult.Verdict.PASS);
     }
 
-    /** Its state is written ten times a second at most; with replicas, the others know it. */
+    /**
+     * Consumer state is written at most ten times per second. With several replicas, the others still have the acks.
+     */
     @ParameterizedTest
     @CsvSource({"1, true", "3, false"})
     void killedServerLosesMostRecentAcks(int replicas, boolean forgets) {
@@ -61,7 +63,7 @@ final class PendingAckTest {
         assertThat(info.contains("Unprocessed Messages: 13")).as(info).isNotEqualTo(forgets);
     }
 
-    /** The second delivery leaves when a quorum knows of the first, as in the real server: that breaks no rule. */
+    /** As on a real server, the redelivery is sent once the first delivery commits. This violates no invariant. */
     @Test
     void redeliveryCanBeDueBeforeFirstDeliveryCommits() {
         CompletedRun outcome = CompletedRun.run(

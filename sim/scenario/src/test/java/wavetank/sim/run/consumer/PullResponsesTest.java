@@ -17,7 +17,10 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.RunResources;
 
-/** What pull requests bring, messages and statuses: the same requests in the same order as to three servers of nats-server 2.14.5, each with 1.6 s to be answered. */
+/**
+ * Replays pull requests captured from three nats-server 2.14.5 servers, and compares the messages and statuses that
+ * arrive within 1.6 s of each.
+ */
 final class PullResponsesTest {
     private static final long RESPONSE_WINDOW = 1_600 * MILLISECOND;
 
@@ -25,7 +28,7 @@ final class PullResponsesTest {
             ClusterFixture.start("scenario: pulls\nclusters: [{name: C1, servers: 3}]\n", 4);
     private final SimClient client = fixture.run().cluster().connect(fixture.server("n1-c1"), "APP", "app");
 
-    /** All that came for one request, in order. */
+    /** Collects the responses to one request, in order. */
     private static final class ResponseCollector implements ResponseListener {
         final List<String> texts = new ArrayList<>();
 

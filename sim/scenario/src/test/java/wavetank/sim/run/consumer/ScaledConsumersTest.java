@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.scenario.GroupRef;
 
-/** Updates of a consumer that change its number of replicas. */
+/** Tests consumer updates that change the replica count. */
 final class ScaledConsumersTest {
     private static final GroupRef W = new GroupRef.Consumer("ORDERS", "W");
 

@@ -17,7 +17,7 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.scenario.GroupRef;
 
-/** What clients that wait for messages hear when their consumer's leader leaves. */
+/** Tests the status messages that waiting pull requests receive when the consumer's leader goes away. */
 final class WaitingPullsTest {
     private static final String SCENARIO = ClusterFixture.FIVE
             + """
@@ -72,7 +72,7 @@ final class WaitingPullsTest {
         assertThat(String.join(", ", received)).isEqualTo(expectedStatus);
     }
 
-    /** Nobody else could serve it: the client is told, with what it still wanted, before the server goes. */
+    /** No other server can serve the pull, so the server sends a status before it stops. */
     @Test
     void stoppingServerSendsShutdownStatus() {
         pull("ONE");
@@ -89,7 +89,10 @@ final class WaitingPullsTest {
         assertThat(received).containsExactly("409 Consumer Deleted");
     }
 
-    /** Where there are other clusters, it is not known at once that a client has gone: what it asked for is given out, and waits for its acknowledgment. */
+    /**
+     * Across gateways, a disconnect is not known immediately. A message can still be delivered to the client and then
+     * stay pending.
+     */
     @ParameterizedTest
     @CsvSource({"1, 1", "3, 0"})
     void disconnectInOtherClusterIsNoticedLate(int secondsLater, int pending) {
@@ -114,7 +117,7 @@ final class WaitingPullsTest {
         assertThat(two.nats("consumer info ORDERS W").text()).contains("Outstanding Acks: " + pending + " out of");
     }
 
-    /** The stream's leader has the only replica then, and leads the consumer, too. */
+    /** The stream's leader then has the only replica and also leads the consumer. */
     @Test
     void streamScaleDownSendsNoStatus() {
         pull("W");
@@ -125,7 +128,7 @@ final class WaitingPullsTest {
         assertThat(received).isEmpty();
     }
 
-    /** Only a leader says so: whoever deletes it hears nothing either. */
+    /** Only a leader sends the status. The delete request gets no response either. */
     @Test
     void deletingLeaderlessConsumerSendsNoStatus() {
         pull("W");

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.run.CompletedRun;
 
-/** How long a group waits for a new leader, as expectations measure it. */
+/** Tests how expectations measure the time until a group has a new leader. */
 final class ElectionTimesTest {
     private static final String HEAD =
             """
@@ -20,7 +20,7 @@ final class ElectionTimesTest {
         return CompletedRun.run(HEAD + "timeline: [" + timeline + "]\nexpect: [" + expected + "]\n");
     }
 
-    /** A follower loses patience after 4 to 9 s. */
+    /** The election timeout is 4 to 9 s. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -43,7 +43,7 @@ final class ElectionTimesTest {
                 .matches("new leader of ORDERS within: 4s: [4-9].*s");
     }
 
-    /** It has missed the others from the beginning, and steps down after 10 s. */
+    /** The leader receives nothing from the start of the fault, and steps down after 10 s. */
     @Test
     void stepDownAfterQuorumLossIsTimedFromTheFault() {
         CompletedRun outcome =
@@ -62,7 +62,7 @@ final class ElectionTimesTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** n5 has stood for election all the while and is in a later term. */
+    /** n5 has been campaigning during the partition and has a higher term. */
     @Test
     void stepDownForReturningPeerIsNotTimedFromTheFault() {
         CompletedRun outcome = run(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.run.CompletedRun;
 
-/** When the replicas of a stream are called equal. */
+/** Tests the {@code replicas of STREAM: equal} expectation. */
 final class EqualReplicasTest {
     private static final String HEAD =
             """
@@ -16,7 +16,10 @@ final class EqualReplicasTest {
             expect: ['replicas of ORDERS: equal']
             """;
 
-    /** The last message is published just before the end of the disk's errors starts n1 again: it hears of it after a second, and a second later that it is committed. */
+    /**
+     * The last message is published just before n1 restarts at the end of its I/O fault. n1 receives it one second
+     * later, and learns of the commit after another second.
+     */
     @Test
     void restartedReplicaGetsTimeToCatchUp() {
         CompletedRun outcome = CompletedRun.run(

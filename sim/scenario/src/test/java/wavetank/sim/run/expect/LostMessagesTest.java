@@ -13,7 +13,7 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** Which acknowledged messages a run calls lost. */
+/** Tests which acknowledged messages a run counts as lost. */
 final class LostMessagesTest {
     private static final String INTERIOR_LIMIT_REMOVAL =
             """
@@ -63,7 +63,7 @@ final class LostMessagesTest {
         assertThat(result.unmetCount()).isZero();
     }
 
-    /** The old leader does not know yet that there is another one. */
+    /** The old leader has not learned of the new one yet. */
     @Test
     void messagesOnNewLeaderAreNotLost() {
         CompletedRun outcome = CompletedRun.run(

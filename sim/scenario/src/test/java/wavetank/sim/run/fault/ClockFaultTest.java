@@ -10,7 +10,7 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** Clocks that go wrong date messages and let them go early; nobody is elected by the clock. */
+/** Checks that clock faults affect message timestamps but never cause elections. */
 final class ClockFaultTest {
     private static final String HEAD =
             """

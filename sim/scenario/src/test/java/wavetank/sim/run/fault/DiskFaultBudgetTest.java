@@ -10,7 +10,7 @@ import wavetank.sim.run.RecordingOutput;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** With a budget, disk faults leave each group a majority that has everything; without one, they do not ask. */
+/** Checks that a disk budget leaves each group an intact majority, and that faults are unrestricted without one. */
 final class DiskFaultBudgetTest {
     private static final String HEAD =
             """
@@ -20,7 +20,7 @@ final class DiskFaultBudgetTest {
             streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, messages: 20 x 100B}]
             """;
 
-    /** The servers that each disk fault has hit, in order. */
+    /** Returns the servers that each disk fault damaged, in order. */
     private static List<List<String>> damagedServers(String yaml) {
         RecordingOutput recorder = new RecordingOutput();
         new ScenarioRun(ScenarioReader.read("budget.yaml", HEAD + yaml), 1, CliStyle.MODERN, recorder)

@@ -9,7 +9,10 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** Flipped bits: seen at the next start, taken for the truth by the server, made good by the textbook. */
+/**
+ * Tests file corruption, which a server detects at its next start. The NATS profiles accept the damaged state; the
+ * {@code textbook} profile repairs it.
+ */
 final class DiskFaultTest {
     private static final String HEAD =
             """
@@ -48,9 +51,9 @@ final class DiskFaultTest {
                         + " (instead: misdirect: {servers: n2, file: raft log})");
     }
 
-    // ---- small files: each as a real server of 2.14.5 took it
+    // ---- small files, as handled by a real 2.14.5 server
 
-    /** {@code fault}: what happens to files of the server that has the stream, or a replica of it. */
+    /** Runs a scenario that applies {@code fault} to the files of one of the stream's servers. */
     private static CompletedRun consumerAfter(int replicas, String server, String fault) {
         return CompletedRun.run(
                 """
@@ -100,7 +103,10 @@ final class DiskFaultTest {
         assertThat(ackFloor(outcome)).contains("Consumer sequence: 40 Stream sequence: 40");
     }
 
-    /** A stream that has lost its end begins again below what its consumer has seen (NATS {@code reconcileStateWithStream}, new since 2.12.1). */
+    /**
+     * A stream that lost its tail continues below the consumer's delivered sequence (NATS
+     * {@code reconcileStateWithStream}, added after 2.12.1).
+     */
     @Test
     void consumerReceivesMessagesThatReuseLostSequences() {
         String text =

@@ -8,7 +8,7 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
 
-/** A server with a full disk, as one of version 2.14.5 was seen with its store on a small file system. */
+/** Tests a server with a full disk, as observed with nats-server 2.14.5 on a small file system. */
 final class FullDiskTest {
     private static final String THREE = "scenario: three servers\nservers: 3\nmeta leader: n1\n";
 
@@ -54,7 +54,7 @@ final class FullDiskTest {
         assertThat(fixture.nats("stream info ORDERS").text()).contains("Replica: n3, outdated");
     }
 
-    /** The end of one fault is none of another that holds the same disk. */
+    /** Ending one fault does not end another fault on the same disk. */
     @Test
     void diskStaysFullUntilLastFaultEnds() {
         CompletedRun outcome = CompletedRun.run(

@@ -10,7 +10,7 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
 
-/** Faults of the network, as files name them. */
+/** Tests the network faults available in scenario files. */
 final class NetworkFaultTest {
     private static final String LOAD =
             """
@@ -20,7 +20,7 @@ final class NetworkFaultTest {
             workload: [{publish: {to: orders.new, rate: 200/s, size: 4KiB}}]
             """;
 
-    /** For faults to which it does not matter how much there is to do. */
+    /** For faults whose effect does not depend on the load. */
     private static final String LIGHT_LOAD = LOAD.replace("200/s", "10/s");
 
     private static void assertPasses(String yaml) {
@@ -96,7 +96,7 @@ final class NetworkFaultTest {
                 """);
     }
 
-    /** Publisher and stream are on n1 alone: all that can keep them apart is their own connection. */
+    /** The publisher and the stream are both on n1, so only the client connection can separate them. */
     @Test
     void isolatedServerLosesClientsUnlessTheyAreKept() {
         String isolated = LOAD.replace("replicas: 3", "replicas: 1")
@@ -115,7 +115,10 @@ final class NetworkFaultTest {
                 .isEmpty();
     }
 
-    /** Their connections break, and they dial another server after 2 s. When n1 is back with a higher term, a publish may find no leader. */
+    /**
+     * The clients lose their connections and reconnect to another server after 2 s. When n1 returns with a higher term,
+     * a publish can find no leader.
+     */
     @Test
     void clientsOfResetServerReconnectElsewhere() {
         String reset = LOAD.replace("leader: n1", "leader: n2")
@@ -148,7 +151,7 @@ final class NetworkFaultTest {
                 """);
     }
 
-    /** The publisher sends again after 5 s; by its id the message is known, and acknowledged as a duplicate. */
+    /** The publisher retries after 5 s. The stream recognizes the message ID and acknowledges it as a duplicate. */
     @Test
     void messageWhoseAcknowledgmentIsDroppedIsStoredOnce() {
         assertPasses(
@@ -176,7 +179,7 @@ final class NetworkFaultTest {
                 """);
     }
 
-    /** The meta leader asks in vain how streams are that others lead. */
+    /** The meta leader gets no response about streams led by other servers. */
     @Test
     void droppedMetaRequestsMakeStreamsInaccessible() {
         String streams =
@@ -190,7 +193,7 @@ final class NetworkFaultTest {
                 .doesNotContain("Inaccessib");
     }
 
-    /** n1 stays cut off, whose replica lags; the others have to elect a leader and to go on. */
+    /** n1 stays partitioned and its replica lags. The other servers must elect a leader and make progress. */
     @Test
     void serversOutsideCoreAreNotHealed() {
         String text =
@@ -214,7 +217,7 @@ final class NetworkFaultTest {
         assertThat(connectedAfter(partition + "blackhole", 91 * SECOND)).isFalse();
     }
 
-    /** Nothing else is lost, so that they dial again at once, and have each other until three more pings are due. */
+    /** No other traffic is lost, so the servers reconnect at once and stay connected for three more ping intervals. */
     @Test
     void unansweredPingsCloseConnection() {
         for (String fault : List.of("drop ping", "drop pong")) {
@@ -242,7 +245,10 @@ final class NetworkFaultTest {
         }
     }
 
-    /** Whether n1 is connected to n2 so long after that fault has begun; they are again soon after that is over. */
+    /**
+     * Returns whether n1 is connected to n2 {@code micros} after the fault starts. Also asserts that they reconnect
+     * after healing.
+     */
     private static boolean connectedAfter(String fault, long micros) {
         ClusterFixture fixture = ClusterFixture.start(LOAD, 1);
         fixture.run().execute(fixture.run().parseLine("lab", 1, fault).parseEntry());

@@ -9,7 +9,7 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** What makes no sense for a kind of link is refused where it stands; a scenario must not say what does not happen. */
+/** Checks that a setting that has no effect on a kind of link is rejected with its location. */
 final class NetworkKeysTest {
     private static final String HEAD = "scenario: keys\nservers: 3\n";
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
 
-/** Several faults at one server: each ends for itself, and undoes nothing else. */
+/** Checks that overlapping faults on one server end independently. */
 final class OverlappingFaultsTest {
     private static final String ORDERS =
             """
@@ -62,7 +62,7 @@ final class OverlappingFaultsTest {
                 .isFalse();
     }
 
-    /** The timeline goes on, whatever an entry of it expects. */
+    /** The timeline keeps its schedule while an entry's expectation is evaluated. */
     @Test
     void expectationDoesNotDelayLaterEntries() {
         CompletedRun outcome = CompletedRun.run(

@@ -20,8 +20,8 @@ import wavetank.sim.run.output.ViolationReport;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**
- * A whole rack that loses power loses what it had acknowledged since the last sync, and nothing with {@code sync_interval: always}; how often, and what else Jepsen found,
- * is in {@code JepsenTableTest}.
+ * Checks that a rack-wide power failure loses the messages acknowledged since the last sync, and none with
+ * {@code sync_interval: always}. {@code JepsenTableTest} covers the loss rates and the other Jepsen findings.
  */
 final class PowerFailureTest {
     private static final String RACK = "09-rack-power-loss.yaml";
@@ -101,7 +101,7 @@ final class PowerFailureTest {
                         "  reduce: ./wavetank shrink orders.yaml --seed 42");
     }
 
-    /** Whoever has not gone off when the fault is taken back stays on. */
+    /** A server that still has power when the fault is undone stays on. */
     @Test
     void powerDoesNotFailAfterTheFaultIsOver() {
         CompletedRun outcome = CompletedRun.run(

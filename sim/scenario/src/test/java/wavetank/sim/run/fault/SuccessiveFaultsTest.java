@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import wavetank.sim.run.CompletedRun;
 
-/** Faults whose time is over do not touch what has been done to a server since. */
+/** Checks that the end of a fault does not undo later actions on the same server. */
 final class SuccessiveFaultsTest {
     private static final String HEAD = "scenario: faults of one server\nservers: 3\nsettle: no\ntimeline:\n";
 
@@ -15,7 +15,7 @@ final class SuccessiveFaultsTest {
         return CompletedRun.run(HEAD + timeline);
     }
 
-    /** The last step is refused where the server goes on too early. */
+    /** The last step fails if the server has recovered too early. */
     @ParameterizedTest
     @CsvSource({
         "kill, start, kill, start",
@@ -66,7 +66,7 @@ final class SuccessiveFaultsTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** Nobody asks n1 for a vote before n3 dies. */
+    /** n1 receives no vote request until n3 dies. */
     @Test
     void crashPointOfLaterFaultStaysArmed() {
         CompletedRun outcome = CompletedRun.run(

@@ -9,7 +9,7 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** What a refusal names instead can be put in the place of what was refused. */
+/** Checks that the alternative suggested for an unsupported action is itself supported. */
 final class UnsupportedHintsTest {
     private static final String HEAD =
             """

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.run.CompletedRun;
 
-/** Servers of two versions in one cluster, and servers that take their time to start. */
+/** Tests mixed-version clusters and servers with a long recovery time. */
 final class UpgradeTest {
     private static final String HEAD =
             """
@@ -43,7 +43,10 @@ final class UpgradeTest {
         assertThat(countServers("2.14.5", outcome, 3)).isEqualTo(3);
     }
 
-    /** With a damaged snapshot the older version starts, and the newer one does not: the version is that of the server, not of the run. */
+    /**
+     * The older version starts with a corrupt snapshot and the newer one does not, which shows that the version is set
+     * per server.
+     */
     @Test
     void serverBehavesAsItsOwnVersion() {
         String damaged = HEAD

@@ -13,7 +13,10 @@ import wavetank.sim.run.output.Anomaly;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** Clusters that have lost more than they can bear: what is gone must not pass unnoticed, and what an operator has given up is no broken rule. */
+/**
+ * Tests clusters that lose more than they can tolerate. The checks must detect lost data, but must not report data that
+ * an operator deleted.
+ */
 final class PermanentLossTest {
     private static RunResult run(String text) {
         return new ScenarioRun(ScenarioReader.read("lost.yaml", text), 1, CliStyle.MODERN, new RecordingOutput())
@@ -31,7 +34,7 @@ final class PermanentLossTest {
         return run(text).anomalies().stream().map(Anomaly::invariant).toList();
     }
 
-    /** The two servers that are left are a quorum, but elect nobody with empty logs. */
+    /** The two remaining servers form a quorum but cannot elect a leader with empty logs. */
     @Test
     void detectsPermanentlyLeaderlessMetaGroup() {
         assertThat(
@@ -43,7 +46,7 @@ final class PermanentLossTest {
                 .containsExactly(Invariant.L1);
     }
 
-    /** The meta group begins anew, and nobody has ever heard of the stream. */
+    /** The meta group bootstraps again with no record of the stream. */
     @Test
     void detectsStreamLostWithMetaLog() {
         assertThat(
@@ -74,7 +77,10 @@ final class PermanentLossTest {
         assertThat(result.verdict()).isEqualTo(RunResult.Verdict.PASS);
     }
 
-    /** The leader of the old group takes in whoever asks it for what it has missed: a gap of 2.14.5, not of the simulator. */
+    /**
+     * The leader of the old group adds any server that requests a catch-up. This is a known defect of 2.14.5, not of
+     * the simulator.
+     */
     @Test
     void replacedReplicaThatReturnsIsAnAnomaly() {
         RunResult result = run(
@@ -93,7 +99,7 @@ final class PermanentLossTest {
         assertThat(result.anomalies()).extracting(Anomaly::invariant).containsExactly(Invariant.M2);
     }
 
-    /** Nor are the messages of a stream that somebody deletes; those of its successor would be. */
+    /** Messages of a deleted stream are not lost, even if a new stream has the same name. */
     @Test
     void messagesOfDeletedStreamAreNotLost() {
         RunResult result = run(

@@ -6,7 +6,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.run.CompletedRun;
 
-/** Rule L3 where nothing is wrong: a stream may refuse the fresh message, and then its consumers need not give it out. */
+/**
+ * Checks that L3 has no false positives: a stream can reject the probe message, and then its consumers need not deliver
+ * it.
+ */
 final class ProgressCheckTest {
     @ParameterizedTest
     @ValueSource(

@@ -20,11 +20,13 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.file.ScenarioReader;
 
 /**
- * Clients work and operators give orders while a nemesis plays: the textbook breaks no rule. What fails is a scenario file, as short as it was found; the
- * message has it.
+ * Runs workloads and administrative commands under a nemesis and checks that the {@code textbook} profile violates no
+ * invariant. A failure message contains the shrunk scenario file.
  */
 class AdministrationUnderFaultsTest {
-    /** Runs of each try, with timelines and seeds of their own: {@code -Dadministered.runs=100} plays some thousand. */
+    /**
+     * Runs per try, each with its own timeline and seed. {@code -Dadministered.runs=100} gives over a thousand runs.
+     */
     private static final int RUNS = Integer.getInteger("administered.runs", 1);
 
     private static final String CLUSTER =
@@ -112,7 +114,7 @@ class AdministrationUnderFaultsTest {
         assertThat(outcome.output("nats consumer next ONE WORK --ack")).contains("tries: 1 / cons seq: 4 / str seq: 4");
     }
 
-    /** Its leader alone is left when it shall have two replicas. */
+    /** Only the leader is left when the stream is scaled to two replicas. */
     @Test
     void streamThatLostPeersScalesDownToRemainingPeers() {
         CompletedRun outcome = CompletedRun.run(
@@ -130,7 +132,7 @@ class AdministrationUnderFaultsTest {
         assertThat(outcome.failures()).isEmpty();
     }
 
-    /** A stream that comes to a third place while it moves from one to another would belong nowhere. */
+    /** Scaling during a move would add a third set of peers, which belongs to neither the source nor the target. */
     @Test
     void movingStreamCannotBeScaled() {
         CompletedRun outcome = CompletedRun.run(

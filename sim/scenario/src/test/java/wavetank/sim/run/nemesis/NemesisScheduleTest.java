@@ -76,7 +76,7 @@ final class NemesisScheduleTest {
         assertThat(faults(scheduledFaults(1, false))).containsExactlyElementsOf(FAULT_KINDS);
     }
 
-    /** Each seed of a swarm leaves out something, so that something else gets its turn. */
+    /** Each seed omits some kinds of fault, so that the others occur more often. */
     @Test
     void swarmVariesFaultsAndRatesBySeed() {
         Set<Set<NemesisSpec.FaultType>> subsets = new java.util.HashSet<>();

@@ -18,7 +18,10 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.Scenario;
 
-/** Seeds of faults by chance, five virtual minutes each: all rules hold, nothing that was acknowledged is lost. */
+/**
+ * Runs five virtual minutes of random faults per seed, and checks that all invariants hold and no acknowledged message
+ * is lost.
+ */
 final class SwarmTest {
     private static final int WORKERS = 2;
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.scenario.GroupRef;
 
-/** {@code $JS.API.ACCOUNT.…}: moves by request, their cancelling, purging an account. */
+/** Tests the {@code $JS.API.ACCOUNT} endpoints: moving a stream, cancelling a move and purging an account. */
 final class AccountAdminApiTest {
     private static final String SCENARIO = ClusterFixture.FIVE
             + """

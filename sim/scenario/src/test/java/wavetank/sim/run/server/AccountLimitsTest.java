@@ -12,7 +12,7 @@ import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
 import wavetank.sim.run.command.SimConnection;
 
-/** What an account may have, the RAFT nodes that a server may run, and the API level that a client may ask for. */
+/** Tests account limits, the per-server limit on Raft nodes, and the API level that a client can require. */
 final class AccountLimitsTest {
     private static String scenario(String limits, String extraYaml) {
         return "scenario: limits\nclusters: [{name: C1, servers: 3}]\n" + extraYaml
@@ -26,7 +26,9 @@ final class AccountLimitsTest {
                 "{\"name\":\"" + name + "\",\"subjects\":[\"" + name + ".>\"]" + extraFields + "}");
     }
 
-    /** Streams that name no account are in the first one: whoever names no user sees them, and conditions see his. */
+    /**
+     * Streams without an account belong to the first account, which commands without a user and conditions also use.
+     */
     @Test
     void commandsWithoutUserRunInFirstAccount() {
         CompletedRun outcome = CompletedRun.run(
@@ -47,7 +49,7 @@ final class AccountLimitsTest {
         assertThat(outcome.output("api $JS.API.STREAM.NAMES")).contains("ORDERS", "RETURNS");
     }
 
-    /** Votes are known of groups of the first account alone. */
+    /** Vote counts are available only for groups that the scenario can name. */
     @Test
     void electionsInOtherAccountsAreLoggedWithoutVoteCounts() {
         CompletedRun outcome = CompletedRun.run(
@@ -86,7 +88,7 @@ final class AccountLimitsTest {
                 .contains("10002");
     }
 
-    /** Two messages of 40 kB stored three times are more than 200 kB. */
+    /** Two 40 kB messages with three replicas exceed 200 kB. */
     @Test
     void eachReplicaOfAMessageCounts() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_file: 200KB", ""), 1);
@@ -98,11 +100,14 @@ final class AccountLimitsTest {
                 .contains("10002");
     }
 
-    /** NATS {@code configUpdateCheck}: the meta leader looks at its own server, whoever holds the stream. */
+    /**
+     * The meta leader checks its own server's capacity, regardless of where the stream is placed (NATS
+     * {@code configUpdateCheck}).
+     */
     @Test
     void streamUpdateIsLimitedByServerCapacity() {
-        ClusterFixture fixture = ClusterFixture.start(
-                "scenario: room\nclusters: [{name: C1, servers: 3}]\n", 1); // 10 GiB in files, 1 GiB in memory
+        // 10 GiB of file storage, 1 GiB of memory
+        ClusterFixture fixture = ClusterFixture.start("scenario: room\nclusters: [{name: C1, servers: 3}]\n", 1);
         String update = "$JS.API.STREAM.UPDATE.";
         String big = "{\"name\":\"BIG\",\"num_replicas\":3,\"max_bytes\":";
         assertThat(create(fixture, "BIG", ",\"num_replicas\":3,\"max_bytes\":6000000000"))
@@ -120,7 +125,7 @@ final class AccountLimitsTest {
                 .contains("10028");
     }
 
-    /** NATS {@code releaseStreamResources}: the room was there again after 0.1 to 0.8 s on real servers. */
+    /** Real servers released the reservation after 0.1 to 0.8 s (NATS {@code releaseStreamResources}). */
     @Test
     void deletingStreamReleasesItsReservationPromptly() {
         ClusterFixture fixture = ClusterFixture.start("scenario: room\nclusters: [{name: C1, servers: 3}]\n", 1);
@@ -136,7 +141,7 @@ final class AccountLimitsTest {
                 .contains("did_create");
     }
 
-    /** Although nothing of it is stored yet. */
+    /** The limit applies although no message of the batch is stored yet. */
     @Test
     void batchMessageThatExceedsAccountLimitIsRejected() {
         ClusterFixture fixture = ClusterFixture.start(scenario("max_memory: 1KiB", ""), 1);

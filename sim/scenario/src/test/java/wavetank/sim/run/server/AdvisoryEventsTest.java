@@ -19,15 +19,18 @@ import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.scenario.GroupRef;
 
-/** What servers tell without being asked, held against what nats-server 2.14.5 told after the same actions (folder 07 of the captures). */
+/**
+ * Compares advisories and system events with those that nats-server 2.14.5 published after the same actions (capture
+ * folder 07).
+ */
 final class AdvisoryEventsTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String PREFIX = "$JS.EVENT.ADVISORY.";
     private static final GroupRef ADV = new GroupRef.Stream("ADV");
 
-    /** One message: who heard it, where, what. */
+    /** An event and the account that received it. */
     private record ReceivedEvent(String account, String subject, JsonNode event) {
-        /** Short: account and subject without what all have in common, of an audit what was called. */
+        /** Returns the account, the subject without the common prefix and, for an audit event, the API subject. */
         String summary() {
             String apiSubject = event.path("subject").asString("");
             return account + " " + subject.replace(PREFIX, "") + (apiSubject.isEmpty() ? "" : " " + apiSubject);
@@ -193,7 +196,10 @@ final class AdvisoryEventsTest {
         fixture.advance(4 * SECOND);
     }
 
-    /** As real servers tell it: nobody has asked for that. Without replicas it is not told. */
+    /**
+     * Like real servers, a replicated stream audits the removal although no client requested it. A single-replica
+     * stream does not.
+     */
     @Test
     void workQueueRemovalIsAudited() {
         consumeFromWorkQueue("THREE", 3);
@@ -208,7 +214,7 @@ final class AdvisoryEventsTest {
         assertThat(summaries()).doesNotContain("APP API");
     }
 
-    /** A consumer gets the only message of a work queue, and acknowledges it. */
+    /** Creates a work queue with one message, then consumes and acknowledges it. */
     private void consumeFromWorkQueue(String stream, int replicas) {
         fixture.nats("stream add " + stream + " --subjects " + stream + " --retention work --defaults --replicas "
                 + replicas);
@@ -249,7 +255,7 @@ final class AdvisoryEventsTest {
         }
     }
 
-    /** Members as captured of a server whose file system was full. */
+    /** The fields match a capture from a server with a full file system. */
     @Test
     void outOfStorageAdvisoryNamesTheStream() {
         fixture.nats("stream add ORDERS --subjects orders.> --replicas 5 --defaults");
@@ -340,7 +346,7 @@ final class AdvisoryEventsTest {
         assertThat(events).isEmpty();
     }
 
-    /** Who leads after a change has not answered it, and need not. */
+    /** A leader elected after an update did not respond to that update and must not do so now. */
     @Test
     void newLeaderDoesNotRepeatConsumerUpdateAdvisory() {
         createStream();

@@ -4,7 +4,7 @@ import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.Locale;
 
-/** Times that were measured, µs. */
+/** A set of measured durations in µs. */
 final class DurationSamples {
     private final LongList values = new LongArrayList();
 
@@ -16,7 +16,7 @@ final class DurationSamples {
         return values.size();
     }
 
-    /** How many are above a bound. */
+    /** Returns the number of samples greater than {@code micros}. */
     long countAbove(long micros) {
         return values.longStream().filter(v -> v > micros).count();
     }

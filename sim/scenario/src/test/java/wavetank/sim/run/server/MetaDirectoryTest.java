@@ -12,7 +12,7 @@ import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 
-/** A server without its meta directory takes none of its streams for an orphan, however many there are. */
+/** Checks that a server that lost its meta directory does not delete its streams as orphans, however many it has. */
 final class MetaDirectoryTest {
     private static final int STREAMS = 100;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 
-/** What an operator sees of servers in good and bad health, over the monitoring services. */
+/** Tests the monitoring endpoints of healthy and unhealthy servers. */
 final class MonitoringEndpointsTest {
     private static final String SYS = " --user admin --password s3cr3t!";
 
@@ -136,7 +136,7 @@ final class MonitoringEndpointsTest {
                 .doesNotContain("conns", "NoResponders");
     }
 
-    /** What one server tells of an account's use of JetStream. */
+    /** Returns the account's JetStream usage as reported by one server. */
     private String usage(SimServer server) {
         String filter = "{\"server_name\":\"" + server.name() + "\",\"exact_match\":true}";
         return fixture.request(server, "admin", "$SYS.REQ.ACCOUNT.APP.JSZ", filter)
@@ -202,7 +202,7 @@ final class MonitoringEndpointsTest {
                 .doesNotContain("subscriptions_list");
     }
 
-    /** As on a real server. */
+    /** Observed on a real server. */
     @ParameterizedTest
     @ValueSource(strings = {"{", "{\"server_name\":\"nobody\"}"})
     void idzIgnoresRequestBody(String body) {
@@ -210,7 +210,10 @@ final class MonitoringEndpointsTest {
                 .contains("\"name\":");
     }
 
-    /** Seen on real servers with the same streams and consumers; who asks in the system account waits for the answer with one more. */
+    /**
+     * Observed on real servers with the same streams and consumers. The requester's inbox adds one subscription to the
+     * system account.
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -14,7 +14,7 @@ import wavetank.sim.cluster.ClusterObserver;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 
-/** What real clusters were seen to do (specification of RAFT, section 28.1), done to simulated ones; numbers are those of the traces. */
+/** Reproduces Raft behavior that was observed on real clusters. */
 final class ObservedRaftBehaviorTest {
     private static String row(String report, SimServer server) {
         Matcher row = Pattern.compile("Replica: (" + server.name() + ", .*)").matcher(report);
@@ -22,7 +22,7 @@ final class ObservedRaftBehaviorTest {
         return row.group(1);
     }
 
-    /** T6: 6 000 messages behind, and not offline. */
+    /** A killed follower is reported as outdated with its lag, not as offline. */
     @Test
     void deadFollowerIsReportedOutdatedWithItsLag() {
         ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 6);
@@ -37,7 +37,7 @@ final class ObservedRaftBehaviorTest {
         assertThat(row(report, alive)).matches(alive.name() + ", current, seen [0-9.]+(ms|µs|s) ago");
     }
 
-    /** T8: both followers dead, nothing written: they stay current for 10 s, then the leader goes. */
+    /** With both followers dead and no writes, they are reported as current for 10 s. Then the leader steps down. */
     @Test
     void leaderWithoutQuorumReportsDeadFollowersAsCurrentForTenSeconds() {
         ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE_WITH_ORDERS, 8);
@@ -63,7 +63,10 @@ final class ObservedRaftBehaviorTest {
                 .contains(dead.get(0).name() + "!", dead.get(1).name() + "!");
     }
 
-    /** T9: with five replicas a follower that knows only its leader takes a hand-over for a loss of quorum. */
+    /**
+     * With five replicas, a follower has contact only with the leader, so it treats a leadership transfer as a loss of
+     * quorum.
+     */
     @Test
     void leadershipTransferAmongFiveReplicasLogsQuorumLossOnAllOtherServers() {
         ClusterFixture fixture = ClusterFixture.start(

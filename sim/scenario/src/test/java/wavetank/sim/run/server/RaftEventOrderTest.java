@@ -12,7 +12,10 @@ import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunResult;
 import wavetank.sim.scenario.file.ScenarioReader;
 
-/** What a server hears from its RAFT nodes it hears in order: the committed entries before the end of a catch-up, or of an office. */
+/**
+ * Checks that a server processes Raft events in order: committed entries come before the end of a catch-up or the loss
+ * of leadership.
+ */
 final class RaftEventOrderTest {
     private final RecordingOutput recorder = new RecordingOutput();
 
@@ -21,7 +24,10 @@ final class RaftEventOrderTest {
                 .run(OptionalLong.empty());
     }
 
-    /** Captured: success after 10 ms, its JetStream disabled, another leads. */
+    /**
+     * In the capture, the request succeeds after 10 ms, the server disables JetStream, and another server becomes
+     * leader.
+     */
     @Test
     void removedMetaLeaderRespondsAndDisablesJetStream() {
         RunResult result = run(
@@ -48,8 +54,9 @@ final class RaftEventOrderTest {
     }
 
     /**
-     * Two of three disks are empty: the two must not make a stream of their own. The meta leader has taken a snapshot since the stream was made; before
-     * that they may, here as on real servers (seen in two of three cases).
+     * Two of three disks are wiped, and those two servers must not create an empty stream. The meta leader has taken a
+     * snapshot since the stream was created. Without that snapshot they can, as real servers did in two of three
+     * attempts.
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})

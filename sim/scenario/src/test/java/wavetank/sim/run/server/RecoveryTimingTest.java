@@ -14,8 +14,8 @@ import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.command.CommandResult;
 
 /**
- * What takes its time in a real cluster takes that time here, over many seeds. The real figures were measured with nats-server v2.14.5, one cluster of five
- * servers, default timers.
+ * Compares recovery times over many seeds with those of a real cluster: five nats-server 2.14.5 servers with default
+ * timers.
  */
 final class RecoveryTimingTest {
     private static final int QUICK_SEEDS = 10;
@@ -32,7 +32,7 @@ final class RecoveryTimingTest {
         assertThat(leaders).hasSizeGreaterThanOrEqualTo(2);
     }
 
-    // ---- a stream's leader dies
+    // ---- stream leader failure
 
     private static DurationSamples elections(int seeds) {
         DurationSamples samples = new DurationSamples();
@@ -66,7 +66,7 @@ final class RecoveryTimingTest {
         assertThat(samples.countAbove(9 * SECOND)).as("split votes").isLessThanOrEqualTo(2);
     }
 
-    // ---- a leader is told to step down
+    // ---- leader step-down
 
     private static DurationSamples stepDowns(int seeds) {
         DurationSamples samples = new DurationSamples();
@@ -119,7 +119,7 @@ final class RecoveryTimingTest {
         }
     }
 
-    // ---- a replica is taken off a server that stays
+    // ---- stream peer-remove
 
     private static DurationSamples streamPeerRemovals(int seeds) {
         DurationSamples samples = new DurationSamples();
@@ -154,8 +154,9 @@ final class RecoveryTimingTest {
     }
 
     /**
-     * Real: min 1.06 s, median 1.74 s, max 3.0 s (of 30). Some are current within milliseconds here: their member was there when the leader's entry that
-     * counts it came, while in a real server it is still being made.
+     * Real: min 1.06 s, median 1.74 s, max 3.0 s (of 30). Some simulated replicas are current within milliseconds,
+     * because their Raft node already exists when the leader's add-peer entry arrives. A real server is still creating
+     * the node then.
      */
     @Tag("campaign")
     @Test
@@ -167,7 +168,7 @@ final class RecoveryTimingTest {
         assertThat(samples.max()).isLessThanOrEqualTo(4 * SECOND);
     }
 
-    // ---- a server is taken out of the cluster
+    // ---- server peer-remove
 
     private static DurationSamples serverRemovals(int seeds) {
         DurationSamples samples = new DurationSamples();

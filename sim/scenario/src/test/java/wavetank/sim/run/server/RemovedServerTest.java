@@ -9,7 +9,7 @@ import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.RunResources;
 import wavetank.sim.run.captured.CapturedJson;
 
-/** What a running server says after it was taken out of the cluster. */
+/** Tests the monitoring output of a running server that was removed from the cluster. */
 final class RemovedServerTest {
     @Test
     void jszReportIsEmpty() {

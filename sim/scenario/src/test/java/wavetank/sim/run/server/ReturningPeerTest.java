@@ -11,8 +11,11 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 
 /**
- * A server that was taken out of a stream while nobody led that, and comes back. It may start its old replica before it hears of the removal; then the
- * leader brings that up to date, and takes it in. Real servers of 2.14.5 did so in four of seven tries: {@code /raftz} tells of four members, one long silent.
+ * Tests a server that returns after it was removed from a leaderless stream.
+ *
+ * <p>It can start its old replica before it learns of the removal. The leader then catches that replica up and adds it
+ * to the group. Real 2.14.5 servers did this in four of seven attempts: {@code /raftz} showed four members, one of them
+ * long inactive.
  */
 final class ReturningPeerTest {
     private static final int SEEDS = 10;

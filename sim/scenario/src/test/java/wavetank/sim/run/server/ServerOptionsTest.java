@@ -14,9 +14,12 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.run.ClusterFixture;
 
-/** Options of servers' configuration do what they say. */
+/** Tests the effect of server configuration options. */
 final class ServerOptionsTest {
-    /** As captured: JetStream off after 1 s, 10 s of grace, 20 clients closed within 11 s, then the end. */
+    /**
+     * As captured: JetStream stops after 1 s, the grace period lasts 10 s, 20 clients are closed within 11 s, and the
+     * server exits.
+     */
     @Test
     void lameDuckServerClosesClientsGradually() {
         ClusterFixture fixture = ClusterFixture.start(
@@ -48,7 +51,7 @@ final class ServerOptionsTest {
                 .isBetween(SECOND, SECOND * 11 / 10);
     }
 
-    /** Two minutes hold at least one tick of the timer that compacts the meta group's log. */
+    /** Two minutes include at least one tick of the meta log compaction timer. */
     @ParameterizedTest
     @CsvSource({"0, true", "3, true", "1000, false"})
     void theMetaLogIsCompactedAboveItsThreshold(int entries, boolean compacted) {

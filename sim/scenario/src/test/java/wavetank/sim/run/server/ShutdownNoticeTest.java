@@ -7,11 +7,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.run.CompletedRun;
 
-/** What a server says before it ends in good order reaches the other clusters too, however slow the gateways are. */
+/** Checks that a server's shutdown event reaches other clusters even over slow gateways. */
 final class ShutdownNoticeTest {
     private static final String REPORT = "nats server report jetstream";
 
-    /** Column of the meta group's table, from 1. */
+    /** Index, from 1, of the "Online" column in the meta group table. */
     private static final int ONLINE_COLUMN = 5;
 
     @ParameterizedTest

@@ -12,13 +12,16 @@ import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.run.captured.CapturedResponseChecker;
 
-/** A server without a cluster has streams and consumers, and refuses what needs others, as nats-server 2.14.5 does. */
+/**
+ * Checks that a standalone server supports streams and consumers and rejects cluster operations, like nats-server
+ * 2.14.5.
+ */
 final class StandaloneServerTest {
     private final ClusterFixture fixture =
             ClusterFixture.start("scenario: alone\nclusters: [{name: C1, servers: 1}]\n", 1);
     private final SimServer server = fixture.server("n1-c1");
 
-    /** The same requests in the same order as to one server of nats-server 2.14.5, most of them by chance. */
+    /** Replays requests, most of them randomly generated, that were captured from a single nats-server 2.14.5. */
     @ParameterizedTest
     @ValueSource(strings = {"alone", "replicas-alone"})
     void responsesMatchRealServer(String capture) {
@@ -58,7 +61,7 @@ final class StandaloneServerTest {
         assertThat(request("s", "hello").path("seq").asInt()).isEqualTo(1);
     }
 
-    /** A real one lets a consumer that no copy uses any more go after 10.0 s. */
+    /** A real server removes an unused mirror or source consumer after 10.0 s. */
     @Test
     void countsMirrorAndSourceConsumers() {
         create(1);

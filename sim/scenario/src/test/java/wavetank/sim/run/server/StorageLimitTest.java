@@ -14,7 +14,10 @@ import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
 import wavetank.sim.scenario.GroupRef;
 
-/** Servers that store more than JetStream may, as three of version 2.14.5 were seen. All of them: {@code scenarios/jetstream/one-stream-fills-the-servers.yaml}. */
+/**
+ * Tests servers that exceed their JetStream storage limit, as observed on three nats-server 2.14.5 servers.
+ * {@code scenarios/jetstream/one-stream-fills-the-servers.yaml} covers the case in which all servers are full.
+ */
 final class StorageLimitTest {
     private static final String BIG = "x".repeat(10_000);
 
@@ -70,7 +73,10 @@ final class StorageLimitTest {
                 .isPresent());
     }
 
-    /** "Error applying entries …: insufficient resources (10023)", and the replica applies nothing more. */
+    /**
+     * The server logs "Error applying entries …: insufficient resources (10023)", and the replica stops applying
+     * entries.
+     */
     @Test
     void replicaThatFetchesMoreThanItsServerMayStoreHalts() {
         fixture.run().cluster().stop(small);
@@ -82,7 +88,10 @@ final class StorageLimitTest {
         assertThat(replica().isHalted()).isTrue();
     }
 
-    /** Replicas that lack room fetch, halt and fall behind while servers fail: what breaks by that is excused, nothing else does. */
+    /**
+     * Replicas without storage catch up, halt and fall behind while servers fail. The resulting violations are waived,
+     * and there are no others.
+     */
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 10, 12, 21, 32})
     void fullServersCauseOnlyWaivedAnomalies(int seed) {

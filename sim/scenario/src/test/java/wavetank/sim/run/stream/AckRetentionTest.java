@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.run.CompletedRun;
 
-/** Streams that keep a message only as long as a consumer needs it. The figures are those of nats-server 2.14.5 for the same commands. */
+/** Tests work queue and interest retention. The expected values come from nats-server 2.14.5 with the same commands. */
 final class AckRetentionTest {
     private static final String JOBS_STATE_COMMAND = "nats stream info JOBS --state";
     private static final String CONSUMER_INFO_COMMAND = "nats consumer info JOBS W";
@@ -68,7 +68,7 @@ final class AckRetentionTest {
         assertThat(messages(outcome, 1)).isEqualTo("Messages: 2");
     }
 
-    /** Its consumers are there first: nobody else would keep them. */
+    /** Setup creates the consumers first; otherwise the stream would discard the messages. */
     @Test
     void interestStreamKeepsItsInitialMessages() {
         CompletedRun outcome = CompletedRun.run(scenario(
@@ -94,7 +94,10 @@ final class AckRetentionTest {
                 .contains("Consumer sequence: 0 Stream sequence: 3");
     }
 
-    /** As the real server, a replica that starts again knows its consumers from its disk; the meta group may tell of the last one only later. */
+    /**
+     * Like a real server, a restarted replica loads its consumers from disk. The meta group can deliver the last
+     * consumer assignment later.
+     */
     @Test
     void restartedReplicaKeepsMessagesWithConsumerInterest() {
         for (int seed = 1; seed <= 5; seed++) {
@@ -208,7 +211,7 @@ final class AckRetentionTest {
         assertThat(messages(outcome, 5)).as("nobody wants anything").isEqualTo("Messages: 0");
     }
 
-    /** In a cluster, a change may let consumers of a work queue overlap. */
+    /** In a cluster, an update can make the filters of work queue consumers overlap. */
     @Test
     void workQueueWaitsForAllInterestedConsumers() {
         CompletedRun outcome = CompletedRun.run(

@@ -15,7 +15,7 @@ import wavetank.sim.cluster.client.RoutedMessage;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.captured.CapturedJson;
 
-/** Backs up streams and restores them as the {@code nats} tool does. */
+/** A test client that backs up and restores streams with the same protocol as the {@code nats} CLI. */
 final class BackupClient implements ProtocolClient.Receiver {
     private static final byte[] EMPTY = new byte[0];
     private static final int CHUNK_BYTES = 1_000;
@@ -63,7 +63,7 @@ final class BackupClient implements ProtocolClient.Receiver {
         return new String(next().body(), UTF_8);
     }
 
-    /** Asks for a backup in chunks of 1 KiB; what the tool keeps beside it. */
+    /** Requests a backup in 1 KiB chunks and returns the metadata that the CLI saves next to the archive. */
     String request(String stream, int windowBytes) {
         String request =
                 "{\"deliver_subject\":\"" + inbox + "\",\"chunk_size\":1024,\"window_size\":" + windowBytes + "}";
@@ -71,7 +71,12 @@ final class BackupClient implements ProtocolClient.Receiver {
         return "{\"config\":" + response.path("config") + ",\"state\":" + response.path("state") + "}";
     }
 
-    /** The bytes of a backup that has been asked for, and what its last message says; {@code ackChunks}: whether each chunk is. */
+    /**
+     * Receives a requested backup and returns the archive.
+     *
+     * @param ackChunks whether to acknowledge each chunk
+     * @param finalStatus receives the status of the final message
+     */
     byte[] receive(boolean ackChunks, StringBuilder finalStatus) {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         RoutedMessage message = next();
@@ -86,12 +91,15 @@ final class BackupClient implements ProtocolClient.Receiver {
         return archive.toByteArray();
     }
 
-    /** Listens no more. */
     void unsubscribe() {
         client.unsubscribe("1", 0);
     }
 
-    /** Restores a stream; {@code meta}: what the tool keeps beside an archive. Gives the last answer. */
+    /**
+     * Restores a stream and returns the last response.
+     *
+     * @param meta the metadata that the CLI saves next to the archive
+     */
     String restore(String stream, String meta, byte[] archive) {
         String subject = beginRestore(stream, meta);
         for (int from = 0; from < archive.length; from += CHUNK_BYTES) {
@@ -104,7 +112,7 @@ final class BackupClient implements ProtocolClient.Receiver {
         return request(subject, EMPTY);
     }
 
-    /** Asks for a stream to be restored; where its backup is to be sent. */
+    /** Requests a restore and returns the subject to send the archive to. */
     String beginRestore(String stream, String meta) {
         return CapturedJson.parse(request("$JS.API.STREAM.RESTORE." + stream, meta.getBytes(UTF_8)))
                 .path("deliver_subject")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.run.CompletedRun;
 
-/** Streams that are changed while something is under way, or while one of their servers is away. */
+/** Tests stream updates while publishes are in flight or a replica's server is down. */
 final class ConcurrentStreamUpdateTest {
     private static final String FIVE =
             """
@@ -21,7 +21,7 @@ final class ConcurrentStreamUpdateTest {
               - {after: 3s, show: 'nats request orders.x "" %s'}
             """;
 
-    /** NATS {@code processStreamLeaderChange}, which the server calls for a stream without replicas, too. */
+    /** The server calls NATS {@code processStreamLeaderChange} for a single-replica stream too. */
     @Test
     void inFlightStateIsClearedWhenGroupIsRemoved() {
         String first = "-H Nats-Expected-Last-Subject-Sequence:1";

@@ -13,7 +13,7 @@ import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.run.captured.CapturedResponseChecker;
 import wavetank.sim.scenario.GroupRef;
 
-/** Streams listen where consumers deliver to, and store what comes, as in nats-server 2.14.5. */
+/** Checks that a stream stores deliveries and responses sent to its subjects, as in nats-server 2.14.5. */
 final class DeliveryIntoStreamTest {
     private static ClusterFixture cluster(int servers) {
         return ClusterFixture.start("scenario: kept\nclusters: [{name: C1, servers: " + servers + "}]\n", 4);
@@ -49,7 +49,7 @@ final class DeliveryIntoStreamTest {
                         + extraFields + "}}");
     }
 
-    /** Six megabytes are more than a client is sent before it says that it keeps up. */
+    /** Six megabytes exceed the window that a consumer sends before it waits for a flow control response. */
     @Test
     void streamPubAckSatisfiesFlowControl() {
         create("O");

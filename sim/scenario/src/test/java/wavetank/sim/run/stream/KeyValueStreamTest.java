@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.run.CompletedRun;
 
-/** Key-value buckets are streams like others. */
+/** Checks that the invariants treat a key-value bucket like any other stream. */
 final class KeyValueStreamTest {
     @Test
     void publishesToBucketAreTrackedByChecker() {

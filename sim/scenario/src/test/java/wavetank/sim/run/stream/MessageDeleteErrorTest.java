@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.captured.CapturedJson;
 
-/** Answers to {@code STREAM.MSG.DELETE}, as nats-server 2.14.5 gives them for the same requests. */
+/** Compares {@code STREAM.MSG.DELETE} errors with those of nats-server 2.14.5. */
 final class MessageDeleteErrorTest {
     private static final String EOF = CapturedJson.compact("captured/097-raw-msg-delete.json");
 

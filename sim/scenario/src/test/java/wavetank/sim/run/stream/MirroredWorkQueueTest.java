@@ -17,7 +17,10 @@ import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.scenario.GroupRef;
 
-/** Copies of streams whose messages go when they are acknowledged, as seen on three real servers: a message leaves the origin when the copy has it. */
+/**
+ * Tests mirrors and sources of work queue and interest streams. As observed on three real servers, the origin removes a
+ * message once the mirror or source has stored it.
+ */
 final class MirroredWorkQueueTest {
     private final ClusterFixture fixture = ClusterFixture.start(
             """
@@ -162,7 +165,7 @@ final class MirroredWorkQueueTest {
         assertThat(request("$JS.API.CONSUMER.NAMES.IN", "").path("consumers")).isEmpty();
     }
 
-    /** What was there before goes to the copy once, and leaves. */
+    /** Messages stored before the source was created are delivered once and then removed. */
     @Test
     void sourceReceivesExistingMessagesOnce() {
         List<String> received = new ArrayList<>();
@@ -180,7 +183,10 @@ final class MirroredWorkQueueTest {
         assertThat(state("W3").path("messages").asInt()).isZero();
     }
 
-    /** Seen: the consumer keeps the time that it was made with, whoever leads the copy. */
+    /**
+     * Observed on real servers: the consumer keeps its original start time across leader changes of the sourcing
+     * stream.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aStreamWithoutItsFirstMessageLeavesOlderOnesInTheQueue(int replicas) {

@@ -18,7 +18,9 @@ import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.scenario.GroupRef;
 
-/** What clients see of mirrors and sources, as seen on three real servers with the same requests. */
+/**
+ * Tests the client-visible behavior of mirrors and sources, as observed on three real servers with the same requests.
+ */
 final class MirrorsAndSourcesTest {
     private static final GroupRef ORIGIN = new GroupRef.Stream("O");
 
@@ -52,7 +54,7 @@ final class MirrorsAndSourcesTest {
         }
     }
 
-    /** A stream's messages: sequence, subject, headers. */
+    /** Returns the sequence, subject and headers of each message in a stream. */
     private List<String> messages(String stream) {
         List<String> messages = new ArrayList<>();
         JsonNode state = info(stream).path("state");
@@ -91,7 +93,7 @@ final class MirrorsAndSourcesTest {
                 .isEqualTo(info("O").path("state").path("first_ts"));
     }
 
-    /** As {@code nats sub '>'} shows it on real servers. */
+    /** Matches the output of {@code nats sub '>'} on real servers. */
     @Test
     void wildcardSubscriberSeesMirrorTraffic() {
         publish("o.1");
@@ -166,7 +168,9 @@ final class MirrorsAndSourcesTest {
         }
     }
 
-    /** Seen with streams and with key-value buckets. A stream that still has its first message takes everything. */
+    /**
+     * Observed with streams and with key-value buckets. A stream that still has its first message sources all messages.
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -189,7 +193,10 @@ final class MirrorsAndSourcesTest {
                 .containsExactly(expected.split(", "));
     }
 
-    /** Seen: it has been told which message comes next, and asks the next server for that, although the stream has a newer one by now. */
+    /**
+     * Observed on real servers: the source has learned the origin's next sequence and requests it from the new leader,
+     * although the sourcing stream has a newer message by then.
+     */
     @Test
     void idleSourceLosesNothingWhenOriginLeaderDies() {
         String settings = "\"subjects\":[\"c\"],\"max_msgs_per_subject\":1,\"num_replicas\":3";
@@ -251,7 +258,7 @@ final class MirrorsAndSourcesTest {
         assertThat(messages("M")).hasSize(1);
     }
 
-    /** Seen: a copy looks every 10 s whether its origin has been silent for more than 10 s. */
+    /** Observed on real servers: a mirror checks every 10 s whether its origin has been silent for more than 10 s. */
     @Test
     void mirrorReconnectsAfterOriginLeaderDies() {
         create("M", "\"mirror\":{\"name\":\"O\"},\"num_replicas\":3");
@@ -327,7 +334,7 @@ final class MirrorsAndSourcesTest {
         assertThat(info("M").has("alternates")).isFalse();
     }
 
-    /** What a direct get of the origin's second message says, asked several times. */
+    /** Sends several direct gets for sequence 2 and returns the concatenated responses. */
     private String directGets(String stream) {
         StringBuilder responses = new StringBuilder();
         for (int i = 0; i < 12; i++) {
@@ -363,7 +370,7 @@ final class MirrorsAndSourcesTest {
         assertThat(directGets("O")).contains("No responders").doesNotContain("Nats-Stream");
     }
 
-    /** Watched for 50 s. */
+    /** Observed on real servers for 50 s. */
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{\"api\":\"\",\"deliver\":\"x.y\"}", "{\"api\":\"$JS.hub.API\"}"})
     void externalOriginIsNotResolvedLocally(String external) {
@@ -392,7 +399,10 @@ final class MirrorsAndSourcesTest {
                 .containsPattern("│ T      │ Source │ +│ NONE +│ +│ 0s +│ 0 +│");
     }
 
-    /** 40 to 41 s on real servers, 9 of 9 times: its first request is sent before its server has a gateway, its second 30 s and 10 s later. */
+    /**
+     * Real servers took 40 to 41 s in 9 of 9 attempts. The mirror sends its first request before its server has a
+     * gateway, and the second after a 30 s timeout and a 10 s backoff.
+     */
     @Test
     void singleReplicaMirrorInOtherClusterRetriesAfterRestart() {
         ClusterFixture supercluster = ClusterFixture.start(

@@ -7,7 +7,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.run.CompletedRun;
 
-/** Streams and consumers that are deleted and made again while a server is away: nothing of the old ones may come back with it. */
+/**
+ * Checks that a server that missed the deletion and re-creation of a stream or consumer does not bring back old state.
+ */
 final class RecreatedAssetsTest {
     private static final String CLUSTER =
             """

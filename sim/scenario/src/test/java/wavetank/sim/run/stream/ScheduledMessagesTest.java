@@ -13,7 +13,7 @@ import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.CompletedRun;
 import wavetank.sim.scenario.GroupRef;
 
-/** Messages that wait in a stream for their time, as seen on three real servers. */
+/** Tests scheduled messages, as observed on three real servers. */
 final class ScheduledMessagesTest {
     private static final GroupRef LATER = new GroupRef.Stream("LATER");
 
@@ -43,7 +43,10 @@ final class ScheduledMessagesTest {
         assertThat(stored(fixture)).isEqualTo(before + 1);
     }
 
-    /** NATS {@code resetTimer}: a real server publishes it after 0.3 s, too, while others are stored each 0.1 s. */
+    /**
+     * A real server also publishes the message after 0.3 s while other schedules are stored every 0.1 s (NATS
+     * {@code resetTimer}).
+     */
     @Test
     void dueMessageIsPublishedDespiteOngoingWrites() {
         ClusterFixture fixture = ClusterFixture.start("scenario: later\nclusters: [{name: C1, servers: 3}]\n", 1);
@@ -62,7 +65,9 @@ final class ScheduledMessagesTest {
         assertThat(fixture.nats("stream get LATER --last-for l.out").text()).contains("tick");
     }
 
-    /** NATS {@code parseMsgSchedule}: counted from when it was due, not from when it came. */
+    /**
+     * The next time is computed from the due time, not from the time of publication (NATS {@code parseMsgSchedule}).
+     */
     @Test
     void lateScheduleKeepsItsPeriod() {
         CompletedRun outcome = CompletedRun.run(

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.run.CompletedRun;
 
-/** A copy of a stream that stops half-way is still called a copy that stopped half-way. */
+/** Checks that a replica whose catch-up stalls is still reported with its lag. */
 final class StalledCatchupTest {
     private static final String INFO = "nats stream info ORDERS";
 

@@ -17,7 +17,10 @@ import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.scenario.GroupRef;
 
-/** Which answer whoever creates or changes a stream gets, as captured (folders 01 and 02) and seen on real servers. */
+/**
+ * Tests the responses to stream create and update requests, as captured (folders 01 and 02) and observed on real
+ * servers.
+ */
 final class StreamApiResponsesTest {
     private static final String CREATE = "$JS.API.STREAM.CREATE.S";
 
@@ -55,7 +58,7 @@ final class StreamApiResponsesTest {
         assertThat(cluster.path("replicas").size()).as("with itself").isEqualTo(3);
     }
 
-    /** Two of its three servers were killed, of five. */
+    /** Two of the stream's three servers are killed in a five-server cluster. */
     @Test
     void leaderlessStreamIsDeletedWithoutResponse() {
         request(CREATE, config(3));

@@ -30,7 +30,7 @@ import wavetank.sim.run.captured.CapturedJson;
 import wavetank.sim.run.captured.CapturedResponseChecker;
 import wavetank.sim.scenario.GroupRef;
 
-/** Backups of streams, and what becomes of them; {@code shop} is one that nats-server 2.14.5 has made. */
+/** Tests the stream snapshot and restore API. The {@code shop} backup was created by nats-server 2.14.5. */
 final class StreamBackupRestoreTest {
     private static final byte[] SHOP = archive();
     private static final String SHOP_META = RunResources.resource("/backup/shop.json");
@@ -55,7 +55,7 @@ final class StreamBackupRestoreTest {
         return CapturedJson.parse(fixture.request(fixture.server("n1-c1"), "$JS.API." + apiSubject, ""));
     }
 
-    /** Messages of 1 KiB that cannot be compressed. */
+    /** Publishes incompressible 1 KiB messages. */
     private static void fill(ClusterFixture fixture, int messages) {
         Random random = new Random(1);
         for (int i = 0; i < messages; i++) {
@@ -103,7 +103,7 @@ final class StreamBackupRestoreTest {
         assertThat(pick.path("num_pending").asInt()).isEqualTo(6);
     }
 
-    /** In the order in which real servers tell, with chunks that wait for acknowledgments. */
+    /** Uses a window small enough that chunks wait for acknowledgments. Advisories follow the order of real servers. */
     @Test
     void backupAndRestoreRoundTrip() {
         ClusterFixture fixture = clusterOf(3);

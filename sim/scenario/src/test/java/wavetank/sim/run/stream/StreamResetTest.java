@@ -14,7 +14,7 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.scenario.GroupRef;
 
-/** A replica whose messages do not fit its group's log starts over (section 16.4 of the spec). */
+/** Checks that a replica whose store is inconsistent with its Raft log resets and resynchronizes. */
 final class StreamResetTest {
     private static final GroupRef ORDERS = new GroupRef.Stream("ORDERS");
 

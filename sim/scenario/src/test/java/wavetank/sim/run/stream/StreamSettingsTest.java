@@ -28,7 +28,10 @@ import wavetank.sim.run.captured.CapturedResponseChecker;
 import wavetank.sim.run.command.SimConnection;
 import wavetank.sim.scenario.GroupRef;
 
-/** What the settings of a stream do: the same requests in the same order as to three servers of nats-server 2.14.5, and the same answers. */
+/**
+ * Tests stream settings by replaying requests captured from three nats-server 2.14.5 servers and comparing the
+ * responses.
+ */
 final class StreamSettingsTest {
     private final ClusterFixture fixture =
             ClusterFixture.start("scenario: settings\nclusters: [{name: C1, servers: 3}]\n", 4);
@@ -63,7 +66,7 @@ final class StreamSettingsTest {
         checker.assertMatches(capture);
     }
 
-    /** Messages that come while others are under way; those of a group, which a blank line ends, all at once. */
+    /** Sends each group of messages without waiting for responses. Blank lines separate the groups. */
     @Test
     void inFlightMessagesCountTowardChecks() {
         SoftAssertions softly = new SoftAssertions();
@@ -104,7 +107,7 @@ final class StreamSettingsTest {
         softly.assertAll();
     }
 
-    /** As subscribers of a real server heard it. */
+    /** Matches what subscribers received from a real server. */
     @Test
     void abandonedBatchPublishesAdvisory() {
         List<String> received = new ArrayList<>();
@@ -131,7 +134,7 @@ final class StreamSettingsTest {
                         type + "\"gap\",\"reason\":\"incomplete\"}", type + "\"late\",\"reason\":\"timeout\"}");
     }
 
-    /** Twenty at once do not lose each other's, and the next leader goes on from their sum. */
+    /** Twenty concurrent increments all count, and the next leader continues from their sum. */
     @Test
     void aCounterSurvivesItsLeader() {
         checker.request(
@@ -157,7 +160,7 @@ final class StreamSettingsTest {
                 .isEqualTo("{\"stream\":\"H\",\"seq\":21,\"val\":\"15\"}");
     }
 
-    /** As seen: replicas do not count. */
+    /** Observed on real servers: the reservation is not multiplied by the replica count. */
     @Test
     void maxBytesIsReserved() {
         checker.request(
@@ -177,7 +180,7 @@ final class StreamSettingsTest {
                 .contains("10025", "\"total\":0,\"offset\":0,\"limit\":0");
     }
 
-    /** As subscribers of a real server got it: with word of where it is stored, and also into streams that capture it. */
+    /** As on a real server, republished messages carry headers with their origin, and other streams can store them. */
     @Test
     void storedMessagesAreRepublished() {
         List<String> received = new ArrayList<>();
@@ -203,7 +206,7 @@ final class StreamSettingsTest {
                         + "Nats-Time-Stamp: .*\r\nNats-Last-Sequence: 1");
     }
 
-    /** Seen: the last message of a subject gives place to a word on its end. */
+    /** Observed on real servers: a marker replaces the last message of a subject when it expires. */
     @Test
     void expiredSubjectLeavesDeleteMarker() {
         checker.request(

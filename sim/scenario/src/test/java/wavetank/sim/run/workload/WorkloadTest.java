@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.run.CompletedRun;
 
-/** What clients of a scenario do to streams, and rules that hold meanwhile. */
+/** Tests the purge, delete and get workloads with invariant checks enabled. */
 final class WorkloadTest {
     private static final String INFO_OF_KEPT = "nats stream info KEPT";
     private static final String INFO_OF_HOLES = "nats stream info HOLES";

@@ -25,7 +25,7 @@ final class ClusterConfReaderTest {
         return ConfSamples.all().stream();
     }
 
-    /** {@link RealServerConfTest} asks the server itself. */
+    /** Uses recorded results. {@link RealServerConfTest} compares with a live server. */
     @ParameterizedTest
     @MethodSource("samples")
     void acceptsWhatNatsServerAccepts(ConfSamples.Sample sample) {

@@ -11,7 +11,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import wavetank.sim.scenario.ScenarioException;
 
-/** Whatever the text: servers, or one message with a place inside the file. */
+/** Checks that any input yields either a topology or an error with a valid location. */
 final class ConfFuzzTest {
     @Property(tries = 500)
     void arbitraryTextIsParsedOrRejected(@ForAll String text) {

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Objects;
 import wavetank.sim.scenario.ScenarioException;
 
-/** Small configurations, and what {@code nats-server -t} says of each. */
+/** Sample configurations with the recorded result of {@code nats-server -t} for each. */
 final class ConfSamples {
-    /** {@code valid}: whether the server takes it. */
+    /** A sample. {@code valid} says whether nats-server accepts it. */
     record Sample(String name, boolean valid, String text) {
         @Override
         public String toString() {
@@ -18,7 +18,7 @@ final class ConfSamples {
         }
     }
 
-    /** What a simulation needs and the server does not miss before it starts. */
+    /** Fragments of the errors that wavetank reports but {@code nats-server -t} does not. */
     private static final List<String> EXTRA_CHECKS = List.of(
             "'server_name' is missing",
             "the cluster has no 'name'",
@@ -38,7 +38,7 @@ final class ConfSamples {
 
     private ConfSamples() {}
 
-    /** Each begins with a line {@code === valid: NAME} or {@code === wrong: NAME}. */
+    /** Returns all samples. Each starts with a line {@code === valid: NAME} or {@code === wrong: NAME}. */
     static List<Sample> all() {
         List<Sample> all = new ArrayList<>();
         for (String part : resource("verdicts.txt").split("(?m)^=== ", -1)) {
@@ -59,7 +59,7 @@ final class ConfSamples {
         }
     }
 
-    /** What is said here against a file, or nothing. */
+    /** Returns wavetank's error for a configuration, or an empty string if it is accepted. */
     static String validate(String text) {
         try {
             new InMemoryConfEnvironment().withFile("test.conf", text).readAsTwoServers("test.conf");

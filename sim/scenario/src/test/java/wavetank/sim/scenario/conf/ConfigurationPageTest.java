@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.scenario.conf.ConfSection.Support;
 
-/** The page on configuration files lists the keys of the table; {@code -Dgolden.rewrite=true} writes them there. */
+/**
+ * Checks that the server configuration reference lists every key. {@code -Dgolden.rewrite=true} regenerates the table.
+ */
 final class ConfigurationPageTest {
     private static final Path PAGE = Path.of("docs", "configuration.md");
     private static final String START = "<!-- keys -->\n";

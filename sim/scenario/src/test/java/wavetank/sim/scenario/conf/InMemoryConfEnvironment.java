@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import wavetank.sim.scenario.topology.ClusterDefinition;
 
-/** Files and variables that are nowhere but here. */
+/** In-memory files and environment variables for configuration tests. */
 final class InMemoryConfEnvironment implements ConfEnvironment {
     private final SortedMap<String, String> files = new TreeMap<>();
     private final SortedMap<String, String> variables = new TreeMap<>();
@@ -26,7 +26,7 @@ final class InMemoryConfEnvironment implements ConfEnvironment {
         return ClusterConfReader.read(List.of(invocations), "", this);
     }
 
-    /** A file for two servers: one alone makes no cluster. */
+    /** Reads one file as two servers, since a cluster needs more than one. */
     ClusterDefinition readAsTwoServers(String file) {
         return readCluster(file, file + " --name other");
     }

@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What {@code nats-server -t -c FILE} takes is taken here, and nothing else. Where there is no server on the path, or where {@code WAVETANK_NATS_SERVER} says, nothing
- * is tested. {@code -Dconf.changes=5000} compares so many changed files, 200 otherwise.
+ * Checks that the parser accepts the same files as {@code nats-server -t -c FILE}. The test is skipped unless
+ * {@code nats-server} is on the path or named by {@code WAVETANK_NATS_SERVER}. {@code -Dconf.changes=N} sets the number
+ * of mutated files to compare; the default is 200.
  */
 final class RealServerConfTest {
     private static final List<String> FRAGMENTS = List.of(
@@ -103,7 +104,7 @@ final class RealServerConfTest {
         return mutated;
     }
 
-    /** What the server says against a file, or nothing; what it only warns of does not count. */
+    /** Returns the server's error output for a file, or an empty string if it accepts the file or only warns. */
     private String validateWithServer(Path server, String text) throws IOException, InterruptedException {
         Path file = Files.writeString(directory.resolve("test.conf"), text);
         Process process = new ProcessBuilder(server.toString(), "-t", "-c", file.toString())

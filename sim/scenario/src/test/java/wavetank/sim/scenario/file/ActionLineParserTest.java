@@ -12,7 +12,7 @@ import wavetank.sim.scenario.ScenarioException;
 import wavetank.sim.scenario.TimelineEntry;
 import wavetank.sim.scenario.phrase.TopologySpecParser;
 
-/** A typed line is read by the forms of files: what a file can say, a line can say, and nothing else. */
+/** Checks that a one-line action parses to the same entry as its YAML equivalent. */
 class ActionLineParserTest {
     private static final String HEADER =
             "scenario: t\nclusters: [{name: c1, servers: 3}, {name: c2, servers: 3}]\nstreams: [{name: ORDERS, consumers: [{name: NEW}]}]\ntimeline:\n";

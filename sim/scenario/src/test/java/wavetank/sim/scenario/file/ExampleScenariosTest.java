@@ -25,7 +25,7 @@ import wavetank.sim.scenario.WorkloadSpec;
 import wavetank.sim.scenario.topology.ServerConfig;
 import wavetank.sim.scenario.topology.ServerProfile;
 
-/** The ten examples of the documentation. */
+/** Parses the ten example scenarios in the test resources. */
 final class ExampleScenariosTest {
     static List<Path> examples() {
         return ScenarioResources.examples();

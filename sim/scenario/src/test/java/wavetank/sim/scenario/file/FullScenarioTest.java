@@ -26,7 +26,7 @@ import wavetank.sim.scenario.topology.LinkRule;
 import wavetank.sim.scenario.topology.ServerConfig;
 import wavetank.sim.scenario.yaml.Key;
 
-/** A file that uses the whole format, and what becomes of it. */
+/** Parses a scenario that uses every feature of the format. */
 final class FullScenarioTest {
     private static final Scenario ALL =
             ScenarioReader.read("everything.yaml", ScenarioResources.text("everything.yaml"));

@@ -10,8 +10,9 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.scenario.ScenarioException;
 
 /**
- * Every kind of mistake and what the reader says about it: {@code mistakes.txt} has a snippet, {@code ----}, the message, a blank
- * line. A snippet without {@code scenario:} is what follows the two required keys. {@code -Dgolden.rewrite=true} rewrites the messages.
+ * Golden test of the parser's error messages. Each case in {@code mistakes.txt} consists of a snippet, {@code ----},
+ * the message and a blank line. A snippet without {@code scenario:} is appended to a minimal header.
+ * {@code -Dgolden.rewrite=true} regenerates the messages.
  */
 final class ScenarioErrorsTest {
     private static final String HEADER = "scenario: A test\nservers: 3\n";

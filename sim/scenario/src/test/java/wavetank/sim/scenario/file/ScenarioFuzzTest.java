@@ -13,7 +13,7 @@ import net.jqwik.api.Tag;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.ScenarioException;
 
-/** Whatever the text: a scenario, or one message with a place inside the file. */
+/** Checks that any input yields either a scenario or an error with a valid location. */
 final class ScenarioFuzzTest {
     private record Edit(int at, int length, String text) {
         String applyTo(String file) {

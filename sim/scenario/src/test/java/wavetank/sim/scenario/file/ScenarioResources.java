@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Test files. */
+/** Access to the scenario test resources. */
 final class ScenarioResources {
     private static final Path ROOT = Path.of("sim/testdata/scenario");
 

@@ -9,9 +9,9 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.SourceLocation;
 import wavetank.sim.scenario.StreamSpec;
 
-/** What is written of a scenario reads as it was. */
+/** Checks that written scenarios parse back unchanged. */
 final class ScenarioWriterTest {
-    /** Each key of a stream once, with a value that nobody gets without saying it. */
+    /** Sets every stream key to a non-default value. */
     private static final String STREAMS =
             """
             scenario: Streams
@@ -92,7 +92,7 @@ final class ScenarioWriterTest {
         assertThat(roundTrip(before).workloads()).isEqualTo(before.workloads());
     }
 
-    /** A key that is added to the format and forgotten here would be lost without a word. */
+    /** Guards against adding a key to the parser but not to the writer, which would silently drop it. */
     @Test
     void writesEveryStreamKey() {
         String text = ScenarioWriter.format(ScenarioReader.read("a.yaml", STREAMS), COMMENTS);

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.phrase.TopologySpecParser;
 
-/** What is written about a cluster reads as it was. */
+/** Checks that written topologies parse back unchanged. */
 final class TopologyWriterTest {
     @ParameterizedTest
     @ValueSource(

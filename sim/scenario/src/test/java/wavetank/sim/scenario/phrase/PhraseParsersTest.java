@@ -18,7 +18,7 @@ import wavetank.sim.scenario.ServerSelector;
 import wavetank.sim.scenario.text.SyntaxException;
 import wavetank.sim.scenario.topology.LatencySpec;
 
-/** Sentences and the small forms that mean something. */
+/** Tests of the parsers for selectors, conditions, expectations, templates, latencies, rates and seeds. */
 final class PhraseParsersTest {
     private static final GroupRef ORDERS = new GroupRef.Stream("ORDERS");
     private static final GroupRef WORK = new GroupRef.Consumer("ORDERS", "WORK");

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sizes, numbers, guesses and quoting. */
+/** Tests of sizes, numbers, spelling suggestions and shell quoting. */
 final class TextUtilitiesTest {
     @ParameterizedTest
     @CsvSource({"256B, 256", "256, 256", "4KiB, 4096", "1MB, 1000000", "1.5KiB, 1536", "10GiB, 10737418240", "0, 0"})

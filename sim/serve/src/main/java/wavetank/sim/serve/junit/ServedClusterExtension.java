@@ -8,7 +8,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 import wavetank.sim.serve.ServedCluster;
 
-/** Starts the cluster of a {@link WavetankCluster} before the tests of its class, and stops it when their context is closed. */
+/**
+ * JUnit extension that starts the cluster of a {@link WavetankCluster} before the tests of the class, and stops it when
+ * their context closes.
+ */
 final class ServedClusterExtension implements BeforeAllCallback, ParameterResolver {
     private static final Namespace NAMESPACE = Namespace.create(ServedClusterExtension.class);
 

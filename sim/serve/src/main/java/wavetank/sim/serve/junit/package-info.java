@@ -1,6 +1,6 @@
 /**
- * For tests of programs that use NATS: {@link wavetank.sim.serve.junit.WavetankCluster} on a JUnit 5 test class serves a simulated cluster to it. Needs
- * {@code junit-jupiter-api} on the class path; nothing else of wavetank does.
+ * JUnit 5 support for testing NATS applications. Annotate a test class with {@link wavetank.sim.serve.junit.WavetankCluster} to
+ * serve it a simulated cluster. Only this package needs {@code junit-jupiter-api} on the class path.
  */
 @NullMarked
 package wavetank.sim.serve.junit;

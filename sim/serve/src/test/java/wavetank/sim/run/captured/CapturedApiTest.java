@@ -11,12 +11,13 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.run.RunResources;
 
 /**
- * Every captured request, made again of simulated servers in the same state, has the captured answer, field by field but for what {@link
- * JsonDiff} masks. What is not equal is in {@code exchanges/differences.txt} with its reason, and nothing else is there. Seeds are those
- * that agree best with what was left to chance; leaders and placements that were are told by the sessions.
+ * Replays every captured request against simulated servers in the same state, and compares the responses field by
+ * field, except for what {@link JsonDiff} masks.
+ *
+ * <p>{@code exchanges/differences.txt} must list exactly the remaining differences, with reasons. Each seed was chosen
+ * to match the random choices of its capture; the session files fix leaders and placements.
  */
 final class CapturedApiTest {
-    /** Of a hundred fields. */
     private static final double MIN_EQUAL_PERCENT = 99;
 
     static final Map<String, Long> SEEDS = seeds();
@@ -77,9 +78,9 @@ final class CapturedApiTest {
         return seeds;
     }
 
-    // ---- differences with a reason
+    // ---- known differences
 
-    /** Lines that a regular expression finds, and why they are there. */
+    /** A pattern for differences that have a documented reason. */
     private static final class KnownDifference {
         final Pattern pattern;
         boolean used;
@@ -95,7 +96,7 @@ final class CapturedApiTest {
         }
     }
 
-    /** A reason begins with {@code # }; the patterns that it explains follow. */
+    /** Loads the patterns. Each group of patterns follows a {@code #} comment that gives the reason. */
     private static List<KnownDifference> loadKnownDifferences() {
         return RunResources.resource("exchanges/differences.txt")
                 .lines()

@@ -35,19 +35,20 @@ import wavetank.sim.serve.RealNatsCli;
 import wavetank.sim.serve.ServedRun;
 
 /**
- * The captured sessions again, with the real tool at simulated servers: what it prints there is what it printed at real ones, but for what {@link OutputMasks}
- * leaves out. What else may differ is in {@code exchanges/tool.txt} with its reason. Without the tool a line says so; {@code .ci/run} installs it.
+ * Replays the captured sessions with the real {@code nats} CLI against simulated servers, and compares its output
+ * except for what {@link OutputMasks} hides. {@code exchanges/tool.txt} lists other known differences with reasons. The test
+ * is skipped if the CLI is not installed; {@code .ci/run} installs it.
  */
 @Tag("campaign")
 final class CapturedRealCliTest {
     private static final int MIN_MATCHING_COMMANDS = 830;
 
-    /** A busy machine lets the tool come late, and then what has just changed looks different. */
+    /** On a busy machine the CLI can start late and see a different state. */
     private static final int MAX_DIFFERING_COMMANDS = 15;
 
     private static final Pattern JSON = Pattern.compile("\\{|\\[\\s*[]\\[{\"]");
 
-    /** Messages as the tool keeps them, one after the other: as good as text. */
+    /** Matches a message dump, which is compared as text rather than as JSON. */
     private static final Pattern DUMP = Pattern.compile("\\{\"Subject\"");
 
     /** Of {@code sim/conformance/tool}, with the folders of their captures. */
@@ -62,26 +63,26 @@ final class CapturedRealCliTest {
             "buckets", "23-buckets",
             "bucket-checks", "26-bucket-checks");
 
-    /** {@code -Dcaptured=15} plays the folders that it finds alone, and prints known differences, too. */
+    /** {@code -Dcaptured=15} replays only the matching folders and also prints the known differences. */
     private static final String FOLDER_FILTER = System.getProperty("captured", "");
 
-    /** They begin first, so that nobody waits for one of them alone. */
+    /** Started first, so that none of them is left running alone at the end. */
     private static final Set<String> LONG_SESSIONS = Set.of(
             "01-docs-supercluster", "02-admin-five-servers", "03-reports-many-streams", "05-errors", "18-errors");
 
     private static final int PARALLEL_SESSIONS = 6;
 
-    /** For answers at a terminal, of which a busy machine may lose one. */
+    /** Attempts for an interactive command, because a busy machine can lose a keystroke. */
     private static final int MAX_ATTEMPTS = 4;
 
-    /** Exit statuses above it are the numbers of signals; captures have 0 there. */
+    /** An exit status above this value encodes a signal. The captures record 0 in that case. */
     private static final int SIGNAL_EXIT_BASE = 128;
 
     @TempDir
-    @SuppressWarnings("NullAway.Init") // made before all tests
+    @SuppressWarnings("NullAway.Init") // injected by JUnit
     static Path home;
 
-    /** A command that printed something else. */
+    /** A command whose output differs from the capture. */
     private record Mismatch(String capture, List<String> lines) {
         boolean isKnown(List<Pattern> known) {
             return lines.stream().allMatch(line -> known.stream()
@@ -94,12 +95,12 @@ final class CapturedRealCliTest {
         }
     }
 
-    /** Runs what was captured of the tool of our days, and compares. */
+    /** Runs the commands captured from the current CLI version and compares their output. */
     static final class CliRunner implements ExchangeReplay.CliDriver {
         private final RealNatsCli cli;
         private final Map<String, CommandCapture> captures;
 
-        /** Those in which the tool asked, by the names of their captures. */
+        /** Interactive sessions by capture name. */
         private final Map<String, PromptCapture> sessions = PromptCapture.all().stream()
                 .collect(Collectors.toMap(session -> session.capture().name(), session -> session));
 
@@ -107,7 +108,7 @@ final class CapturedRealCliTest {
         private int equal;
         private int notCompared;
 
-        /** Whether something has happened to the cluster that had not happened to the real one. */
+        /** Whether the simulated cluster has diverged from the captured one. */
         private boolean diverged;
 
         CliRunner(RealNatsCli cli, Map<String, CommandCapture> captures) {

@@ -29,54 +29,56 @@ import wavetank.sim.serve.RealNatsCli;
 import wavetank.sim.serve.ServedRun;
 
 /**
- * One captured folder played again, request by request: each goes to the same server, as the same user, at the same time after the start,
- * and its answers are held against the captured ones. Lines of a session:
- *
+ * Replays one capture folder request by request and compares the responses. Each request goes to the same server, as
+ * the same user, at the same time after the start. A session file has these lines:
  * <pre>
- * : line of the scenario                          the cluster
- * T capture user server                           all requests of a command, as captured
- * T capture user server subject body              one request; the capture is its answer
- * T capture get server page?query                 the same page asked for over the system account
- * T ! action words                                what was done besides, see {@link #applyAction}
+ * : text                                 a line of the cluster's scenario
+ * T capture user server                  all captured requests of a command
+ * T capture user server subject body     one request; the capture is its response
+ * T capture get server page?query        a monitoring page, requested through the system account
+ * T ! action words                       another action, see {@link #applyAction}
  * </pre>
  */
 final class ExchangeReplay {
-    /** The captured clusters were 2 s old; here they are so much after the last snapshot tick, of which empty clusters see nothing. */
+    /**
+     * The captured clusters were 2 s old. Here the session starts 2 s after a snapshot tick, which has no effect on an
+     * empty cluster.
+     */
     private static final long AGE_AT_START = 62_300 * MILLISECOND;
 
     private static final long SETUP_AT = 61 * SECOND;
     private static final long RESPONSE_TIMEOUT = 5 * SECOND;
 
-    /** Who shall lead has first to have what it leads: rounds of 2 s. */
+    /** Time for a server to catch up, in rounds of 2 s, before it can become leader. */
     private static final long CATCH_UP_TIMEOUT = 20 * SECOND;
 
     private static final long PULL_TIME = 100 * MILLISECOND;
     private static final long GRACE = 20 * MILLISECOND;
     private static final String APP = "APP";
 
-    /** Actions that take as long as they take: what was captured after them comes that much later. */
+    /** Actions of variable duration. All later lines are delayed by the time they take. */
     private static final Set<String> BLOCKING_ACTIONS = Set.of("current", "lead");
 
-    /** Runs captured commands itself, at the servers' doors, where the session would only repeat their requests. */
+    /** Runs captured commands with the real CLI over sockets, instead of replaying their requests. */
     interface CliDriver {
         boolean hasCapture(String capture);
 
         void run(String capture, String user, ServedRun served, SimServer server);
 
-        /** When the captured command began; those of one folder may all say the same. */
+        /** Returns the start time of the captured command. It can be the same for all captures in a folder. */
         Instant startTime(String capture);
 
-        /** How many lines the captured command printed. */
+        /** Returns the number of lines that the captured command printed. */
         long lineCount(String capture);
 
-        /** A command that ran beside others has been interrupted. */
+        /** Called after a background command has been interrupted. */
         void onInterrupted(String capture, RealNatsCli.Result result);
 
-        /** What was done besides cannot be done here. */
+        /** Called when a session action cannot be applied to the simulated cluster. */
         void onActionFailed(String action, String reason);
     }
 
-    /** What came for one request. */
+    /** Collects the responses to one request. */
     private static final class ResponseCollector implements ResponseListener {
         final List<String> texts = new ArrayList<>();
         final List<Delivery> deliveries = new ArrayList<>();
@@ -123,7 +125,7 @@ final class ExchangeReplay {
         this.served = cli.map(any -> new ServedRun(fixture.run()));
     }
 
-    /** {@code cli} plays what it can. */
+    /** Replays a folder, running the commands for which {@code cli} has a capture with the real CLI. */
     static ExchangeReplay replay(String folder, long seed, CliDriver cli) {
         return replay(folder, seed, Optional.of(cli));
     }
@@ -175,7 +177,7 @@ final class ExchangeReplay {
         }
     }
 
-    /** With the tool, commands come at other moments: what followed in the capture may not follow. */
+    /** Applies an action. The real CLI changes the timing, so with it a failed action is reported instead of thrown. */
     private void applyOrReport(String action) {
         try {
             applyAction(action);
@@ -220,13 +222,13 @@ final class ExchangeReplay {
             sent.add(send(client, capture + "#" + i, exchange, next));
         }
         fixture.advance(GRACE);
-        if (cli.isEmpty()) { // of a session that the tool plays, nobody asks for differences
+        if (cli.isEmpty()) { // a session with the real CLI compares its output instead
             sent.forEach(this::compare);
         }
         client.close();
     }
 
-    /** Before a command that the tool runs by itself: a leader that it makes step down goes where the captured one went. */
+    /** Sets a placement override before the real CLI runs, so that a step-down elects the captured leader. */
     private void applyPlacementHint(String action) {
         if (action.startsWith("lead ")) {
             applyAction("wish - " + action.substring(action.lastIndexOf(' ') + 1));
@@ -263,7 +265,7 @@ final class ExchangeReplay {
         return !subject.startsWith("$") || subject.startsWith("$JS.ACK.");
     }
 
-    /** The subject of an acknowledgment without the time at which its message was stored. */
+    /** Returns an ack subject without its timestamp and pending count. */
     private static String ackKey(String subject) {
         String[] tokens = subject.split("\\.", -1);
         return String.join(".", Arrays.copyOf(tokens, tokens.length - 2));
@@ -319,7 +321,7 @@ final class ExchangeReplay {
                 ? CapturedJson.parse("null")
                 : CapturedJson.parse(responses.texts.get(0)).path("data");
         if (data.isObject()) {
-            ((ObjectNode) data).remove("status_code"); // a page has it in its head
+            ((ObjectNode) data).remove("status_code"); // HTTP carries it in the status line
             differences.compare(capture, expected, data);
         } else {
             differences.recordMissing(capture, expected);
@@ -330,7 +332,7 @@ final class ExchangeReplay {
         return fixture.run().cluster().connect(fixture.server(server), user.equals("admin") ? "$SYS" : APP, user);
     }
 
-    // ---- answers
+    // ---- responses
 
     private void compare(SentRequest sent) {
         exchanges++;
@@ -362,7 +364,7 @@ final class ExchangeReplay {
                 capturedServersResponses(collector, sent.exchange, folder + "/" + sent.path));
     }
 
-    /** The code and text of a status without a message. */
+    /** Returns the code and description of a status message. */
     private static String status(JsonNode response) {
         return response.path("_headers").asString("").split("\r\n", 2)[0].replace("NATS/1.0 ", "");
     }
@@ -383,7 +385,10 @@ final class ExchangeReplay {
         return response.path("_headers").asString("").startsWith("NATS/1.0 503");
     }
 
-    /** Tools that ask who is there leave as soon as they have heard enough; whoever answered later was not captured. */
+    /**
+     * Returns the responses to compare. The CLI stops waiting once enough servers have answered a ping, so later
+     * responses were not captured.
+     */
     private static JsonNode capturedServersResponses(ResponseCollector responses, JsonNode exchange, String path) {
         List<JsonNode> nodes = new ArrayList<>();
         List<String> captured = new ArrayList<>();
@@ -406,11 +411,18 @@ final class ExchangeReplay {
     // ---- actions
 
     /**
-     * {@code kill, start, stop, pause, resume, wipe, restart, lame-duck} servers; {@code wish servers leader|-} and {@code wish none}: how
-     * choices fall that were free in the capture, of the meta leader, the first leader and its successors; {@code lead group server}: an election falls like
-     * that; {@code publish server subject count size}, and {@code publishWithoutAck} where nobody may acknowledge; {@code ask user server subject body}: a request that was not captured; {@code clients server count}: they stay as long as they may; {@code
-     * current group replicas}: waits for it; {@code age seconds}: how old the cluster is at 0; {@code before
-     * capture#i action}: done between two requests of a command.
+     * Applies one session action:
+     * <ul>
+     *   <li>{@code kill, start, stop, pause, resume, wipe, restart, lame-duck} followed by servers
+     *   <li>{@code wish servers leader|-}, {@code wish none}: set or clear the placement and leader override
+     *   <li>{@code lead group server}: make the server the group's leader
+     *   <li>{@code publish server subject count size}: publish and wait for PubAcks; {@code publishWithoutAck} does not wait
+     *   <li>{@code ask user server subject body}: send a request that was not captured
+     *   <li>{@code clients server count}: connect idle clients
+     *   <li>{@code current group replicas}: wait until the replicas are current
+     *   <li>{@code age seconds}: set the cluster's age at time 0
+     *   <li>{@code before capture#i action}: apply an action between two requests of a command
+     * </ul>
      */
     private void applyAction(String action) {
         String verb = action.split(" ", 2)[0];
@@ -459,8 +471,9 @@ final class ExchangeReplay {
     }
 
     /**
-     * Whether a group has so many replicas, and all are current. A server that was removed while nobody led, and comes back, may stay in the RAFT group
-     * beside them, as at real servers (in four of seven tries); no report shows it.
+     * Returns whether the group has this many replicas and all are current. A server that was removed while the group
+     * had no leader can stay in the Raft group after it returns, without appearing in reports. Real servers did this in
+     * four of seven attempts.
      */
     private boolean isCurrent(GroupRef group, int replicas) {
         List<SimServer> peers = fixture.run().inspector().peers(group);
@@ -469,7 +482,7 @@ final class ExchangeReplay {
                 && peers.stream().allMatch(peer -> isApplying(group, peer));
     }
 
-    /** A replica that copies messages applies nothing, and does not take the lead. */
+    /** Returns false for a replica that is catching up, which applies no entries and cannot become leader. */
     private boolean isApplying(GroupRef group, SimServer server) {
         RaftView view = fixture.run().inspector().view(server, group);
         return view == null || !view.isPaused();

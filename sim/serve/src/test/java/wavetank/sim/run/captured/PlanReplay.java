@@ -28,13 +28,13 @@ final class PlanReplay {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
     private static final Pattern CLUSTER = Pattern.compile("(\\w+):(\\d+)");
 
-    /** The captured clusters were so old when the first command came. */
+    /** Age of the captured clusters at their first command. */
     private static final long INITIAL_AGE = 6 * SECOND;
 
     private static final long SETUP_MILLIS = 40_000;
     private static final int ZONES = 3;
 
-    /** Who led the meta group in the capture, where what was printed tells. */
+    /** The captured meta leader, for plans whose output shows it. */
     private static final Map<String, String> META_LEADERS = Map.of("servers", "meta leader: n2-c1\n");
 
     private final String folder;
@@ -43,7 +43,7 @@ final class PlanReplay {
     private final RealNatsCli cli;
     private final ExchangeReplay.CliDriver driver;
 
-    /** Names of those that run beside others. */
+    /** Capture names of the commands running in the background. */
     private final List<String> backgroundCommands = new ArrayList<>();
 
     private @Nullable Instant firstStartTime;
@@ -57,7 +57,12 @@ final class PlanReplay {
         this.driver = driver;
     }
 
-    /** {@code folder}: of the captures; {@code driver}: runs those that it knows, and compares. */
+    /**
+     * Replays a plan.
+     *
+     * @param folder the folder of its captures
+     * @param driver runs and compares the commands for which it has a capture
+     */
     static void replay(String plan, String folder, RealNatsCli cli, ExchangeReplay.CliDriver driver) {
         List<String> lines = lines(plan);
         ClusterFixture fixture =
@@ -70,7 +75,10 @@ final class PlanReplay {
         }
     }
 
-    /** {@code topology C1:3,C2:3}: servers with the tags that {@code capture} gives them, at the present time, as the tool tells ages by its own clock. */
+    /**
+     * Builds the scenario for a line such as {@code topology C1:3,C2:3}, with the tags that the capture script assigns.
+     * The epoch is the current time, because the CLI computes ages from its own clock.
+     */
     private static String scenario(String topology) {
         StringBuilder text = new StringBuilder(
                 "scenario: captured plan\nepoch: " + Instant.now().minusMillis(SETUP_MILLIS) + "\nclusters:\n");
@@ -133,7 +141,7 @@ final class PlanReplay {
         }
     }
 
-    /** The captured cluster was as much older with each command as it took then. */
+    /** Advances the cluster to the age that the real cluster had when the command was captured. */
     private void advanceToCapturedTime(Instant startTime) {
         if (firstStartTime == null) {
             firstStartTime = startTime;
@@ -146,7 +154,7 @@ final class PlanReplay {
                         - fixture.now()));
     }
 
-    /** Those that run beside others are interrupted, and show what they have heard. */
+    /** Interrupts the background commands and passes their output to the driver. */
     private void interruptBackgroundCommands() {
         List<String> captures =
                 backgroundCommands.stream().map(name -> folder + "/" + name).toList();

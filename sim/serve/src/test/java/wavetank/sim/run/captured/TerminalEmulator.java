@@ -13,14 +13,17 @@ import wavetank.sim.natscli.PromptCapture;
 import wavetank.sim.natscli.ScreenEmulator;
 import wavetank.sim.serve.ServedRun;
 
-/** Sits at the terminal that {@code script} gives the real tool: answers its questions with the keys of a captured session. */
+/**
+ * Acts as the terminal of the real CLI running under {@code script}, and answers its prompts with the keystrokes of a
+ * captured session.
+ */
 final class TerminalEmulator implements ServedRun.Interaction {
     private static final String CURSOR_POSITION_QUERY = "\u001b[6n";
     private static final Pattern MOVE_TO_BOTTOM_RIGHT = Pattern.compile("\u001b\\[999;999f\\z");
     private static final Pattern QUESTION = Pattern.compile("(?m)^\\? ([^\\[(\\n]*)");
     private static final long POLL_NANOS = 2_000_000;
 
-    /** The tool drops what is typed before it has read where the cursor is. */
+    /** The CLI discards input that arrives before it has read the cursor position. */
     private static final long PAUSE_NANOS = 40_000_000;
 
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
@@ -63,12 +66,15 @@ final class TerminalEmulator implements ServedRun.Interaction {
         return output.toString(StandardCharsets.UTF_8);
     }
 
-    /** Whether a key got lost: the tool waited for it, and was ended before it had done anything. */
+    /** Returns whether a keystroke was lost, so that the CLI was killed while waiting for it. */
     boolean hasLostKey() {
         return lostKey;
     }
 
-    /** A terminal says where its cursor is, or how large it is when that is in the far corner. Returns from where on to look next. */
+    /**
+     * Answers cursor position queries; at the bottom right corner, the answer is the terminal size. Returns the offset
+     * at which to continue scanning.
+     */
     private int answerCursorQueries(Process script, String output, int from) throws IOException {
         int next = from;
         for (int at = output.indexOf(CURSOR_POSITION_QUERY, next);
@@ -86,7 +92,7 @@ final class TerminalEmulator implements ServedRun.Interaction {
         script.getOutputStream().flush();
     }
 
-    /** Whether the last question is the one for which that key was captured. */
+    /** Returns whether the current prompt is the one at which this keystroke was captured. */
     private boolean isPromptingFor(ByteArrayOutputStream output, int key) {
         if (key < 0 || key >= session.keys().size()) {
             return false;
@@ -106,7 +112,7 @@ final class TerminalEmulator implements ServedRun.Interaction {
         return last;
     }
 
-    /** Whether the tool reads single keys: what comes earlier is shown by the terminal itself. */
+    /** Returns whether the CLI has put the terminal in raw mode. Earlier input would be echoed by the terminal. */
     private static boolean isInRawMode(Process script) throws IOException {
         ProcessHandle cli = script.children().findFirst().orElse(null);
         if (cli == null) {
@@ -118,7 +124,7 @@ final class TerminalEmulator implements ServedRun.Interaction {
                     new ProcessBuilder("stty", "-F", input.toRealPath().toString(), "-a").start();
             return new String(settings.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("-icanon");
         } catch (NoSuchFileException e) {
-            return false; // it has just ended
+            return false; // the process has just exited
         }
     }
 }

@@ -9,16 +9,16 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.serve.ServedCluster;
 
-/** As somebody would use it. */
+/** Uses the annotation as an application's test would. */
 @WavetankCluster(servers = 3)
-@SuppressWarnings("try") // closing a connection may be interrupted
+@SuppressWarnings("try") // Connection.close() may throw InterruptedException
 final class WavetankClusterTest {
     @Test
     void injectsRunningCluster(ServedCluster cluster) throws Exception {
         Options options = new Options.Builder()
                 .server(cluster.url("n2-c1"))
                 .userInfo("app", "app")
-                .connectionTimeout(Duration.ofMinutes(1)) // others may use the machine, too
+                .connectionTimeout(Duration.ofMinutes(1)) // the machine may be busy
                 .ignoreDiscoveredServers()
                 .build();
         try (Connection connection = Nats.connect(options)) {
