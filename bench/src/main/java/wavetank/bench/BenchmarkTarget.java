@@ -211,8 +211,8 @@ record BenchmarkTarget(
         for (String work : List.of("election", "entry", "idleSecond")) {
             targets.add(new BenchmarkTarget(
                     "all rules on, beside off: " + work,
-                    BenchmarkRef.of("CheckedBench." + work, "checks=on"),
-                    BenchmarkRef.of("CheckedBench." + work, "checks=off"),
+                    BenchmarkRef.of("InvariantCheckBench." + work, "checks=on"),
+                    BenchmarkRef.of("InvariantCheckBench." + work, "checks=off"),
                     1,
                     0,
                     1 / MAX_CHECK_SLOWDOWN,
