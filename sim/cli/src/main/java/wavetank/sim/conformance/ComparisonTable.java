@@ -11,7 +11,7 @@ public final class ComparisonTable {
         return line("", "", "", "wave-", "", "", "", "", "", "", "real", "", "", "ratio", "", "")
                 + line(
                         "name",
-                        "ms from .. to",
+                        "interval (ms)",
                         "machine",
                         "tank",
                         "min",

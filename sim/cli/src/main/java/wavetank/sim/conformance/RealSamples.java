@@ -42,7 +42,7 @@ final class RealSamples {
     private static String readResource(String name) {
         try (InputStream in = RealSamples.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new AssertionError("the program lacks its file " + name);
+                throw new AssertionError("missing resource " + name);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

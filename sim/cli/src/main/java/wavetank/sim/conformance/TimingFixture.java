@@ -130,8 +130,8 @@ final class TimingFixture {
     /** Runs until the condition holds and returns the time at which it did. */
     long runUntil(BooleanSupplier condition) {
         if (!cluster.loop().runUntil(now() + WAIT_LIMIT, condition)) {
-            throw new AssertionError("seed " + cluster.spec().seed() + ": did not come about within "
-                    + WAIT_LIMIT / MINUTE + " minutes");
+            throw new AssertionError(
+                    "seed " + cluster.spec().seed() + ": condition not met within " + WAIT_LIMIT / MINUTE + " minutes");
         }
         return now();
     }
@@ -298,8 +298,8 @@ final class TimingFixture {
         long deadline = now() + WAIT_LIMIT;
         while (!condition.getAsBoolean()) {
             if (now() > deadline) {
-                throw new AssertionError(
-                        "seed " + cluster.spec().seed() + ": was not seen within " + WAIT_LIMIT / MINUTE + " minutes");
+                throw new AssertionError("seed " + cluster.spec().seed() + ": expected state not observed within "
+                        + WAIT_LIMIT / MINUTE + " minutes");
             }
             advance(interval);
         }

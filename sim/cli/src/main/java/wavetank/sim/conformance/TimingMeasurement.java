@@ -49,18 +49,18 @@ public record TimingMeasurement(
     private static final Map<String, String> NOTES = Map.ofEntries(
             Map.entry(
                     "f-0",
-                    "two humps, 1 to 1.5 s and 2 to 2.5 s; in the later one real 15 of 30, of other samples 8 of 16 in quiet moments and 31 of 180 at load 2 to 11; here 2 of 5"),
+                    "bimodal (1-1.5 s and 2-2.5 s); share in the later mode: real 15/30, other series 8/16 when idle and 31/180 at load 2-11, simulated 2/5"),
             Map.entry(
                     "f-100k",
-                    "real n is 10; the leader's log is made to hold what their four rounds say it held; six others, with less in it, took 8.1 to 9.5 s"),
-            Map.entry("g", "real: 30 and, at load 4 to 11, 60 other samples"),
+                    "only 10 real samples; the leader's log is sized to match their four catch-up rounds; six more samples with a shorter log took 8.1-9.5 s"),
+            Map.entry("g", "real: 30 samples, plus 60 at load 4-11"),
             Map.entry(
                     "g2",
-                    "real: 25 and, at load 2 to 7, 60 other samples; the thirty of a cluster hang together, the median settles from 500 seeds on"),
-            Map.entry("f-0any", "real: other samples, n 60 on a quiet machine, 27 of them later than 2 s"),
-            Map.entry("d-T3q", "real: other samples, n 120"),
-            Map.entry("e-T3q", "real: other samples, n 120"),
-            Map.entry("e-T5q", "real: other samples, n 120"));
+                    "real: 25 samples, plus 60 at load 2-7; the 30 samples of one cluster are correlated, so the median needs at least 500 seeds"),
+            Map.entry("f-0any", "real: a separate series of 60 samples on an idle machine, 27 of them above 2 s"),
+            Map.entry("d-T3q", "real: a separate series of 120 samples"),
+            Map.entry("e-T3q", "real: a separate series of 120 samples"),
+            Map.entry("e-T5q", "real: a separate series of 120 samples"));
 
     /** All measurements, in the order in which the real samples were recorded. */
     public static final List<TimingMeasurement> ALL = List.of(
@@ -137,7 +137,7 @@ public record TimingMeasurement(
                     "f-0", 0, 1, REMOVALS, "f-stream-peer-remove-loaded-T5", "f-stream-peer-remove-quiet-moments-T5"),
             new TimingMeasurement(
                     "f-0any",
-                    "the same, asked for at any time",
+                    "peer-remove at a random time, current",
                     5,
                     MachineLoad.ANY,
                     1,
@@ -154,7 +154,7 @@ public record TimingMeasurement(
                     "g2-follower-restart-while-publishing-other-T3"),
             quorum(
                     "k",
-                    "both followers killed, leader gone",
+                    "both followers killed, quorum lost",
                     "k-leader-loses-quorum-T3",
                     "quorum_lost_advisory_ms",
                     TimingTrials::loseQuorum),

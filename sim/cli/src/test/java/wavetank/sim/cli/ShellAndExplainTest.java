@@ -88,9 +88,9 @@ final class ShellAndExplainTest {
                   - {explain: 'peer-remove ${leader of ORDERS}'}
                 """);
         CliResult atEnd = piped("", "explain", "-f", file.toString(), "leader", "ORDERS");
-        assertThat(atEnd.out()).contains("leaderless for", "is killed; it led");
+        assertThat(atEnd.out()).contains("leaderless for", "is killed (was leader)");
         assertThat(piped("", "run", file.toString()).out())
-                .contains("explain leader ORDERS\nORDERS: n", "Nothing has been changed.", "PASS");
+                .contains("explain leader ORDERS\nORDERS: n", "This was a dry run; the cluster is unchanged.", "PASS");
         CliResult json = piped("", "explain", "--json", "-f", file.toString(), "--at", "500ms", "placement", "ORDERS");
         assertThat(json.out())
                 .startsWith("{\"question\":\"placement\",\"stream\":\"ORDERS\",\"at_us\":500000,")

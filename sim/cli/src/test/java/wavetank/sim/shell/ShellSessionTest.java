@@ -191,7 +191,7 @@ class ShellSessionTest {
         answers.add("y");
         execute(session, "nats consumer rm ORDERS NEW", "kill one follower of ORDERS", "until meta has a leader");
         execute(session, "explain peer-remove n1", "explain placement --replicas 5");
-        assertThat(out).contains("Nothing has been changed.");
+        assertThat(out).contains("This was a dry run; the cluster is unchanged.");
         out.setLength(0);
         execute(session, "nats server report jetstream", "nats stream ls");
         assertThat(out).contains("n1").doesNotContain("EXPLAIN");

@@ -114,7 +114,10 @@ final class CauseLog implements ClusterObserver {
         if (predecessor == null && lastExternal != null && lastExternal.time == m.scheduledAt()) {
             predecessor = lastExternal;
         }
-        remember(group, m.to, record(now, m.to, group + ": takes of #" + m.from + " " + m.toMessage(), predecessor));
+        remember(
+                group,
+                m.to,
+                record(now, m.to, group + ": receives from #" + m.from + " " + m.toMessage(), predecessor));
     }
 
     /** Attributes a step without an incoming message to an external event at the same instant, or else to a timer. */
@@ -123,7 +126,7 @@ final class CauseLog implements ClusterObserver {
         Cause newest = recentEvents(group, view.self()).peekLast();
         if (newest == null || newest.step != steps.getAsLong()) {
             boolean isRequested = lastExternal != null && lastExternal.time == now;
-            String description = isRequested ? "does what it was asked" : "a timer runs out";
+            String description = isRequested ? "handles an external event" : "a timer fires";
             remember(
                     group,
                     view.self(),
@@ -133,7 +136,7 @@ final class CauseLog implements ClusterObserver {
 
     @Override
     public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
-        String description = leader ? "is told that it leads, term " : "is told that it does not lead, term ";
+        String description = leader ? "becomes leader, term " : "is not leader, term ";
         remember(
                 group,
                 server,

@@ -154,7 +154,7 @@ public final class ElectionRecorder implements ClusterObserver {
             state.steps.add(new ElectionStep(
                     now,
                     view.self(),
-                    "stands as candidate in term " + view.term() + ", log " + view.lastTerm() + ":"
+                    "starts an election for term " + view.term() + ", last entry " + view.lastTerm() + ":"
                             + (won ? view.lastIndex() - 1 : view.lastIndex())));
         }
         if (won && state.wonAt < 0) {
@@ -163,7 +163,7 @@ public final class ElectionRecorder implements ClusterObserver {
                     now,
                     view.self(),
                     "has " + Long.bitCount(view.voters() | 1L << view.self()) + " of " + view.clusterSize()
-                            + " votes, leads in term " + view.term() + "; its first entry is " + view.term() + ":"
+                            + " votes and wins term " + view.term() + "; appends entry " + view.term() + ":"
                             + view.lastIndex()));
         }
     }
@@ -183,7 +183,7 @@ public final class ElectionRecorder implements ClusterObserver {
     private static String describeVote(RaftView voter, Message m) {
         String log = voter.lastTerm() + ":" + voter.lastIndex();
         if (m.term < voter.term()) {
-            return "no: it is in term " + voter.term() + " already";
+            return "no: already in term " + voter.term();
         }
         boolean sameTerm = m.term == voter.term();
         if (sameTerm && voter.votedFor() != NO_SERVER && voter.votedFor() != m.from) {
@@ -192,7 +192,7 @@ public final class ElectionRecorder implements ClusterObserver {
         boolean newer =
                 voter.lastTerm() > m.prevTerm || (voter.lastTerm() == m.prevTerm && voter.lastIndex() > m.prevIndex);
         return newer
-                ? "no: its own log " + log + " is newer than " + m.prevTerm + ":" + m.prevIndex
-                : "yes: no vote in term " + m.term + ", own log " + log + " is not newer";
+                ? "no: its last entry " + log + " is newer than " + m.prevTerm + ":" + m.prevIndex
+                : "yes: has not voted in term " + m.term + ", its last entry " + log + " is not newer";
     }
 }

@@ -53,20 +53,21 @@ public final class Explainer {
             case "violation" -> new StepExplainer(context).explainViolation();
             default ->
                 throw new InvalidQuestionException(
-                        "unknown question '" + topic + "' (there are: " + String.join("; ", QUESTIONS) + ")");
+                        "unknown question '" + topic + "' (expected one of: " + String.join("; ", QUESTIONS) + ")");
         };
     }
 
     private static List<String> requireGroupArgument(List<String> arguments, String topic) {
         if (arguments.isEmpty()) {
-            throw new InvalidQuestionException("'" + topic + "' needs a group: a stream, 'STREAM > CONSUMER' or meta");
+            throw new InvalidQuestionException(
+                    "'" + topic + "' requires a group: a stream, 'STREAM > CONSUMER' or meta");
         }
         return arguments;
     }
 
     private Explanation explainLag(List<String> arguments) {
         if (arguments.size() < 2) {
-            throw new InvalidQuestionException("'lag' needs a group and a server: lag ORDERS n1");
+            throw new InvalidQuestionException("'lag' requires a group and a server, such as: lag ORDERS n1");
         }
         List<String> group = arguments.subList(0, arguments.size() - 1);
         return new LagExplainer(context)
@@ -79,8 +80,8 @@ public final class Explainer {
         try {
             group = NameParser.group(text);
         } catch (SyntaxException e) {
-            throw new InvalidQuestionException(
-                    "'" + String.join(" ", arguments) + "' names no group (a stream, 'STREAM > CONSUMER' or meta)");
+            throw new InvalidQuestionException("'" + String.join(" ", arguments)
+                    + "' is not a group: expected a stream, 'STREAM > CONSUMER' or meta");
         }
         if (!context.allGroups().contains(group)) {
             List<String> known =
@@ -121,7 +122,7 @@ public final class Explainer {
             return didYouMean;
         }
         return known.isEmpty()
-                ? " (there is none)"
+                ? " (none exists)"
                 : " (known: "
                         + String.join(
                                 ", ", new TreeSet<>(known).stream().limit(8).toList()) + ")";

@@ -32,7 +32,7 @@ final class LagExplainer {
         if (!context.peers(group).contains(peer)) {
             List<String> names =
                     context.peers(group).stream().map(SimServer::name).toList();
-            throw new InvalidQuestionException(peer.name() + " holds no replica of " + group.text() + " (its peers: "
+            throw new InvalidQuestionException(peer.name() + " has no replica of " + group.text() + " (peers: "
                     + TextLayout.joinOrNone(names) + ")");
         }
         facts.put("question", "lag");
@@ -77,27 +77,27 @@ final class LagExplainer {
      */
     private String verdict(GroupRef group, SimServer peer, @Nullable SimServer leader, @Nullable RaftView leaderView) {
         if (leader == null) {
-            return "nobody leads, so nobody says what is current";
+            return "unknown: the group has no leader";
         }
         if (leader == peer) {
-            return "current: it leads";
+            return "current: it is the leader";
         }
         ServerInspector insight = leader.insightOrNull();
         if (leaderView == null || insight == null) {
-            return "current: there is one replica only";
+            return "current: it is the only replica";
         }
         String offline = insight.considersOffline(peer.index()) ? "offline and " : "";
         long sinceContact = context.cluster().now() - leaderView.lastContact(peer.index());
         if (pendingCatchupMessages(group, peer, leader) > 0) {
-            return offline + "outdated: the leader sends it messages of a catch-up";
+            return offline + "outdated: a stream catch-up is in progress";
         }
         if (leaderView.lag(peer.index()) > 0) {
-            return offline + "outdated: it lacks what is committed (raft.go Peers)";
+            return offline + "outdated: it is missing committed entries (raft.go Peers)";
         }
         if (leaderView.lastContact(peer.index()) < 0 || sinceContact > STALE_AFTER) {
-            return offline + "outdated: nothing was heard of it for more than 10 s (clusterInfo)";
+            return offline + "outdated: no contact for more than 10 s (clusterInfo)";
         }
-        return offline + "current: it has all that is committed and was heard within 10 s";
+        return offline + "current: it has all committed entries and responded within the last 10 s";
     }
 
     private void addContactRow(RaftView leaderView, SimServer peer) {
@@ -107,8 +107,8 @@ final class LagExplainer {
         addRow(
                 "contact",
                 lastContact < 0
-                        ? "the leader has never heard it"
-                        : "last heard " + TextLayout.formatClock(context.sinceStart(lastContact)) + ", "
+                        ? "never seen by the leader"
+                        : "last seen " + TextLayout.formatClock(context.sinceStart(lastContact)) + ", "
                                 + DurationFormat.formatSeconds(ago) + " ago");
     }
 
@@ -131,15 +131,15 @@ final class LagExplainer {
         facts.put("own_applied", followerView.applied());
         facts.put("catching_up", followerView.isCatchingUp());
         addRow(
-                "its log",
+                "log",
                 "ends at " + followerView.lastTerm() + ":" + followerView.lastIndex() + ", committed "
                         + Numbers.formatGrouped(followerView.commit()) + ", applied "
                         + Numbers.formatGrouped(followerView.applied()) + ", snapshot "
                         + Numbers.formatGrouped(followerView.snapshotIndex())
-                        + (followerView.isPaused() ? ", applying is paused" : "")
+                        + (followerView.isPaused() ? ", apply paused" : "")
                         + (followerView.isObserver() ? ", observer" : ""));
         if (followerView.isCatchingUp()) {
-            addRow("catch-up", "of the log, in progress (bursts of 2 MiB, each acknowledged before the next)");
+            addRow("catch-up", "Raft log, in progress (2 MiB batches, each acknowledged before the next)");
         }
     }
 
@@ -147,9 +147,7 @@ final class LagExplainer {
         long missing = leader == null ? 0 : pendingCatchupMessages(group, peer, leader);
         facts.put("catchup_messages", missing);
         if (missing > 0) {
-            addRow(
-                    "catch-up",
-                    "of the stream, in progress: " + Numbers.formatGrouped(missing) + " messages still to send");
+            addRow("catch-up", "stream, in progress: " + Numbers.formatGrouped(missing) + " messages remaining");
         }
         if (group instanceof GroupRef.Stream stream && leader != null && leader != peer) {
             StreamNode followerReplica = replica(peer, stream);
@@ -161,7 +159,7 @@ final class LagExplainer {
                 addRow(
                         "messages",
                         Numbers.formatGrouped(followerReplica.store().messages()) + " of "
-                                + Numbers.formatGrouped(leaderReplica.store().messages()) + " that the leader has");
+                                + Numbers.formatGrouped(leaderReplica.store().messages()) + " on the leader");
             }
         }
     }
@@ -185,7 +183,7 @@ final class LagExplainer {
                 "link",
                 forward.equals(backward)
                         ? leader.name() + " <-> " + peer.name() + " " + forward
-                        : leader.name() + " -> " + peer.name() + " " + forward + ", back " + backward);
+                        : leader.name() + " -> " + peer.name() + " " + forward + ", reverse direction " + backward);
     }
 
     private String describeLink(SimServer from, SimServer to) {

@@ -43,7 +43,7 @@ final class LeaderExplainer {
         } else if (leader == null) {
             Optional<Election> ongoing = recorder.flatMap(w -> w.ongoingElection(raft));
             lines.add(TextLayout.justify(
-                            group.text() + ": nobody leads" + raftGroupSuffix(raft, group),
+                            group.text() + ": no leader" + raftGroupSuffix(raft, group),
                             ongoing.filter(o -> o.lostAt() >= 0)
                                     .map(o -> "leaderless for "
                                             + DurationFormat.formatSeconds(
@@ -53,8 +53,8 @@ final class LeaderExplainer {
             ongoing.ifPresent(this::addSteps);
             QuorumExplainer.QuorumStatus status = QuorumExplainer.statusOf(context, group);
             if (status.isLost()) {
-                lines.add("  no quorum: " + status.connected().size() + " of the " + status.quorum()
-                        + " that it takes (explain quorum " + group.text() + ")");
+                lines.add("  no quorum: " + status.connected().size() + " of " + status.quorum()
+                        + " required peers available (see: explain quorum " + group.text() + ")");
             }
         } else {
             explainLeader(group, raft, leader, recorder.flatMap(w -> w.lastElection(raft)));
@@ -64,10 +64,10 @@ final class LeaderExplainer {
 
     private void explainSingleReplica(GroupRef group) {
         SimServer only = context.peers(group).get(0);
-        lines.add(group.text() + ": " + only.name() + " holds the only replica (R1), so there is no election: it leads"
+        lines.add(group.text() + ": " + only.name() + " has the only replica (R1) and is leader without an election"
                 + (context.leader(group).isPresent()
                         ? ""
-                        : " as soon as it runs again (it is " + QuorumExplainer.stateName(only) + ")"));
+                        : " once it is back (it is " + QuorumExplainer.stateName(only) + ")"));
     }
 
     private static String raftGroupSuffix(String raft, GroupRef group) {
@@ -76,7 +76,7 @@ final class LeaderExplainer {
 
     private void explainLeader(GroupRef group, String raft, SimServer leader, Optional<Election> found) {
         if (found.isEmpty() || found.get().leader() != leader.index()) {
-            lines.add(group.text() + ": " + leader.name() + " leads" + raftGroupSuffix(raft, group));
+            lines.add(group.text() + ": " + leader.name() + " is leader" + raftGroupSuffix(raft, group));
             return;
         }
         Election election = found.get();
@@ -87,13 +87,13 @@ final class LeaderExplainer {
         facts.put("since_us", context.sinceStart(election.announcedAt()));
         facts.put("leaderless_us", election.lostAt() < 0 ? -1 : election.announcedAt() - election.lostAt());
         lines.add(TextLayout.justify(
-                        group.text() + ": " + leader.name() + " leads since " + formatClock(election.announcedAt())
+                        group.text() + ": " + leader.name() + " is leader since " + formatClock(election.announcedAt())
                                 + ", term " + election.term() + raftGroupSuffix(raft, group),
                         leaderless)
                 .stripTrailing());
         addSteps(election);
         lines.add("  " + formatClock(election.announcedAt()) + "  " + leader.name()
-                + " has processed that entry: the layer above leads");
+                + " applies that entry and starts serving as leader");
         facts.put("votes_of", context.peers(group).stream().map(SimServer::name).toList());
     }
 
@@ -117,12 +117,12 @@ final class LeaderExplainer {
         String description =
                 name(step.server()) + " " + PEER.matcher(parts[0]).replaceAll(m -> name(Integer.parseInt(m.group(1))));
         if (step.server() == election.previousLeader() && step.time() == election.lostAt()) {
-            return description + "; it led" + describeLastContacts(parts.length > 1 ? parts[1] : "");
+            return description + " (was leader)" + describeLastContacts(parts.length > 1 ? parts[1] : "");
         }
         if (parts[0].startsWith("votes ")) {
-            return description + " (asked by " + name(Integer.parseInt(parts[1])) + "; raft.go processVoteRequest)";
+            return description + " (requested by " + name(Integer.parseInt(parts[1])) + "; raft.go processVoteRequest)";
         }
-        return parts[0].startsWith("stands") ? description + describeDelay(step, election) : description;
+        return parts[0].startsWith("starts an election") ? description + describeDelay(step, election) : description;
     }
 
     private String describeDelay(ElectionStep step, Election election) {
@@ -142,7 +142,7 @@ final class LeaderExplainer {
             contacts.add(
                     name(Integer.parseInt(contact.group(1))) + " at " + formatClock(Long.parseLong(contact.group(2))));
         }
-        return contacts.isEmpty() ? "" : "; last heard by " + String.join(", ", contacts);
+        return contacts.isEmpty() ? "" : "; last seen by " + String.join(", ", contacts);
     }
 
     private String name(int server) {

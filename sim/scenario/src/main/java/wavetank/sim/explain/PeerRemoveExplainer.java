@@ -62,9 +62,9 @@ final class PeerRemoveExplainer {
         } else if (words.size() == 3 && words.get(0).equals("stream")) {
             explainStreamPeerRemoval(explainer.resolveStream(words.get(1)), explainer.resolveServer(words.get(2)));
         } else {
-            throw new InvalidQuestionException("'peer-remove' needs a server, or: peer-remove stream STREAM SERVER");
+            throw new InvalidQuestionException("'peer-remove' requires SERVER or: stream STREAM SERVER");
         }
-        lines.add("Nothing has been changed.");
+        lines.add("This was a dry run; the cluster is unchanged.");
         return new Explanation(lines, facts);
     }
 
@@ -102,7 +102,7 @@ final class PeerRemoveExplainer {
         facts.put("meta_peers_after", after);
         facts.put("meta_quorum_after", quorum);
         lines.add("  shrink the meta group from " + before + " to " + TextLayout.plural(after, "peer") + " (quorum "
-                + quorum + ", tolerates " + TextLayout.plural(after - quorum, "failure") + ", before: "
+                + quorum + ", tolerates " + TextLayout.plural(after - quorum, "failure") + ", previously "
                 + (before - (before / 2 + 1)) + ")");
     }
 
@@ -112,10 +112,9 @@ final class PeerRemoveExplainer {
                 .map(SimServer::insightOrNull)
                 .orElse(null);
         if (leader != null && !leader.considersOffline(removed.index()) && removed.isRunning()) {
-            warnings.add(removed.name()
-                    + " is online: its JetStream is switched off, and it stays so until a restart adds it" + " again");
+            warnings.add(removed.name() + " is online: JetStream stays disabled on it until it restarts and rejoins");
         }
-        warnings.add("a server of the same name that comes later is the same peer to the others");
+        warnings.add("a new server with the same name would be treated as the same peer");
         facts.put("warnings", warnings);
         for (String warning : warnings) {
             lines.addAll(TextLayout.wrap("  warning: " + warning, 4));
@@ -128,7 +127,7 @@ final class PeerRemoveExplainer {
         facts.put("server", removed.name());
         facts.put("stream", stream.name());
         if (!stream.group().isMember(removed.index())) {
-            throw new InvalidQuestionException(removed.name() + " is no peer of " + stream.name() + " (its peers: "
+            throw new InvalidQuestionException(removed.name() + " is not a peer of " + stream.name() + " (peers: "
                     + names(stream.group().peers()) + ")");
         }
         ExplainContext.Fork fork = context.fork();
@@ -161,19 +160,18 @@ final class PeerRemoveExplainer {
             facts.put("err_code", Integer.parseInt(error.group(1)));
             facts.put("error", error.group(2));
             if (!error.group(1).equals("10075")) {
-                lines.addAll(
-                        TextLayout.wrap(operation + " is refused: " + error.group(2) + " (" + error.group(1) + ")", 2));
+                lines.addAll(TextLayout.wrap(
+                        operation + " would be rejected: " + error.group(2) + " (" + error.group(1) + ")", 2));
                 return true;
             }
             lines.addAll(TextLayout.wrap(
-                    "The answer would be an error, " + error.group(2)
-                            + " (10075), and the peer is removed all the same.",
+                    "The request would fail with " + error.group(2) + " (10075), but the peer would still be removed.",
                     2));
             return false;
         }
         if (!response.contains("\"success\":true")) {
             facts.put("error", response.strip());
-            lines.addAll(TextLayout.wrap(operation + " is not answered: " + response.strip(), 2));
+            lines.addAll(TextLayout.wrap(operation + " would not succeed: " + response.strip(), 2));
             return true;
         }
         return false;
@@ -312,7 +310,7 @@ final class PeerRemoveExplainer {
             boolean wasMetaLeader =
                     context.leader(new GroupRef.Meta()).filter(removed::equals).isPresent();
             stillAssignedReason =
-                    wasMetaLeader ? " (it leads the meta group, and re-places nothing once it is removed)" : "";
+                    wasMetaLeader ? " (it is the meta leader and reassigns nothing after its own removal)" : "";
         }
 
         void report(long elapsed) {
@@ -331,38 +329,38 @@ final class PeerRemoveExplainer {
                     && underReplicatedDescriptions.isEmpty()
                     && stuck.isEmpty()
                     && stillAssigned.isEmpty()) {
-                addLine("move nothing: no stream is there");
+                addLine("move nothing: the server has no streams");
             }
             if (!moveDescriptions.isEmpty()) {
                 addLine("move " + TextLayout.plural(moved.size(), "stream") + ": " + abbreviate(moveDescriptions) + "; "
-                        + Humanize.bytes(bytes) + " in all, about " + DurationFormat.formatSeconds(elapsed));
+                        + Humanize.bytes(bytes) + " in total, about " + DurationFormat.formatSeconds(elapsed));
             }
             if (!underReplicatedDescriptions.isEmpty()) {
-                addLine("leave " + TextLayout.plural(underReplicatedDescriptions.size(), "stream") + " short: "
-                        + abbreviate(underReplicatedDescriptions));
+                addLine("leave " + TextLayout.plural(underReplicatedDescriptions.size(), "stream")
+                        + " under-replicated: " + abbreviate(underReplicatedDescriptions));
             }
             if (!lost.isEmpty()) {
-                addLine("lose data of " + TextLayout.plural(lost.size(), "stream") + ": " + abbreviate(lost)
-                        + " (R1: the only copy is there)");
+                addLine("lose the data of " + TextLayout.plural(lost.size(), "stream") + ": " + abbreviate(lost)
+                        + " (R1: the server has the only replica)");
             }
             if (!stuck.isEmpty()) {
-                addLine("leave " + TextLayout.plural(stuck.size(), "stream") + " where it cannot be reached: "
-                        + abbreviate(stuck) + " (R1, and no other server fits)");
+                addLine("leave " + TextLayout.plural(stuck.size(), "stream") + " unavailable: " + abbreviate(stuck)
+                        + " (R1, and no other server is eligible)");
             }
             if (!stillAssigned.isEmpty()) {
-                addLine("leave " + TextLayout.plural(stillAssigned.size(), "stream") + " assigned to it: "
-                        + abbreviate(stillAssigned) + stillAssignedReason);
+                addLine("leave " + TextLayout.plural(stillAssigned.size(), "stream")
+                        + " assigned to the removed server: " + abbreviate(stillAssigned) + stillAssignedReason);
             }
             if (!dropped.isEmpty() || movedConsumers > 0) {
                 addLine("drop " + TextLayout.plural(dropped.size(), "ephemeral consumer") + ", move " + movedConsumers
                         + " durable");
             }
             if (!lostQuorumDuringMove.isEmpty()) {
-                addLine("leave without a quorum of current replicas on the way: "
+                addLine("temporarily leave without a quorum of current replicas: "
                         + abbreviate(List.copyOf(lostQuorumDuringMove)));
             }
             if (!atRiskDuringMove.isEmpty()) {
-                addLine("leave one failure from losing quorum on the way: "
+                addLine("temporarily leave one failure away from losing quorum: "
                         + abbreviate(List.copyOf(atRiskDuringMove)));
             }
         }
@@ -374,7 +372,7 @@ final class PeerRemoveExplainer {
         private String abbreviate(List<String> items) {
             return listAll || items.size() <= MAX_LISTED
                     ? String.join(", ", items)
-                    : String.join(", ", items.subList(0, MAX_LISTED)) + ", … (--all lists them)";
+                    : String.join(", ", items.subList(0, MAX_LISTED)) + ", … (use --all for the full list)";
         }
     }
 
@@ -412,8 +410,9 @@ final class PeerRemoveExplainer {
                 < oldAsset.stream().group().peers().size()) {
             effects.underReplicatedNames.add(name);
             effects.underReplicatedDescriptions.add(name + " (R"
-                    + oldAsset.stream().config().numReplicas() + ") goes on with "
-                    + TextLayout.plural(newAsset.stream().group().peers().size(), "peer") + ": no server left in "
+                    + oldAsset.stream().config().numReplicas() + ") continues with "
+                    + TextLayout.plural(newAsset.stream().group().peers().size(), "peer")
+                    + ": no eligible server left in "
                     + oldAsset.stream().group().cluster());
         } else if (newAsset.stream().group().isMember(removed.index())) {
             effects.stillAssigned.add(name);

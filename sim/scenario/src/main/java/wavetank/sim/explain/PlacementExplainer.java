@@ -61,7 +61,7 @@ final class PlacementExplainer {
     private SimServer metaLeader() {
         return context.leader(new GroupRef.Meta())
                 .orElseThrow(() -> new InvalidQuestionException(
-                        "the meta group has no leader: nothing can be placed (explain quorum)"));
+                        "cannot place a stream: the meta group has no leader (see: explain quorum)"));
     }
 
     // ---- existing stream
@@ -82,14 +82,14 @@ final class PlacementExplainer {
         facts.put("stream", stream.name());
         String clusterPhrase = placement == null || placement.cluster().isEmpty()
                 ? "in cluster " + spec.cluster()
-                : "asked for cluster " + spec.cluster();
+                : "in requested cluster " + spec.cluster();
         addHeading(
                 "Placement of " + stream.name() + ": " + stream.group().peers().size() + " of "
                         + TextLayout.plural(views(spec.storage()).size(), "server") + ", " + clusterPhrase + ", tags "
                         + TextLayout.joinOrNone(spec.tags()));
         addTable(spec, leader, false);
         if (stream.group().peers().size() < stream.config().numReplicas()) {
-            lines.add("R" + stream.config().numReplicas() + " is wanted, it goes on with "
+            lines.add("R" + stream.config().numReplicas() + " is configured, but the stream has only "
                     + TextLayout.plural(stream.group().peers().size(), "peer") + ".");
         }
         return new Explanation(lines, facts);
@@ -115,7 +115,7 @@ final class PlacementExplainer {
             String flag = words.get(i);
             if (i + 1 == words.size() || !flag.startsWith("--")) {
                 throw new InvalidQuestionException(
-                        "'placement' needs a stream, or --replicas N [--cluster C] [--tag T] [--max-bytes B]");
+                        "'placement' requires a stream, or --replicas N [--cluster C] [--tag T] [--max-bytes B]");
             }
             String value = words.get(i + 1);
             switch (flag) {
@@ -125,18 +125,18 @@ final class PlacementExplainer {
                 case "--max-bytes" -> maxBytes = parseSize(value);
                 default ->
                     throw new InvalidQuestionException(
-                            "unknown flag '" + flag + "' (--replicas, --cluster, --tag, --max-bytes)");
+                            "unknown flag '" + flag + "': expected --replicas, --cluster, --tag or --max-bytes");
             }
         }
         if (replicas == 0) {
-            throw new InvalidQuestionException("'placement' needs a stream or --replicas N");
+            throw new InvalidQuestionException("'placement' requires a stream or --replicas N");
         }
         return new PlacementSpec(replicas, cluster, tags, maxBytes, Storage.FILE, List.of());
     }
 
     private static int parseReplicas(String text) {
         if (!text.matches("[1-5]")) {
-            throw new InvalidQuestionException("bad number of replicas '" + text + "' (1 to 5)");
+            throw new InvalidQuestionException("invalid --replicas '" + text + "': expected 1 to 5");
         }
         return Integer.parseInt(text);
     }
@@ -170,7 +170,7 @@ final class PlacementExplainer {
                 spec.maxBytes(),
                 spec.storage(),
                 created == null ? List.of() : created.group().peers());
-        String clusterPhrase = spec.cluster().isEmpty() ? "in cluster " + cluster : "asked for cluster " + cluster;
+        String clusterPhrase = spec.cluster().isEmpty() ? "in cluster " + cluster : "in requested cluster " + cluster;
         addHeading("A new stream with " + TextLayout.plural(spec.replicas(), "replica") + " would be placed on "
                 + (created == null
                         ? "no server"
@@ -180,7 +180,7 @@ final class PlacementExplainer {
         if (created == null) {
             Matcher description = DESCRIPTION.matcher(response);
             String text = description.find() ? description.group(1) : response;
-            lines.addAll(TextLayout.wrap("A client would get: " + text, 2));
+            lines.addAll(TextLayout.wrap("The request would fail with: " + text, 2));
             facts.put("error", text);
         }
         return new Explanation(lines, facts);
@@ -222,7 +222,8 @@ final class PlacementExplainer {
     private ServerInspector insight() {
         ServerInspector insight = metaLeader().insightOrNull();
         if (insight == null) {
-            throw new InvalidQuestionException("the meta group has no leader: nothing can be placed (explain quorum)");
+            throw new InvalidQuestionException(
+                    "cannot place a stream: the meta group has no leader (see: explain quorum)");
         }
         return insight;
     }
@@ -254,21 +255,21 @@ final class PlacementExplainer {
         List<Integer> unused = rankCandidates(spec, views, rejections);
         unused.removeAll(spec.peers());
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("rank", "server", "verdict", "free", "streams", "HA assets", "because"));
+        rows.add(List.of("rank", "server", "verdict", "free", "streams", "HA assets", "reason"));
         List<Object> servers = new ArrayList<>();
         int rank = 1;
         for (int peer : spec.peers()) {
             String verdict = peer == leader ? "leader" : "peer";
-            String reason = peer == leader && isHypothetical ? "would lead first: preferred" : "";
+            String reason = peer == leader && isHypothetical ? "preferred initial leader" : "";
             if (rejections.containsKey(peer)) {
-                reason = "now it would be refused: " + rejections.get(peer);
+                reason = "would be refused now: " + rejections.get(peer);
             }
             addRow(rows, servers, views, peer, Integer.toString(rank++), verdict, reason);
         }
         for (int peer : unused) {
             String reason = spec.peers().isEmpty()
-                    ? "fits"
-                    : TextLayout.plural(spec.peers().size(), "peer") + " already found";
+                    ? "eligible"
+                    : TextLayout.plural(spec.peers().size(), "peer") + " already selected";
             addRow(rows, servers, views, peer, "-", "not used", reason);
         }
         for (ServerView view : views) {
@@ -295,7 +296,7 @@ final class PlacementExplainer {
             if (!view.cluster().equals(spec.cluster()) && view.reporting()) {
                 rejections.put(view.peer(), "in cluster " + view.cluster());
             } else if (view.offline() && !rejections.containsKey(view.peer())) {
-                rejections.put(view.peer(), "offline: the meta leader does not hear it");
+                rejections.put(view.peer(), "offline according to the meta leader");
             }
         }
         return rejections;
@@ -327,7 +328,7 @@ final class PlacementExplainer {
         String free = view == null || !isReporting ? "-" : Humanize.bytes(view.available());
         String streams = view == null ? "-" : Integer.toString(view.streams());
         String assets = view == null || !isReporting ? "-" : Integer.toString(view.haAssets());
-        String shownReason = view == null ? "no member of the meta group" : reason;
+        String shownReason = view == null ? "not a member of the meta group" : reason;
         rows.add(List.of(rank, name, verdict, free, streams, assets, shownReason));
         Map<String, Object> server = new LinkedHashMap<>();
         server.put("server", name);

@@ -65,12 +65,12 @@ final class QuorumExplainer {
         int safe = all.size() - lost.size() - atRisk.size();
         lines.add(TextLayout.justify(
                 "Quorum of " + TextLayout.plural(all.size(), "group") + ": " + safe + " safe, " + atRisk.size()
-                        + " one failure from losing it, " + lost.size() + " lost",
+                        + " at risk, " + lost.size() + " lost",
                 "at "
                         + TextLayout.formatClock(
                                 context.sinceStart(context.cluster().now()))));
         if (!atRisk.isEmpty()) {
-            lines.addAll(TextLayout.wrap("  one failure from losing it: " + String.join(", ", atRisk), 4));
+            lines.addAll(TextLayout.wrap("  at risk (one more failure loses quorum): " + String.join(", ", atRisk), 4));
         }
         if (!lost.isEmpty()) {
             lines.addAll(TextLayout.wrap("  lost: " + String.join(", ", lost), 4));
@@ -140,11 +140,11 @@ final class QuorumExplainer {
 
     private Map<String, Object> addDetails(QuorumStatus s) {
         String verdict = s.isLost()
-                ? "no quorum: " + s.connected().size() + " of the " + s.quorum() + " that it takes"
+                ? "no quorum: " + s.connected().size() + " of " + s.quorum() + " required peers available"
                 : "quorum " + s.quorum() + " of " + s.peers().size() + ", "
                         + (s.tolerableFailures() == 0
-                                ? "one failure from losing it"
-                                : "tolerates " + s.tolerableFailures() + " more");
+                                ? "cannot tolerate another failure"
+                                : "tolerates " + TextLayout.plural(s.tolerableFailures(), "failure"));
         lines.addAll(TextLayout.wrap(s.group().text() + ": " + verdict + describeLeader(s.group()), 2));
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("server", "state", "reaches"));
@@ -175,12 +175,12 @@ final class QuorumExplainer {
             int needed = s.quorum() - s.connected().size();
             lines.addAll(TextLayout.wrap(
                     "  " + (missing.size() == needed ? "all of " : needed + " of ") + String.join(", ", missing)
-                            + " would have to come back",
+                            + " must become reachable to restore quorum",
                     4));
             List<SimServer> responsive =
                     s.peers().stream().filter(QuorumExplainer::isResponsive).toList();
             String clientImpact = new QuorumLossImpact(context, s.group(), responsive).describe();
-            lines.addAll(TextLayout.wrap("  clients see meanwhile: " + clientImpact, 4));
+            lines.addAll(TextLayout.wrap("  effect on clients: " + clientImpact, 4));
         }
         Map<String, Object> fact = new LinkedHashMap<>();
         fact.put("group", s.group().text());
@@ -194,7 +194,7 @@ final class QuorumExplainer {
     }
 
     private String describeLeader(GroupRef group) {
-        return context.leader(group).map(l -> "; " + l.name() + " leads").orElse("; nobody leads");
+        return context.leader(group).map(l -> "; " + l.name() + " is leader").orElse("; no leader");
     }
 
     static String stateName(SimServer server) {

@@ -27,12 +27,12 @@ final class QuorumLossImpact {
 
     String describe() {
         if (group instanceof GroupRef.Meta) {
-            return "nothing can be created, changed or removed: 10008 from servers that know of no leader, else no answer";
+            return "create, update and delete requests fail with 10008 on servers that have detected the loss of the leader, and time out otherwise";
         }
         return group instanceof GroupRef.Stream
-                ? "no acknowledgement of what they publish; "
-                        + describeResponse("STREAM.INFO", "as a replica without a leader", "10118")
-                : "no messages for who pulls; " + describeResponse("CONSUMER.INFO", "with 10008", "10119");
+                ? "publishes are not acknowledged; "
+                        + describeResponse("STREAM.INFO", "without a leader field", "10118")
+                : "pulls receive no messages; " + describeResponse("CONSUMER.INFO", "with error 10008", "10119");
     }
 
     /**
@@ -47,13 +47,13 @@ final class QuorumLossImpact {
         }
         String leader = names(server -> isLeader(server));
         if (!leader.isEmpty()) {
-            return endpoint + " is answered by " + leader + ", as leader until it steps down " + stepDownRange()
-                    + " after it lost the others, then " + leaderless;
+            return endpoint + " is answered by " + leader + " as leader until it steps down, " + stepDownRange()
+                    + " after losing contact, and then " + leaderless;
         }
         String leaderlessServers = names(this::reportsLeaderless);
         return leaderlessServers.isEmpty()
-                ? endpoint + " is not answered until " + names(server -> true)
-                        + " has waited for a leader in vain, at most 10 s, then " + leaderless
+                ? endpoint + " times out until " + names(server -> true)
+                        + " detects the loss of the leader (at most 10 s), and is then answered " + leaderless
                 : endpoint + " is answered by " + leaderlessServers + ", " + leaderless;
     }
 
@@ -84,9 +84,9 @@ final class QuorumLossImpact {
                 .map(SimServer::insightOrNull)
                 .orElse(null);
         if (meta == null) {
-            return "with 10008 by servers that know of no meta leader, else not at all";
+            return "with error 10008 by servers that have no meta leader, and times out otherwise";
         }
         boolean isKnown = context.peers(group).stream().allMatch(peer -> meta.considersOffline(peer.index()));
-        return "by the meta leader, with " + error + (isKnown ? "" : " once it calls all replicas offline");
+        return "by the meta leader with error " + error + (isKnown ? "" : " once it considers all replicas offline");
     }
 }

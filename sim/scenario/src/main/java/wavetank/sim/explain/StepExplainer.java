@@ -24,7 +24,7 @@ final class StepExplainer {
         String text = words.size() == 1 ? words.get(0).replace(",", "") : "";
         long steps = context.cluster().loop().eventCount();
         if (!text.matches("\\d{1,18}") || Long.parseLong(text) < 1 || Long.parseLong(text) > steps) {
-            throw new InvalidQuestionException("'step' needs the number of one (1 to " + steps + " so far)");
+            throw new InvalidQuestionException("'step' requires a step number (1 to " + steps + " so far)");
         }
         long targetStep = Long.parseLong(text);
         CauseLog log = replayWithCauseLog(targetStep);
@@ -33,7 +33,7 @@ final class StepExplainer {
         CauseLog.Cause found = log.found();
         if (found == null) {
             lines.add("Step " + Numbers.formatGrouped(targetStep)
-                    + ": nothing in a group (a task, or what servers tell each other outside of them)");
+                    + ": not a Raft event (a scheduled task or other traffic between servers)");
         } else {
             lines.add(TextLayout.justify(
                     "Step " + Numbers.formatGrouped(targetStep),
@@ -49,11 +49,11 @@ final class StepExplainer {
         facts.put("violated", !report.isEmpty());
         if (report.isEmpty()) {
             lines.add(
-                    "No rule has been broken so far. L1 to L3, and rules that need rest, are looked at when a run ends.");
+                    "No invariant has been violated so far. Liveness and final-state checks run at the end of a run.");
             return new Explanation(lines, facts);
         }
         report.forEach(line -> lines.addAll(TextLayout.wrap(line, 2)));
-        lines.add("What led to it:");
+        lines.add("Events leading to the violation:");
         addChain(replayWithCauseLog(0).last());
         return new Explanation(lines, facts);
     }

@@ -68,7 +68,7 @@ final class ClusterSetup {
 
     void run() {
         context.cluster().startAll();
-        await("a meta leader that knows all servers", this::isMetaComplete);
+        await("a meta leader with all servers as peers", this::isMetaComplete);
         scenario.metaLeader().ifPresent(this::moveMetaLeader);
         for (StreamSpec stream : scenario.streams()) {
             create(stream);
@@ -113,7 +113,7 @@ final class ClusterSetup {
     }
 
     private ScenarioException timeoutError(String description) {
-        return setupError("the cluster does not settle: after 5 min there is still not " + description);
+        return setupError("setup timed out after 5 min while waiting for " + description);
     }
 
     private ScenarioException setupError(String problem) {
@@ -132,7 +132,7 @@ final class ClusterSetup {
             context.awaitChange(() -> isLeader(meta, server), SECOND);
         }
         if (!isLeader(meta, server)) {
-            throw setupError("meta leader: " + server + " does not take the lead");
+            throw setupError("meta leader: " + server + " did not become leader");
         }
     }
 
@@ -196,7 +196,7 @@ final class ClusterSetup {
     private int serverIndex(String server) {
         SimServer found = context.cluster().server(server);
         if (found == null) {
-            throw setupError("there is no server " + server);
+            throw setupError("unknown server " + server);
         }
         return found.index();
     }
@@ -223,7 +223,7 @@ final class ClusterSetup {
             context.awaitChange(() -> isLeader(group, leader), SECOND);
         }
         if (!isLeader(group, leader)) {
-            throw setupError(group.text() + ": " + leader + " does not take the lead");
+            throw setupError(group.text() + ": " + leader + " did not become leader");
         }
     }
 
@@ -257,7 +257,7 @@ final class ClusterSetup {
         long processed = consumer.numPending() - unprocessed;
         if (processed < 0) {
             throw setupError("unprocessed: " + unprocessed + ", but only " + consumer.numPending() + " messages of "
-                    + stream.name() + " are for " + consumer.name());
+                    + stream.name() + " match consumer " + consumer.name());
         }
         if (processed > 0) {
             requestOrFail(
@@ -305,7 +305,7 @@ final class ClusterSetup {
             }
             return received.message().payload();
         }
-        throw setupError(subject + ": no answer within " + REQUEST_TIMEOUT / MILLISECOND + " ms");
+        throw setupError(subject + ": no response within " + REQUEST_TIMEOUT / MILLISECOND + " ms");
     }
 
     private CliConnection.RequestResult request(String account, String subject, ApiRequest body, SimServer server) {

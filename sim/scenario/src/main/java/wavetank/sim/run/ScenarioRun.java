@@ -538,7 +538,7 @@ public final class ScenarioRun {
         copy.startWorkloadsAndFaults();
         copy.timeline.replayUpTo(scenarioWithManualEntries().timeline(), timeline.performedCount(), context.time());
         if (copy.cluster().digest() != cluster().digest()) {
-            throw new AssertionError("the copy of the run went another way by " + context.formatTime());
+            throw new AssertionError("the replay diverged from the original run before " + context.formatTime());
         }
         return copy;
     }

@@ -104,7 +104,7 @@ final class TimelineExecutor {
                     throw new ScenarioException(
                             file,
                             entry.location(),
-                            "'" + action.text() + "' cannot be simulated yet in this form"
+                            "'" + action.text() + "' is not supported with these parameters"
                                     + UnsupportedHints.forAction(action));
                 }
             });
@@ -221,7 +221,7 @@ final class TimelineExecutor {
             expectations.recordFailure(
                     entry.location(),
                     "when: " + once.text(),
-                    "it did not come to that within " + DurationFormat.format(once.withinMicros()));
+                    "timed out after " + DurationFormat.format(once.withinMicros()));
         }
         if (!met) {
             return false;
@@ -334,7 +334,7 @@ final class TimelineExecutor {
         CommandResult result =
                 commands.run(line, args, via, answers.isEmpty() ? Optional.empty() : Optional.of(answers));
         if (mustSucceed && result.exit() != 0 && !entry.expectsFailure()) {
-            expectations.recordFailure(entry.location(), line, "it failed: exit status " + result.exit());
+            expectations.recordFailure(entry.location(), line, "the command failed with exit status " + result.exit());
         }
     }
 
@@ -356,7 +356,7 @@ final class TimelineExecutor {
         List<SimServer> servers = selectors.resolve(selector);
         if (servers.size() != 1) {
             throw new FaultInjector.NotApplicableException(
-                    "${" + selector.text() + "} is " + (servers.isEmpty() ? "nobody" : "several servers"));
+                    "${" + selector.text() + "} matches " + (servers.isEmpty() ? "no server" : "more than one server"));
         }
         return servers.get(0);
     }

@@ -55,9 +55,9 @@ class ExplainerTest {
                 accounts: [SHOP, BILLING]
                 streams: [{name: INVOICES, account: BILLING, replicas: 3, placed on: [n1, n2, n3], leader: n2}]
                 """);
-        assertThat(shop.explain(List.of("quorum", "INVOICES")).text()).contains("quorum 2 of 3", "n2 leads");
+        assertThat(shop.explain(List.of("quorum", "INVOICES")).text()).contains("quorum 2 of 3", "n2 is leader");
         assertThat(shop.explain(List.of("peer-remove", "n1")).text()).containsPattern("INVOICES.* n4");
-        assertThat(shop.explain(List.of("placement", "--replicas", "3")).text()).contains("would lead first");
+        assertThat(shop.explain(List.of("placement", "--replicas", "3")).text()).contains("preferred initial leader");
     }
 
     @Test
@@ -66,11 +66,11 @@ class ExplainerTest {
         assertThat(explain("placement", "ORDERS").text())
                 .contains("Placement of ORDERS: 3 of 5 servers, in cluster C1, tags none", "at 00:00:01.000")
                 .containsPattern("1 +n1 +leader")
-                .containsPattern("- +n4 +not used .* 3 peers already found");
+                .containsPattern("- +n4 +not used .* 3 peers already selected");
         Explanation tagged = explain("placement", "--replicas", "3", "--tag", "ssd", "--max-bytes", "2MiB");
         assertThat(tagged.text())
                 .containsPattern("n2 +refused .* it lacks the tag ssd")
-                .contains("A client would get: no suitable peers for placement, tags not matched ['ssd']");
+                .contains("The request would fail with: no suitable peers for placement, tags not matched ['ssd']");
         assertThat(explain("placement", "--replicas", "1", "--max-bytes", "2MiB")
                         .text())
                 .containsPattern("n5 +refused .* it has room for \\d+ bytes only");
@@ -81,12 +81,12 @@ class ExplainerTest {
         execute("kill n1", "until ORDERS has a leader");
         assertThat(explain("leader", "ORDERS").text())
                 .containsPattern(
-                        "ORDERS: n[23] leads since 00:00:0\\d\\.\\d+, term 2 \\(S-R3F-\\w+\\) +leaderless for \\d\\.\\d+ s")
-                .containsPattern("00:00:00.000  n1 is killed; it led; last heard by n2 at \\S+, n3 at")
-                .containsPattern("n[23] stands as candidate in term 2, log 1:\\d+")
-                .containsPattern("n[23] votes yes: no vote in term 2, own log 1:\\d+ is not newer")
-                .containsPattern("n[23] has 2 of 3 votes, leads in term 2");
-        assertThat(explain("leader", "SCRATCH").text()).contains("n2 holds the only replica (R1)");
+                        "ORDERS: n[23] is leader since 00:00:0\\d\\.\\d+, term 2 \\(S-R3F-\\w+\\) +leaderless for \\d\\.\\d+ s")
+                .containsPattern("00:00:00.000  n1 is killed \\(was leader\\); last seen by n2 at \\S+, n3 at")
+                .containsPattern("n[23] starts an election for term 2, last entry 1:\\d+")
+                .containsPattern("n[23] votes yes: has not voted in term 2, its last entry 1:\\d+ is not newer")
+                .containsPattern("n[23] has 2 of 3 votes and wins term 2");
+        assertThat(explain("leader", "SCRATCH").text()).contains("n2 has the only replica (R1)");
         assertThat(explain("leader", "ORDERS > NEW").facts()).containsKey("steps");
     }
 
@@ -94,28 +94,28 @@ class ExplainerTest {
     void namesServersNeededToRestoreQuorum() {
         execute("kill n1", "partition n2 --from n3 n4 n5", "advance 20s");
         Explanation all = explain("quorum");
-        assertThat(all.lines().get(0)).startsWith("Quorum of 5 groups: 0 safe, 3 one failure from losing it, 2 lost");
+        assertThat(all.lines().get(0)).startsWith("Quorum of 5 groups: 0 safe, 3 at risk, 2 lost");
         assertThat(explain("quorum", "ORDERS").text())
-                .contains("ORDERS: no quorum: 1 of the 2 that it takes; nobody leads")
+                .contains("ORDERS: no quorum: 1 of 2 required peers available; no leader")
                 .containsPattern("n1 +killed since 00:00:00.000 +none")
-                .contains("1 of n1, n3 would have to come back");
-        assertThat(explain("leader", "ORDERS").text()).contains("nobody leads", "no quorum: 1 of the 2");
+                .contains("1 of n1, n3 must become reachable to restore quorum");
+        assertThat(explain("leader", "ORDERS").text()).contains("no leader", "no quorum: 1 of 2 required");
     }
 
     @Test
     void oldLeaderStillRespondsAfterQuorumLoss() {
         execute("kill n2 n3");
         assertThat(clientImpact("ORDERS"))
-                .endsWith("STREAM.INFO is answered by n1, as leader until it steps down 10s to 20s after it lost the"
-                        + " others, then as a replica without a leader");
+                .endsWith("STREAM.INFO is answered by n1 as leader until it steps down, 10s to 20s after losing"
+                        + " contact, and then without a leader field");
         assertThat(clientImpact("ORDERS > NEW"))
-                .contains("CONSUMER.INFO is answered by n1, as leader")
-                .endsWith("with 10008");
+                .contains("CONSUMER.INFO is answered by n1 as leader")
+                .endsWith("with error 10008");
         assertThat(apiResponse("STREAM.INFO.ORDERS")).contains("\"leader\":\"n1\"");
         assertThat(apiResponse("CONSUMER.INFO.ORDERS.NEW")).contains("\"leader\":\"n1\"");
         execute("advance 21s");
-        assertThat(clientImpact("ORDERS")).endsWith("STREAM.INFO is answered by n1, as a replica without a leader");
-        assertThat(clientImpact("ORDERS > NEW")).endsWith("CONSUMER.INFO is answered by n1, with 10008");
+        assertThat(clientImpact("ORDERS")).endsWith("STREAM.INFO is answered by n1, without a leader field");
+        assertThat(clientImpact("ORDERS > NEW")).endsWith("CONSUMER.INFO is answered by n1, with error 10008");
         assertThat(apiResponse("STREAM.INFO.ORDERS")).contains("\"cluster\"").doesNotContain("\"leader\"");
         assertThat(apiResponse("CONSUMER.INFO.ORDERS.NEW")).contains("10008");
     }
@@ -124,11 +124,11 @@ class ExplainerTest {
     void survivingFollowerRespondsAfterLeaderlessTimeout() {
         execute("kill n1 n2");
         assertThat(clientImpact("ORDERS"))
-                .endsWith("STREAM.INFO is not answered until n3 has waited for a leader in vain, at most 10 s, then as"
-                        + " a replica without a leader");
-        assertThat(apiResponse("STREAM.INFO.ORDERS")).contains("no answer");
+                .endsWith("STREAM.INFO times out until n3 detects the loss of the leader (at most 10 s), and is"
+                        + " then answered without a leader field");
+        assertThat(apiResponse("STREAM.INFO.ORDERS")).contains("no response");
         execute("advance 5s");
-        assertThat(clientImpact("ORDERS")).endsWith("STREAM.INFO is answered by n3, as a replica without a leader");
+        assertThat(clientImpact("ORDERS")).endsWith("STREAM.INFO is answered by n3, without a leader field");
         assertThat(apiResponse("STREAM.INFO.ORDERS")).contains("\"cluster\"").doesNotContain("\"leader\"");
     }
 
@@ -136,20 +136,21 @@ class ExplainerTest {
     void metaLeaderRespondsWhenNoReplicaIsRunning() {
         execute("kill n2");
         assertThat(clientImpact("SCRATCH"))
-                .endsWith("STREAM.INFO is answered by the meta leader, with 10118 once it calls all replicas offline");
-        assertThat(apiResponse("STREAM.INFO.SCRATCH")).contains("no answer");
+                .endsWith(
+                        "STREAM.INFO is answered by the meta leader with error 10118 once it considers all replicas offline");
+        assertThat(apiResponse("STREAM.INFO.SCRATCH")).contains("no response");
         execute("advance 4m");
-        assertThat(clientImpact("SCRATCH")).endsWith("STREAM.INFO is answered by the meta leader, with 10118");
+        assertThat(clientImpact("SCRATCH")).endsWith("STREAM.INFO is answered by the meta leader with error 10118");
         assertThat(apiResponse("STREAM.INFO.SCRATCH")).contains("10118");
         execute("kill n3 n4", "advance 30s");
-        assertThat(clientImpact("SCRATCH")).contains("STREAM.INFO is answered with 10008");
+        assertThat(clientImpact("SCRATCH")).contains("STREAM.INFO is answered with error 10008");
         assertThat(apiResponse("STREAM.INFO.SCRATCH")).contains("10008");
     }
 
     /** Returns the part of the quorum explanation that describes what clients observe. */
     private String clientImpact(String group) {
         String text = inOneLine(explain("quorum", group));
-        return text.substring(text.indexOf("clients see meanwhile: "));
+        return text.substring(text.indexOf("effect on clients: "));
     }
 
     private static String inOneLine(Explanation explanation) {
@@ -165,10 +166,10 @@ class ExplainerTest {
     void attributesLagToPartition() {
         execute("partition n3 --from n1 n2 n4 n5", "api $JS.API.INFO", "nats pub ORDERS x --count 30", "advance 12s");
         assertThat(explain("lag", "ORDERS", "n3").text())
-                .contains("outdated: it lacks what is committed (raft.go Peers)", "n1 <-> n3 cut")
+                .contains("outdated: it is missing committed entries (raft.go Peers)", "n1 <-> n3 cut")
                 .containsPattern("position +acknowledged entry \\d+ of \\d+ committed");
-        assertThat(explain("lag", "ORDERS", "n2").text()).contains("current: it has all that is committed");
-        assertThat(explain("lag", "ORDERS", "n1").text()).contains("current: it leads");
+        assertThat(explain("lag", "ORDERS", "n2").text()).contains("current: it has all committed entries");
+        assertThat(explain("lag", "ORDERS", "n1").text()).contains("current: it is the leader");
     }
 
     @Test
@@ -183,7 +184,7 @@ class ExplainerTest {
         execute("heal F2", "slow n1 -> n3 --loss 0.05 --bandwidth 1MB/s", "drop heartbeat --to n3 --probability 0.5");
         assertThat(inOneLine(explain("lag", "ORDERS", "n3")))
                 .contains(
-                        "n1 -> n3 open, slow {loss: 0.05, bandwidth: 1MB/s} (F3), drop heartbeat {probability: 0.5} (F4), back open");
+                        "n1 -> n3 open, slow {loss: 0.05, bandwidth: 1MB/s} (F3), drop heartbeat {probability: 0.5} (F4), reverse direction open");
         execute("slow disk n2 --latency 2ms --for 1s", "fill disk n2 --for 1s", "flip bits n2 --file 'raft log'");
         assertThat(explain("lag", "ORDERS", "n2").text())
                 .contains("slow disk {latency: 2ms} (F5), fill disk n2 (F6), flip bits raft log of n2 (F7)");
@@ -195,7 +196,7 @@ class ExplainerTest {
     void attributesLagToConfiguredSlowNetwork() {
         String slow = FIVE + "network: {n1 -> n3: {latency: 1ms..300ms, loss: 0.01}}\n";
         assertThat(startRun(slow).explain(List.of("lag", "ORDERS", "n3")).text())
-                .contains("n1 -> n3 open, network {latency: 1ms..300ms, loss: 0.01}, back open");
+                .contains("n1 -> n3 open, network {latency: 1ms..300ms, loss: 0.01}, reverse direction open");
     }
 
     @Test
@@ -203,17 +204,18 @@ class ExplainerTest {
         Explanation explanation = explain("peer-remove", "n2", "--all");
         assertThat(explanation.text())
                 .startsWith(
-                        "Removing n2 from C1 would\n  shrink the meta group from 5 to 4 peers (quorum 3, tolerates 1 failure, before: 2)\n")
+                        "Removing n2 from C1 would\n  shrink the meta group from 5 to 4 peers (quorum 3, tolerates 1 failure, previously 2)\n")
                 .containsPattern("move 2 streams: ORDERS -> n[45] \\(2.\\d KiB\\), SCRATCH -> n\\d \\(0 B\\)")
-                .contains("leave 1 stream short: WIDE (R5) goes on with 4 peers: no server left in C1")
-                .contains("lose data of 1 stream: SCRATCH")
+                .contains(
+                        "leave 1 stream under-replicated: WIDE (R5) continues with 4 peers: no eligible server left in C1")
+                .contains("lose the data of 1 stream: SCRATCH")
                 .contains("drop 0 ephemeral consumers, move 1 durable")
                 .contains("warning: n2 is online")
-                .endsWith("Nothing has been changed.\n");
+                .endsWith("This was a dry run; the cluster is unchanged.\n");
         assertThat(run.inspector().hasReplicas(new wavetank.sim.scenario.GroupRef.Stream("WIDE"), 5))
                 .isTrue();
         assertThat(explain("peer-remove", "stream", "WIDE", "n5").text())
-                .contains("(10075), and the peer is removed all the same", "WIDE (R5) goes on with 4 peers");
+                .contains("(10075), but the peer would still be removed", "WIDE (R5) continues with 4 peers");
     }
 
     @Test
@@ -226,20 +228,20 @@ class ExplainerTest {
             caused |= explanation.facts().get("chain") instanceof List<?> chain && chain.size() >= 2;
         }
         assertThat(caused).isTrue();
-        assertThat(explain("violation").text()).startsWith("No rule has been broken so far.");
+        assertThat(explain("violation").text()).startsWith("No invariant has been violated so far.");
     }
 
     @Test
     void rejectsInvalidQuestionsWithHint() {
         assertRejected("unknown question 'why'", "why");
-        assertRejected("'leader' needs a group: a stream, 'STREAM > CONSUMER' or meta", "leader");
+        assertRejected("'leader' requires a group: a stream, 'STREAM > CONSUMER' or meta", "leader");
         assertRejected("unknown stream 'ODERS' (did you mean 'ORDERS'?)", "placement", "ODERS");
         assertRejected("unknown consumer 'ORDERS > NEU' (did you mean 'ORDERS > NEW'?)", "leader", "ORDERS > NEU");
-        assertRejected("n4 holds no replica of ORDERS (its peers: n1, n2, n3)", "lag", "ORDERS", "n4");
-        assertRejected("bad number of replicas '9' (1 to 5)", "placement", "--replicas", "9");
+        assertRejected("n4 has no replica of ORDERS (peers: n1, n2, n3)", "lag", "ORDERS", "n4");
+        assertRejected("invalid --replicas '9': expected 1 to 5", "placement", "--replicas", "9");
         assertRejected("unknown server 'n9'", "peer-remove", "n9");
-        assertRejected("n4 is no peer of ORDERS (its peers: n1, n2, n3)", "peer-remove", "stream", "ORDERS", "n4");
-        assertRejected("'step' needs the number of one", "step", "0");
+        assertRejected("n4 is not a peer of ORDERS (peers: n1, n2, n3)", "peer-remove", "stream", "ORDERS", "n4");
+        assertRejected("'step' requires a step number", "step", "0");
     }
 
     private void assertRejected(String message, String... words) {

@@ -39,7 +39,8 @@ public final class ClusterFixture {
     }
 
     static ClusterFixture start(String text, long seed, CliStyle style) {
-        ScenarioRun run = new ScenarioRun(ScenarioReader.read("lab.yaml", text), seed, style, new RecordingOutput());
+        ScenarioRun run =
+                new ScenarioRun(ScenarioReader.read("fixture.yaml", text), seed, style, new RecordingOutput());
         run.setUp();
         return new ClusterFixture(run);
     }
@@ -47,7 +48,7 @@ public final class ClusterFixture {
     /** Sets up the cluster without invariant checks, as {@code wavetank serve} does. */
     public static ClusterFixture startUnchecked(String text, long seed) {
         ScenarioRun run = new ScenarioRun(
-                ScenarioReader.read("lab.yaml", text), seed, CliStyle.MODERN, new RecordingOutput(), false);
+                ScenarioReader.read("fixture.yaml", text), seed, CliStyle.MODERN, new RecordingOutput(), false);
         run.setUp();
         return new ClusterFixture(run);
     }
@@ -72,7 +73,7 @@ public final class ClusterFixture {
     public long await(String description, long timeoutMicros, BooleanSupplier condition) {
         long start = now();
         if (!run.cluster().loop().runUntil(start + timeoutMicros, condition)) {
-            throw new AssertionError("within " + timeoutMicros / SECOND + " s there was not " + description);
+            throw new AssertionError("timed out after " + timeoutMicros / SECOND + " s waiting for " + description);
         }
         return now() - start;
     }

@@ -18,7 +18,7 @@ public final class CompletedRun {
 
     public static CompletedRun run(String text, long seed) {
         CompletedRun completed = new CompletedRun();
-        new ScenarioRun(ScenarioReader.read("play.yaml", text), seed, CliStyle.MODERN, completed.recorder)
+        new ScenarioRun(ScenarioReader.read("test.yaml", text), seed, CliStyle.MODERN, completed.recorder)
                 .run(OptionalLong.empty());
         return completed;
     }

@@ -51,7 +51,7 @@ final class FailingStepsTest {
             })
     void failingCommandFailsRunAndShowsCliError(String command, String error) {
         assertThat(run("  - run: " + command + "\n")).isEqualTo(RunResult.Verdict.FAIL);
-        assertThat(recorder.failures()).containsExactly(command + ": it failed: exit status 1");
+        assertThat(recorder.failures()).containsExactly(command + ": the command failed with exit status 1");
         assertThat(recorder.commands()).singleElement().satisfies(result -> {
             assertThat(result.exit()).isEqualTo(1);
             assertThat(result.text()).contains(error).doesNotContain("Exception", "\tat ");
@@ -83,7 +83,7 @@ final class FailingStepsTest {
     @Test
     void emptySelectorFailsRunWithoutCrashing() {
         assertThat(run("  - {kill: all}\n  - {kill: leader of ORDERS}\n")).isEqualTo(RunResult.Verdict.FAIL);
-        assertThat(recorder.failures()).singleElement().asString().contains("nobody");
+        assertThat(recorder.failures()).singleElement().asString().contains("no server matches");
     }
 
     @Test
@@ -97,14 +97,14 @@ final class FailingStepsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "kill | 'start' ends it",
-                "pause | 'resume' ends it",
-                "fill disk | its entry says with 'for' when it ends"
+                "kill | use 'start' to end it",
+                "pause | use 'resume' to end it",
+                "fill disk | use 'for' to set its duration"
             })
     void healRejectsNonNetworkFault(String fault, String hint) {
         assertThat(run("  - " + fault + ": n1-c1\n  - heal: F1\n")).isEqualTo(RunResult.Verdict.FAIL);
         assertThat(recorder.failures())
-                .containsExactly("heal F1: cannot heal F1: '" + fault + "' is no fault of the network (" + hint + ")");
+                .containsExactly("heal F1: cannot heal F1: '" + fault + "' is not a network fault (" + hint + ")");
     }
 
     @Test
@@ -125,8 +125,7 @@ final class FailingStepsTest {
     @Test
     void conditionThatIsNotMetInTimeIsUnmet() {
         assertThat(run("  - {when: ORDERS has no leader, within: 2s}\n")).isEqualTo(RunResult.Verdict.FAIL);
-        assertThat(recorder.failures())
-                .containsExactly("when: ORDERS has no leader: it did not come to that within 2s");
+        assertThat(recorder.failures()).containsExactly("when: ORDERS has no leader: timed out after 2s");
     }
 
     @ParameterizedTest
@@ -142,7 +141,7 @@ final class FailingStepsTest {
         String file = "scenario: s\nservers: 3\nstreams: [{name: A, subjects: [a.>]},\n  " + stream + "]\n";
         assertThatThrownBy(() -> CompletedRun.run(file))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessage("play.yaml:" + problem);
+                .hasMessage("test.yaml:" + problem);
     }
 
     /** The stream restarts at sequence 1, which is correct for memory storage and not a violation. */
@@ -150,7 +149,7 @@ final class FailingStepsTest {
     void memoryStreamIsLostWhenItsServerStops() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: a stream in memory, without replicas
+                scenario: a single-replica memory stream
                 servers: 3
                 streams: [{name: A, subjects: [a], storage: memory, leader: n1}]
                 workload: [{publish: {to: a, rate: 5/s}}]

@@ -45,7 +45,7 @@ public final class RecordingOutput implements RunOutput {
         List<ExecutedCommand> matching =
                 commands.stream().filter(c -> c.line().equals(line)).toList();
         if (matching.size() < n) {
-            throw new AssertionError("there is no run " + n + " of <" + line + "> among " + commands);
+            throw new AssertionError("no execution " + n + " of <" + line + "> among " + commands);
         }
         return matching.get(n - 1).text();
     }

@@ -12,7 +12,7 @@ final class RequestedLeaderTest {
     void requestedLeaderGetsReplica(String server) {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: A leader is wanted
+                scenario: Requested initial leader
                 servers: 5
                 streams:
                   - {name: THREE, replicas: 3, leader: %1$s}

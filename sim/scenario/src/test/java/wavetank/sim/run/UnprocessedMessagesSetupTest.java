@@ -43,8 +43,8 @@ final class UnprocessedMessagesSetupTest {
     void rejectsMoreUnprocessedThanAvailable() {
         assertThatThrownBy(() -> run(1, "filter: orders.new, unprocessed: 11"))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessageContaining("unprocessed: 11, but only 10 messages of ORDERS are for W");
+                .hasMessageContaining("unprocessed: 11, but only 10 messages of ORDERS match consumer W");
         assertThatThrownBy(() -> run(1, "filter: orders.old, unprocessed: 1"))
-                .hasMessageContaining("unprocessed: 1, but only 0 messages of ORDERS are for W");
+                .hasMessageContaining("unprocessed: 1, but only 0 messages of ORDERS match consumer W");
     }
 }

@@ -119,7 +119,7 @@ public final class CommandRunner {
         List<String> lines = new ArrayList<>();
         int exit = 1;
         if (server == null) {
-            lines.add("no server is up");
+            lines.add("no server is reachable");
         } else {
             SimConnection connection =
                     new SimConnection(context.cluster(), context.cluster().connect(server, account, user));
@@ -149,6 +149,8 @@ public final class CommandRunner {
         if (response instanceof CliConnection.RequestResult.Success received) {
             return received.message().payload().text();
         }
-        return response instanceof CliConnection.RequestResult.NoResponders ? "no responders" : "no answer within 5 s";
+        return response instanceof CliConnection.RequestResult.NoResponders
+                ? "no responders"
+                : "no response within 5 s";
     }
 }

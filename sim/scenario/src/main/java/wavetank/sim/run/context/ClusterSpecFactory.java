@@ -119,7 +119,8 @@ public final class ClusterSpecFactory {
     }
 
     private static LatencySpec latency(LinkRule rule) {
-        return rule.latency().orElseThrow(() -> new AssertionError("a general rule has its latency"));
+        return rule.latency()
+                .orElseThrow(() -> new AssertionError("route, gateway and client rules always have a latency"));
     }
 
     private static ClusterSpec.Disk disk(DiskSpec disk) {

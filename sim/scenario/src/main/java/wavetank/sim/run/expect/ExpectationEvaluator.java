@@ -129,7 +129,7 @@ public final class ExpectationEvaluator {
             record(text, true, "none");
         } else if (expectation instanceof Expectation.Holds holds) {
             boolean met = conditions.holds(holds.condition());
-            record(text, met, met ? "it is so" : "it is not so");
+            record(text, met, met ? "condition is true" : "condition is false");
         } else if (expectation instanceof Expectation.Count count) {
             compare(text, countOf(count.metric()), count.comparison());
         } else if (expectation instanceof Expectation.LeaderChanges changes) {
@@ -141,7 +141,7 @@ public final class ExpectationEvaluator {
         } else if (expectation instanceof Expectation.Time time) {
             LongList values = samplesOf(time.metric());
             if (values.isEmpty()) {
-                record(text, false, "there was nothing to measure");
+                record(text, false, RunResult.NO_DATA_PREFIX + "no samples");
             } else {
                 long micros = percentile(values, time.statistic());
                 record(text, time.comparison().test(micros), Long.toString(micros), DurationFormat.format(micros));
@@ -151,7 +151,7 @@ public final class ExpectationEvaluator {
             record(
                     text,
                     commands.lastResult().text().contains(expectedText),
-                    "it printed\n" + commands.lastResult().text());
+                    "the output was\n" + commands.lastResult().text());
         } else if (expectation instanceof Expectation.OutputEquals equals) {
             checkOutputEquals(text, equals.path());
         } else if (expectation instanceof Expectation.CommandFails fails) {
@@ -163,7 +163,7 @@ public final class ExpectationEvaluator {
         } else if (expectation instanceof Expectation.InSeeds seeds) {
             checkInSeeds(text, seeds);
         } else {
-            record(text, false, "this version cannot look at that");
+            record(text, false, "this expectation is not supported");
         }
     }
 
@@ -231,7 +231,7 @@ public final class ExpectationEvaluator {
     private void checkAckedBy(String text, Expectation.AckedBy by) {
         Optional<AppliedFault> fault = faults.byId(by.fault());
         if (fault.isEmpty()) {
-            record(text, false, RunResult.NO_DATA_PREFIX + " " + by.fault());
+            record(text, false, RunResult.NO_DATA_PREFIX + "no fault " + by.fault());
             return;
         }
         long to = fault.get().undoneAt().orElse(context.cluster().now());
@@ -245,14 +245,14 @@ public final class ExpectationEvaluator {
     private void checkLostOnlyBefore(String text, Expectation.LostOnlyBefore before) {
         Optional<AppliedFault> fault = faults.byId(before.fault());
         if (fault.isEmpty()) {
-            record(text, false, RunResult.NO_DATA_PREFIX + " " + before.fault());
+            record(text, false, RunResult.NO_DATA_PREFIX + "no fault " + before.fault());
             return;
         }
         long from = fault.get().appliedAt - before.withinMicros();
         long outside = lostMessages().stream()
                 .filter(acked -> acked.at() < from || acked.at() > fault.get().completedAt)
                 .count();
-        record(text, outside == 0, outside + " lost were acknowledged at other times");
+        record(text, outside == 0, outside + " lost messages were acknowledged outside that window");
     }
 
     /** Records the outcome for this seed. The percentage is evaluated after all seeds have run. */
@@ -278,7 +278,7 @@ public final class ExpectationEvaluator {
                 return;
             }
         }
-        record(text, false, RunResult.NO_DATA_PREFIX + " new leader");
+        record(text, false, RunResult.NO_DATA_PREFIX + "no new leader");
     }
 
     /**
@@ -310,7 +310,7 @@ public final class ExpectationEvaluator {
     private String describeReplicaDifference(String stream) {
         List<StreamNode> replicas = context.inspector().replicas(stream);
         if (replicas.isEmpty()) {
-            return "no replica runs";
+            return "no replica is running";
         }
         var first = replicas.get(0).store().snapshot(0);
         for (StreamNode replica : replicas) {
@@ -357,9 +357,9 @@ public final class ExpectationEvaluator {
             record(
                     text,
                     expectedText.equals(commands.lastResult().text()),
-                    "it printed\n" + commands.lastResult().text());
+                    "the output was\n" + commands.lastResult().text());
         } catch (IOException e) {
-            record(text, false, file + " cannot be read");
+            record(text, false, file + " could not be read");
         }
     }
 
@@ -368,7 +368,7 @@ public final class ExpectationEvaluator {
         boolean failed = result.exit() != 0;
         boolean containsText =
                 fails.text().map(t -> result.text().contains(expand(t))).orElse(true);
-        record(text, failed && containsText, failed ? "it printed\n" + result.text() : "it succeeded");
+        record(text, failed && containsText, failed ? "the output was\n" + result.text() : "the command succeeded");
     }
 
     private String expand(TextTemplate template) {

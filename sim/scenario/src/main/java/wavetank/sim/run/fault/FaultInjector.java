@@ -119,7 +119,7 @@ public final class FaultInjector {
         List<SimServer> eligible = chosen.stream().filter(eligibility(action)).toList();
         if (eligible.isEmpty()) {
             String reason = chosen.isEmpty()
-                    ? "nobody is " + action.target().text()
+                    ? "no server matches " + action.target().text()
                     : String.join(
                             ", ",
                             chosen.stream()
@@ -167,17 +167,17 @@ public final class FaultInjector {
     /** Validates an action and resolves its targets without applying it. */
     Plan plan(Action action) throws NotApplicableException {
         if (action instanceof Action.AddServer && cluster.servers().size() == SimCluster.MAX_SERVERS) {
-            throw new NotApplicableException("cannot add server: there are " + SimCluster.MAX_SERVERS + " already");
+            throw new NotApplicableException("cannot add server: the limit is " + SimCluster.MAX_SERVERS + " servers");
         }
         if (action instanceof Action.AddServer && cluster.servers().size() == 1) {
-            throw new NotApplicableException("cannot add server: one that is alone has no cluster to join");
+            throw new NotApplicableException("cannot add server: a standalone server has no cluster to join");
         }
         if (action instanceof Action.Upgrade && versions.contains(RaftProfile.TEXTBOOK)) {
-            throw new NotApplicableException("cannot upgrade: the textbook is no version of the server");
+            throw new NotApplicableException("cannot upgrade: the textbook profile is not a server version");
         }
         if (corruptsStandaloneStreamMeta(action)) {
-            throw new NotApplicableException("cannot " + action.kind()
-                    + ": a server that is alone would not list its streams any more, which is not simulated");
+            throw new NotApplicableException(
+                    "cannot " + action.kind() + ": corrupt stream metadata is not simulated on a standalone server");
         }
         if (action instanceof Action.Heal heal && heal.target() instanceof HealTarget.Fault fault) {
             requireNetworkFault(fault.id());
@@ -197,16 +197,16 @@ public final class FaultInjector {
     /** Rejects {@code heal} for a fault that is not a network fault, and suggests how to end that fault. */
     private void requireNetworkFault(String id) throws NotApplicableException {
         AppliedFault fault =
-                byId(id).orElseThrow(() -> new NotApplicableException("cannot heal " + id + ": there was none"));
+                byId(id).orElseThrow(() -> new NotApplicableException("cannot heal " + id + ": no such fault"));
         if (!NetworkFaultInjector.KINDS.contains(fault.kind)) {
             String hint =
                     switch (fault.kind) {
-                        case "kill", "power off", "stop", "lame duck" -> " ('start' ends it)";
-                        case "pause" -> " ('resume' ends it)";
-                        default -> fault.isActive() ? " (its entry says with 'for' when it ends)" : "";
+                        case "kill", "power off", "stop", "lame duck" -> " (use 'start' to end it)";
+                        case "pause" -> " (use 'resume' to end it)";
+                        default -> fault.isActive() ? " (use 'for' to set its duration)" : "";
                     };
             throw new NotApplicableException(
-                    "cannot heal " + id + ": '" + fault.kind + "' is no fault of the network" + hint);
+                    "cannot heal " + id + ": '" + fault.kind + "' is not a network fault" + hint);
         }
     }
 
@@ -224,8 +224,8 @@ public final class FaultInjector {
         if (action instanceof Action.StepDown stepDown) {
             return List.of(stepDowns
                     .leader(stepDown.group())
-                    .orElseThrow(() -> new NotApplicableException(
-                            "cannot step-down: nobody leads " + stepDown.group().text())));
+                    .orElseThrow(() -> new NotApplicableException("cannot step-down: no leader for "
+                            + stepDown.group().text())));
         }
         return action instanceof Action.Heal heal && heal.target() instanceof HealTarget.Servers s
                 ? selectors.resolve(s.servers())
@@ -255,7 +255,7 @@ public final class FaultInjector {
         selectors.recordTargets(plan.servers());
         if (action instanceof Action.DiskFault damage && budget.rejects(damage, plan.servers())) {
             record(action.kind(), List.of());
-            output.onClusterEvent(context.time(), "skipped: would exceed budget");
+            output.onClusterEvent(context.time(), "skipped: would exceed the disk fault budget");
         } else if (action instanceof Action.Fault faultAction) {
             List<PartitionResolver.DirectedLink> links = network.resolveLinks(action, plan.servers());
             long durationMicros = action instanceof Action.PowerOff off ? off.withinMicros() : 0;
@@ -399,7 +399,7 @@ public final class FaultInjector {
         CrashPoints.Point point = CrashPoints.Point.valueOf(crash.point().name());
         return cluster.crashPoints().arm(server, point, crash.occurrence(), () -> {
             output.onClusterEvent(
-                    context.time(), server.name() + " dies " + crash.point().keyword());
+                    context.time(), server.name() + " crashes " + crash.point().keyword());
             haltAction.run();
         });
     }

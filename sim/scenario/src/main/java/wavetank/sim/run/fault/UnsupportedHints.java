@@ -10,7 +10,7 @@ public final class UnsupportedHints {
     private UnsupportedHints() {}
 
     private static String formatHint(String alternative) {
-        return alternative.isEmpty() ? "" : " (instead: " + alternative + ")";
+        return alternative.isEmpty() ? "" : " (supported alternative: " + alternative + ")";
     }
 
     /** Returns the hint to append to the error message, or an empty string if there is no alternative. */

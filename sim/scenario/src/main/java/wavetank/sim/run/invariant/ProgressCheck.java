@@ -239,7 +239,7 @@ public final class ProgressCheck {
          * @param deliveryProbes the probes of the consumers that should deliver the message
          */
         PublishProbe(SimClient client, StreamAssignment stream, String subject, List<Probe> deliveryProbes) {
-            super(client, stream.group().name(), "an acknowledgment of a fresh message on " + subject);
+            super(client, stream.group().name(), "an acknowledgment of a new message on " + subject);
             this.subject = subject;
             this.deliveryProbes = deliveryProbes;
             this.noAck = stream.config().noAck();
@@ -296,7 +296,7 @@ public final class ProgressCheck {
         private final ConsumerAssignment consumer;
 
         DeliveryProbe(SimClient client, ConsumerAssignment consumer) {
-            super(client, consumer.group().name(), "a message from " + consumer.name());
+            super(client, consumer.group().name(), "a delivery from consumer " + consumer.name());
             this.consumer = consumer;
         }
 

@@ -178,7 +178,7 @@ public final class ClusterEventLogger implements ClusterObserver {
             details.add(Long.bitCount(view.voters()) + " of " + view.clusterSize() + " votes");
         }
         String suffix = details.isEmpty() ? "" : " (" + String.join(", ", details) + ")";
-        log(group.text() + ": " + name + " leads, term " + term + suffix);
+        log(group.text() + ": " + name + " elected leader, term " + term + suffix);
     }
 
     @Override

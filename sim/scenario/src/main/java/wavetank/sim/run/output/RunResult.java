@@ -36,7 +36,7 @@ public record RunResult(
     }
 
     /** Prefix of every {@code actual} value that reports that the expected event never occurred. */
-    public static final String NO_DATA_PREFIX = "there was no";
+    public static final String NO_DATA_PREFIX = "observed ";
 
     /**
      * The outcome of one expectation.

@@ -152,6 +152,6 @@ final class AdministrationPageTest {
             }
             assertThat(differences.values()).as("%s, seed %d", file, seed).isEmpty();
         }
-        assertThat(alternativeCount).as("samples that look otherwise").isLessThanOrEqualTo((int) (to - from) / 3);
+        assertThat(alternativeCount).as("runs with an alternative sample").isLessThanOrEqualTo((int) (to - from) / 3);
     }
 }

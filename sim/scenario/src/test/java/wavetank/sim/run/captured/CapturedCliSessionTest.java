@@ -63,7 +63,7 @@ final class CapturedCliSessionTest {
 
     private static final String MEMORY_AND_ONE_REPLICA =
             """
-            scenario: three servers, a stream in memory and one without replicas
+            scenario: three servers, a memory stream and a single-replica stream
             clusters: [{name: C1, servers: 3}]
             meta leader: n3-c1
             streams:

@@ -104,7 +104,7 @@ final class OutputPattern {
     private String report() {
         StringBuilder report = new StringBuilder();
         if (expected.isEmpty()) {
-            report.append(name).append(": the sample is over, but the output goes on\n");
+            report.append(name).append(": the output continues past the end of the sample\n");
         }
         for (Line line : expected) {
             report.append(name).append(':').append(line.number()).append('\n');

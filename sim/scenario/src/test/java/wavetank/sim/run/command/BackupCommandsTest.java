@@ -68,7 +68,7 @@ final class BackupCommandsTest {
         fillAndBackUp(folder);
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: My own data
+                scenario: Restore from a backup
                 servers: 3
                 timeline:
                   - run: nats stream restore %s/orders --replicas 3
@@ -89,7 +89,7 @@ final class BackupCommandsTest {
         fixture.nats("stream backup ORDERS " + folder + "/orders");
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: My own data
+                scenario: Restore from a backup
                 servers: 3
                 timeline:
                   - run: nats stream restore %s/orders --replicas 3
@@ -103,7 +103,7 @@ final class BackupCommandsTest {
         fillAndBackUp(folder);
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: My own data, copied
+                scenario: Mirror and source of a restored stream
                 servers: 3
                 streams:
                   - {name: MIRROR, mirror: {name: ORDERS}, replicas: 3}
@@ -141,7 +141,7 @@ final class BackupCommandsTest {
     void restoringOlderBackupRewindsConsumer(@TempDir Path folder) {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: Back to yesterday
+                scenario: Restore an older backup
                 servers: 3
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, messages: 80 x 1KiB, consumers: [{name: PICK}]}]
                 timeline:

@@ -24,7 +24,8 @@ final class FailedConsumerAssignmentTest {
     }
 
     private static ClusterFixture cluster(int servers) {
-        return ClusterFixture.start("scenario: unmade\nclusters: [{name: C1, servers: " + servers + "}]\n", 4);
+        return ClusterFixture.start(
+                "scenario: failed assignments\nclusters: [{name: C1, servers: " + servers + "}]\n", 4);
     }
 
     @Test

@@ -25,7 +25,7 @@ final class PendingAckTest {
     void deletingPendingMessageDoesNotStallConsumer() {
         String scenario =
                 """
-                scenario: An open message is deleted
+                scenario: A pending message is deleted
                 servers: 3
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, consumers: [{name: WORK, ack wait: 5s}]}]
                 workload: [{publish: {to: orders.new, rate: 1/s, to time: 4s}}, {consume: {stream: ORDERS, consumer: WORK, ack: none}}]
@@ -34,7 +34,7 @@ final class PendingAckTest {
                 expect: ['redelivered: >= 3']
                 """;
         RecordingOutput recorder = new RecordingOutput();
-        RunResult result = new ScenarioRun(ScenarioReader.read("open.yaml", scenario), 1, CliStyle.MODERN, recorder)
+        RunResult result = new ScenarioRun(ScenarioReader.read("pending.yaml", scenario), 1, CliStyle.MODERN, recorder)
                 .run(OptionalLong.empty());
         assertThat(result.verdict()).as("%s", recorder.failures()).isEqualTo(RunResult.Verdict.PASS);
     }

@@ -77,7 +77,7 @@ final class ElectionTimesTest {
                 run("{at: 1s, mark: all is well}", "'max election time: < 1ms', 'p50 catch-up time: < 1ms'");
         assertThat(outcome.failures())
                 .containsExactly(
-                        "max election time: < 1ms: there was nothing to measure",
-                        "p50 catch-up time: < 1ms: there was nothing to measure");
+                        "max election time: < 1ms: observed no samples",
+                        "p50 catch-up time: < 1ms: observed no samples");
     }
 }

@@ -28,7 +28,7 @@ final class LostMessagesTest {
 
     private static final String INTERIOR_WORK_QUEUE_REMOVAL =
             """
-            scenario: a message of a work queue that nobody wants stays
+            scenario: a work queue keeps a message that no consumer matches
             servers: 3
             streams: [{name: WORK, subjects: [work.>], replicas: 3, retention: workqueue, consumers: [{name: A, filter: work.a}]}]
             workload: [{publish: {to: work.a, rate: 10/s}, to time: 3s}, {consume: {stream: WORK, consumer: A}}]
@@ -57,7 +57,7 @@ final class LostMessagesTest {
     @Test
     void removedMessagesAreNotLostWithChecksDisabled() {
         RunResult result = new ScenarioRun(
-                        ScenarioReader.read("play.yaml", DELETED), 1, CliStyle.MODERN, new RecordingOutput(), false)
+                        ScenarioReader.read("test.yaml", DELETED), 1, CliStyle.MODERN, new RecordingOutput(), false)
                 .run(OptionalLong.empty());
         assertThat(result.lost()).isZero();
         assertThat(result.unmetCount()).isZero();
@@ -75,7 +75,7 @@ final class LostMessagesTest {
                 timeline:
                   - {at: 1s, isolate: n1}
                   - {when: ORDERS leader changed}
-                  - {after: 1500ms, mark: messages go on, expect: [lost: 0]}
+                  - {after: 1500ms, mark: publishing continues, expect: [lost: 0]}
                 """);
         assertThat(outcome.failures()).isEmpty();
     }

@@ -43,8 +43,8 @@ final class ClockFaultTest {
             String text = HEAD + "timeline: [{at: 5s, clock: {target: n1, " + setting + "}}]\n";
             assertThatThrownBy(() -> ScenarioRun.requireSupported(ScenarioReader.read("clock.yaml", text)))
                     .isInstanceOf(ScenarioException.class)
-                    .hasMessage("clock.yaml:5:12: 'clock n1' cannot be simulated yet in this form"
-                            + " (instead: clock: {target: n1, skew: 1s})");
+                    .hasMessage("clock.yaml:5:12: 'clock n1' is not supported with these parameters"
+                            + " (supported alternative: clock: {target: n1, skew: 1s})");
         }
     }
 

@@ -47,8 +47,8 @@ final class DiskFaultTest {
         String text = HEAD + "  - misdirect: {servers: n2, file: peers file}\n";
         assertThatThrownBy(() -> ScenarioRun.requireSupported(ScenarioReader.read("flip.yaml", text)))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessage("flip.yaml:8:5: 'misdirect peers file of n2' cannot be simulated yet in this form"
-                        + " (instead: misdirect: {servers: n2, file: raft log})");
+                .hasMessage("flip.yaml:8:5: 'misdirect peers file of n2' is not supported with these parameters"
+                        + " (supported alternative: misdirect: {servers: n2, file: raft log})");
     }
 
     // ---- small files, as handled by a real 2.14.5 server
@@ -111,7 +111,7 @@ final class DiskFaultTest {
     void consumerReceivesMessagesThatReuseLostSequences() {
         String text =
                 """
-                scenario: a stream loses its end
+                scenario: a stream loses its tail
                 server: %s
                 servers: 3
                 streams:
@@ -144,6 +144,6 @@ final class DiskFaultTest {
         assertThat(CompletedRun.run(text).failures())
                 .singleElement()
                 .asString()
-                .contains("would not list its streams any more");
+                .contains("corrupt stream metadata is not simulated on a standalone server");
     }
 }

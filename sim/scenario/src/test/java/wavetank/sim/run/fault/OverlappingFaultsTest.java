@@ -83,7 +83,7 @@ final class OverlappingFaultsTest {
     void nemesisSkipsFaultsUnsupportedOnStandaloneServer() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: a lone server and its nemesis
+                scenario: a standalone server with a nemesis
                 servers: 1
                 seed: 3
                 streams: [{name: ORDERS, subjects: [orders.>]}]

@@ -106,7 +106,7 @@ final class PowerFailureTest {
     void powerDoesNotFailAfterTheFaultIsOver() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: Power that fails later than it may
+                scenario: A power-off window that outlasts the fault
                 servers: 3
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3}]
                 timeline:

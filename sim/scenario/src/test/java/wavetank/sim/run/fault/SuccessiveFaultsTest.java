@@ -71,7 +71,7 @@ final class SuccessiveFaultsTest {
     void crashPointOfLaterFaultStaysArmed() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: a server is to die when it votes
+                scenario: a server crashes when it votes
                 servers: 3
                 meta leader: n3
                 settle: no

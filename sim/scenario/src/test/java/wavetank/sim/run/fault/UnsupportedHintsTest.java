@@ -25,7 +25,9 @@ final class UnsupportedHintsTest {
     private static String suggestionFor(String line) {
         ScenarioException error = catchThrowableOfType(ScenarioException.class, () -> check(line));
         String problem = error.problem();
-        return problem.substring(problem.indexOf("(instead: ") + "(instead: ".length(), problem.length() - 1);
+        return problem.substring(
+                problem.indexOf("(supported alternative: ") + "(supported alternative: ".length(),
+                problem.length() - 1);
     }
 
     @ParameterizedTest

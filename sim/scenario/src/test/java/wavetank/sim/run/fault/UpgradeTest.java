@@ -71,7 +71,10 @@ final class UpgradeTest {
     void textbookProfileCannotBeUpgraded() {
         CompletedRun outcome =
                 CompletedRun.run(HEAD + "server: textbook\ntimeline: [{at: 1s, upgrade: {target: n1, to: 2.14.5}}]\n");
-        assertThat(outcome.failures()).singleElement().asString().contains("the textbook is no version of the server");
+        assertThat(outcome.failures())
+                .singleElement()
+                .asString()
+                .contains("the textbook profile is not a server version");
     }
 
     @Test

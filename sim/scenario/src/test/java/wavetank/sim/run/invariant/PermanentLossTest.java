@@ -26,7 +26,7 @@ final class PermanentLossTest {
     private static List<Invariant> violatedInvariants(String yaml) {
         String text =
                 """
-                scenario: lost for good
+                scenario: permanent loss
                 servers: 3
                 streams: [{name: A, subjects: [a.>], replicas: 3, messages: 100 x 100B}]
                 """
@@ -104,7 +104,7 @@ final class PermanentLossTest {
     void messagesOfDeletedStreamAreNotLost() {
         RunResult result = run(
                 """
-                scenario: a stream is deleted, and made again
+                scenario: a stream is deleted and re-created
                 servers: 3
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3}]
                 workload: [{publish: {to: orders.new, rate: 10/s}}]

@@ -31,7 +31,7 @@ class AdministrationUnderFaultsTest {
 
     private static final String CLUSTER =
             """
-            scenario: Administered under faults
+            scenario: Administration under faults
             server: textbook
             clusters:
               - name: C1
@@ -77,7 +77,7 @@ class AdministrationUnderFaultsTest {
     void restartedMetaLeaderDoesNotReuseGroupNames() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: Two groups of one name would be one group
+                scenario: Raft group names stay unique across a restart
                 servers: 3
                 meta leader: n1
                 streams: [{name: ORDERS, replicas: 3}]
@@ -95,7 +95,7 @@ class AdministrationUnderFaultsTest {
     void removedServersKeepDataUntilItIsReplicatedElsewhere() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: Two servers leave at once, and with them most replicas of a stream, all of another
+                scenario: Two servers are removed that hold a majority of one stream and all of another
                 server: textbook
                 servers: 5
                 meta leader: n5
@@ -137,7 +137,7 @@ class AdministrationUnderFaultsTest {
     void movingStreamCannotBeScaled() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: A move, and a scale-up meanwhile
+                scenario: Scale-up during a move
                 server: textbook
                 clusters: [{name: C1, servers: 3}, {name: C2, servers: 3}]
                 streams: [{name: ORDERS, replicas: 1, placed on: [n1-c1], messages: 10 x 10B}]

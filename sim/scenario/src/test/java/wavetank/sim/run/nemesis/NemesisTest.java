@@ -35,7 +35,7 @@ final class NemesisTest {
             """;
 
     private static Scenario scenario(String nemesis) {
-        return ScenarioReader.read("chance.yaml", FIVE + nemesis + "\n");
+        return ScenarioReader.read("nemesis.yaml", FIVE + nemesis + "\n");
     }
 
     @Test
@@ -74,7 +74,7 @@ final class NemesisTest {
         Scenario scenario = ScenarioReader.read(
                 "gateways.yaml",
                 """
-                scenario: Three clusters lose each other
+                scenario: Gateways between three clusters are cut
                 clusters: [{name: A, servers: 1}, {name: B, servers: 1}, {name: C, servers: 1}]
                 streams: [{name: ORDERS, subjects: [orders.>], placement: {cluster: A}}]
                 run for: 3m
@@ -97,10 +97,10 @@ final class NemesisTest {
                 .collect(Collectors.joining(", "));
         String text = FIVE + "nemesis: {faults: [" + all + "], every: 2s, recover: 7s, most at once: 3}\n";
         ScenarioRun randomRun =
-                new ScenarioRun(ScenarioReader.read("chance.yaml", text), seed, CliStyle.MODERN, new NoOpOutput());
+                new ScenarioRun(ScenarioReader.read("nemesis.yaml", text), seed, CliStyle.MODERN, new NoOpOutput());
         RunResult first = randomRun.run(OptionalLong.empty());
 
-        YamlNode root = YamlReader.read("chance.yaml", text).orElseThrow();
+        YamlNode root = YamlReader.read("nemesis.yaml", text).orElseThrow();
         YamlNode faults = YamlWriter.blockList(
                 randomRun.injectedFaults().stream().map(FaultWriter::toNode).toList(), root.context());
         String written = YamlWriter.write(root, List.of("nemesis"), Map.of("faults", faults));

@@ -67,6 +67,6 @@ final class SwarmTest {
         } finally {
             workers.shutdownNow();
         }
-        assertThat(faults / (to - from + 1)).as("faults a run").isGreaterThanOrEqualTo(20);
+        assertThat(faults / (to - from + 1)).as("faults per run").isGreaterThanOrEqualTo(20);
     }
 }

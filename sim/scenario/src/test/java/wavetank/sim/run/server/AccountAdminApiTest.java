@@ -31,7 +31,7 @@ final class AccountAdminApiTest {
         String response = request("admin", MOVE, "{\"server\":\"n1-c1\"}");
         assertThat(response).contains("stream_update_response").contains("\"messages\":10");
         fixture.await(
-                "an end of the move",
+                "the end of the move",
                 60 * SECOND,
                 () -> fixture.isFullyReplicated(ORDERS, 3)
                         && !fixture.run().inspector().peers(ORDERS).contains(fixture.server("n1-c1")));

@@ -33,7 +33,7 @@ final class AccountLimitsTest {
     void commandsWithoutUserRunInFirstAccount() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: an account of its own
+                scenario: custom account
                 servers: 3
                 accounts: [{name: SHOP, users: [{user: clerk, password: c}]}]
                 streams: [{name: ORDERS, replicas: 3}]
@@ -60,7 +60,7 @@ final class AccountLimitsTest {
                 run for: 1s
                 timeline: [{run: nats stream add A --subjects a --replicas 3 --defaults --user billing --password billing}]
                 """);
-        assertThat(outcome.clusterEvents()).singleElement().asString().matches("A: n[123] leads, term 1");
+        assertThat(outcome.clusterEvents()).singleElement().asString().matches("A: n[123] elected leader, term 1");
     }
 
     @Test

@@ -117,7 +117,7 @@ final class AdvisoryEventsTest {
         assertThat(elected.propertyNames()).containsExactly("type", "id", "timestamp", "stream", "leader", "replicas");
         assertThat(elected.path("leader").asString())
                 .isEqualTo(fixture.leaderOf(ADV).name());
-        assertThat(elected.path("replicas").size()).as("with the leader").isEqualTo(3);
+        assertThat(elected.path("replicas").size()).as("includes the leader").isEqualTo(3);
         JsonNode bySystem = event("$SYS STREAM.LEADER_ELECTED.ADV");
         assertThat(bySystem.path("account").asString()).isEqualTo("APP");
         assertThat(bySystem.path("id")).isEqualTo(elected.path("id"));
@@ -144,7 +144,7 @@ final class AdvisoryEventsTest {
         fixture.advance(3 * SECOND);
         JsonNode system = event("$SYS API $JS.API.META.LEADER.STEPDOWN");
         assertThat(system.path("client").isEmpty())
-                .as("no request info comes with a call of the system account")
+                .as("a system account request carries no client info")
                 .isTrue();
         assertThat(system.path("request").asString()).isEqualTo("{}");
         JsonNode domain = event("$SYS DOMAIN.LEADER_ELECTED");
@@ -166,7 +166,7 @@ final class AdvisoryEventsTest {
                         "APP CONSUMER.CREATED.ADV.CON");
         step("$JS.API.CONSUMER.PAUSE.ADV.CON", "{\"pause_until\":\"2030-01-01T00:00:00Z\"}");
         assertThat(summaries())
-                .as("its leader answers the creator again")
+                .as("the consumer leader repeats the create response")
                 .containsExactlyInAnyOrder(
                         "APP API $JS.API.CONSUMER.PAUSE.ADV.CON",
                         "APP API $JS.API.CONSUMER.DURABLE.CREATE.ADV.CON",
@@ -225,7 +225,9 @@ final class AdvisoryEventsTest {
         long calls = apiCallCount();
         fixture.nats("consumer next " + stream + " C");
         fixture.advance(SECOND);
-        assertThat(apiCallCount() - calls).as("with those for the counts").isEqualTo(replicas > 1 ? 3 : 2);
+        assertThat(apiCallCount() - calls)
+                .as("includes the INFO request that reads the count")
+                .isEqualTo(replicas > 1 ? 3 : 2);
     }
 
     private long apiCallCount() {
@@ -340,8 +342,8 @@ final class AdvisoryEventsTest {
         fixture.run().cluster().connect(fixture.server("n2-c1"), "APP", "app");
         fixture.advance(SECOND);
         fixture.run().cluster().lameDuck(fixture.server("n2-c1"));
-        fixture.await("the end of the server", 300 * SECOND, () -> !fixture.server("n2-c1")
-                .isRunning());
+        fixture.await(
+                "server shutdown", 300 * SECOND, () -> !fixture.server("n2-c1").isRunning());
         fixture.advance(SECOND);
         assertThat(events).isEmpty();
     }

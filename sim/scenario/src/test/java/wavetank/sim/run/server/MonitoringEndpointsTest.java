@@ -57,7 +57,9 @@ final class MonitoringEndpointsTest {
             assertThat(sections[0].split("\"connection\"", -1)).as(sections[0]).hasSize(2);
             inbound += sections[1].split("\"connection\"", -1).length - 1;
         }
-        assertThat(inbound).as("what one has dialled, another has accepted").isEqualTo(6);
+        assertThat(inbound)
+                .as("every outbound gateway is inbound on another server")
+                .isEqualTo(6);
     }
 
     @Test

@@ -20,7 +20,7 @@ final class RaftEventOrderTest {
     private final RecordingOutput recorder = new RecordingOutput();
 
     private RunResult run(String text, long seed) {
-        return new ScenarioRun(ScenarioReader.read("news.yaml", text), seed, CliStyle.MODERN, recorder)
+        return new ScenarioRun(ScenarioReader.read("events.yaml", text), seed, CliStyle.MODERN, recorder)
                 .run(OptionalLong.empty());
     }
 

@@ -164,7 +164,9 @@ final class RecoveryTimingTest {
         DurationSamples samples = streamPeerRemovals(CAMPAIGN_SEEDS);
         print("stream peer-remove -> replacement current", samples, "1.06 / 1.74 / 3.0 s");
         assertThat(samples.median()).isBetween(SECOND, 2_500 * MILLISECOND);
-        assertThat(samples.count() - samples.countAbove(SECOND)).as("at once").isLessThanOrEqualTo(CAMPAIGN_SEEDS / 4);
+        assertThat(samples.count() - samples.countAbove(SECOND))
+                .as("current within one second")
+                .isLessThanOrEqualTo(CAMPAIGN_SEEDS / 4);
         assertThat(samples.max()).isLessThanOrEqualTo(4 * SECOND);
     }
 

@@ -38,7 +38,7 @@ final class ServerOptionsTest {
         }
         assertThat(connectedCounts.get(0)).isBetween(18L, 20L);
         assertThat(connectedCounts.get(5)).isBetween(8L, 14L);
-        fixture.await("an end", 5 * SECOND, () -> !server.isRunning());
+        fixture.await("server shutdown", 5 * SECOND, () -> !server.isRunning());
         assertThat(clients).noneMatch(SimClient::isConnected);
     }
 
@@ -47,7 +47,7 @@ final class ServerOptionsTest {
         ClusterFixture fixture = ClusterFixture.start(ClusterFixture.FIVE + "meta leader: n4-c1\n", 1);
         SimServer server = fixture.server("n4-c1");
         fixture.run().cluster().lameDuck(server);
-        assertThat(fixture.await("an end", 2 * SECOND, () -> !server.isRunning()))
+        assertThat(fixture.await("server shutdown", 2 * SECOND, () -> !server.isRunning()))
                 .isBetween(SECOND, SECOND * 11 / 10);
     }
 

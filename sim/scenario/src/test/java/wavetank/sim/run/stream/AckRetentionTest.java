@@ -14,7 +14,7 @@ final class AckRetentionTest {
 
     private static String scenario(String stream, String timeline) {
         return """
-                scenario: messages that are acknowledged go
+                scenario: acknowledged messages are removed
                 clusters: [{name: C1, servers: 3}]
                 settle: no
                 streams: [%s]
@@ -103,7 +103,7 @@ final class AckRetentionTest {
         for (int seed = 1; seed <= 5; seed++) {
             CompletedRun outcome = CompletedRun.run(
                     """
-                    scenario: a replica of an interest stream comes back while messages come
+                    scenario: a replica of an interest stream restarts during publishing
                     servers: 3
                     streams: [{name: S, subjects: [s], replicas: 3, retention: interest, consumers: [C]}]
                     workload: [{publish: {to: s, rate: 20/s}, to time: 4s}]
@@ -207,8 +207,10 @@ final class AckRetentionTest {
         assertThat(messages(outcome, 1)).isEqualTo("Messages: 6");
         assertThat(messages(outcome, 2)).as("jobs.b is for B only").isEqualTo("Messages: 4");
         assertThat(messages(outcome, 3)).as("A has acknowledged two").isEqualTo("Messages: 2");
-        assertThat(messages(outcome, 4)).as("nobody wants jobs.b any more").isEqualTo("Messages: 2");
-        assertThat(messages(outcome, 5)).as("nobody wants anything").isEqualTo("Messages: 0");
+        assertThat(messages(outcome, 4))
+                .as("no consumer is interested in jobs.b")
+                .isEqualTo("Messages: 2");
+        assertThat(messages(outcome, 5)).as("no consumer is left").isEqualTo("Messages: 0");
     }
 
     /** In a cluster, an update can make the filters of work queue consumers overlap. */

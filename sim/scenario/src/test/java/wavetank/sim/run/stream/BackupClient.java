@@ -50,11 +50,11 @@ final class BackupClient implements ProtocolClient.Receiver {
 
     @Override
     public void onNoResponders(ClientSubscription subscription, String reply, String subject) {
-        throw new AssertionError("nobody listens to " + subject);
+        throw new AssertionError("no responders for " + subject);
     }
 
     private RoutedMessage next() {
-        fixture.await("an answer", 10 * SECOND, () -> !received.isEmpty());
+        fixture.await("a response", 10 * SECOND, () -> !received.isEmpty());
         return received.remove();
     }
 

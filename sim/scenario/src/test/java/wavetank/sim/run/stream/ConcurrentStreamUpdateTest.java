@@ -41,7 +41,7 @@ final class ConcurrentStreamUpdateTest {
     void replicaWithWipedMetaDirectoryAppliesCurrentLimits() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: changed while a server was away
+                scenario: updated while a server was down
                 servers: 3
                 meta leader: n1
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, messages: 100 x 100B}]

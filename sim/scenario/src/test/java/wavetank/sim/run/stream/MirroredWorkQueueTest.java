@@ -24,7 +24,7 @@ import wavetank.sim.scenario.GroupRef;
 final class MirroredWorkQueueTest {
     private final ClusterFixture fixture = ClusterFixture.start(
             """
-            scenario: streams to copy
+            scenario: origin streams
             clusters: [{name: C1, servers: 3}]
             streams:
               - {name: WQ, subjects: [w.*], replicas: 3, retention: workqueue}

@@ -26,7 +26,7 @@ final class MirrorsAndSourcesTest {
 
     private final ClusterFixture fixture = ClusterFixture.start(
             """
-            scenario: a stream to copy
+            scenario: origin stream
             clusters: [{name: C1, servers: 3}]
             streams: [{name: O, subjects: [o.*], replicas: 3}]
             """,
@@ -205,7 +205,7 @@ final class MirrorsAndSourcesTest {
         request("$JS.API.STREAM.UPDATE.C", "{\"name\":\"C\"," + settings + ",\"sources\":[{\"name\":\"O\"}]}");
         SimServer originLeader = fixture.leaderOf(ORIGIN);
         assertThat(fixture.leaderOf(new GroupRef.Stream("C")))
-                .as("by this seed")
+                .as("precondition for this seed")
                 .isNotSameAs(originLeader);
         fixture.advance(SECOND);
         fixture.kill(originLeader);
@@ -265,7 +265,7 @@ final class MirrorsAndSourcesTest {
         SimServer originLeader = fixture.leaderOf(ORIGIN);
         fixture.advance(SECOND);
         assertThat(fixture.leaderOf(new GroupRef.Stream("M")))
-                .as("by this seed")
+                .as("precondition for this seed")
                 .isNotSameAs(originLeader);
         fixture.kill(originLeader);
         fixture.await(
@@ -301,7 +301,7 @@ final class MirrorsAndSourcesTest {
         assertThat(messages("S")).hasSize(2);
         assertThat(info("S").path("sources").get(0).path("lag").asInt()).isEqualTo(1);
         assertThat(messages("M"))
-                .as("whatever the origin has taken, since it has replicas")
+                .as("a replicated mirror stores everything that the origin accepted")
                 .hasSize(5);
         request("$JS.API.STREAM.PURGE.S", "");
         fixture.advance(3 * SECOND);
@@ -351,12 +351,14 @@ final class MirrorsAndSourcesTest {
         JsonNode mirror = create("M", "\"mirror\":{\"name\":\"D\"},\"num_replicas\":3");
         assertThat(mirror.path("config").path("mirror_direct").asBoolean()).isTrue();
         assertThat(directGets("D"))
-                .as("not before it has them")
+                .as("the mirror does not respond before it has caught up")
                 .contains("Nats-Stream: D")
                 .doesNotContain("404");
         fixture.advance(SECOND);
         assertThat(directGets("D")).contains("Nats-Stream: M").doesNotContain("404");
-        assertThat(directGets("M")).as("in its own name it was not told to").doesNotContain("Nats-Stream");
+        assertThat(directGets("M"))
+                .as("allow_direct is off for the mirror itself")
+                .doesNotContain("Nats-Stream");
         request("$JS.API.STREAM.DELETE.D", "");
         assertThat(directGets("D")).contains("Nats-Stream: M").doesNotContain("Nats-Stream: D", "No responders");
     }

@@ -13,7 +13,7 @@ import wavetank.sim.run.CompletedRun;
 final class RecreatedAssetsTest {
     private static final String CLUSTER =
             """
-            scenario: made again while a server is away
+            scenario: re-created while a server is down
             clusters: [{name: C1, servers: 3}]
             meta leader: n1-c1
             settle: no

@@ -55,7 +55,9 @@ final class StreamApiResponsesTest {
         JsonNode cluster = update(3).path("cluster");
         assertThat(cluster.path("raft_group").asString()).startsWith("S-R3F-");
         assertThat(cluster.has("leader")).isFalse();
-        assertThat(cluster.path("replicas").size()).as("with itself").isEqualTo(3);
+        assertThat(cluster.path("replicas").size())
+                .as("includes the responding server")
+                .isEqualTo(3);
     }
 
     /** Two of the stream's three servers are killed in a five-server cluster. */
@@ -96,10 +98,10 @@ final class StreamApiResponsesTest {
 
     @Test
     void streamCanStoreAdvisories() {
-        request("$JS.API.STREAM.CREATE.TOLD", "{\"name\":\"TOLD\",\"subjects\":[\"$JS.EVENT.ADVISORY.STREAM.>\"]}");
+        request("$JS.API.STREAM.CREATE.EVENTS", "{\"name\":\"EVENTS\",\"subjects\":[\"$JS.EVENT.ADVISORY.STREAM.>\"]}");
         request(CREATE, config(3));
         JsonNode kept =
-                request("$JS.API.STREAM.MSG.GET.TOLD", "{\"last_by_subj\":\"$JS.EVENT.ADVISORY.STREAM.CREATED.S\"}");
+                request("$JS.API.STREAM.MSG.GET.EVENTS", "{\"last_by_subj\":\"$JS.EVENT.ADVISORY.STREAM.CREATED.S\"}");
         assertThat(kept.path("message").path("seq").asInt()).isPositive();
         assertThat(request("$JS.API.STREAM.CREATE.ALL", "{\"name\":\"ALL\",\"subjects\":[\"$JS.>\"]}")
                         .path("error")
@@ -123,6 +125,8 @@ final class StreamApiResponsesTest {
             public void onNoResponders() {}
         });
         fixture.advance(SECOND);
-        assertThat(responses).as("all three replicas find that they have it").hasSize(1);
+        assertThat(responses)
+                .as("all three replicas respond to the repeated create")
+                .hasSize(1);
     }
 }

@@ -14,7 +14,7 @@ final class WorkloadTest {
     void purgesAndDeletionsContinueUnderNextLeader() {
         CompletedRun outcome = CompletedRun.run(
                 """
-                scenario: Messages are taken away while a leader dies
+                scenario: Messages are removed while a leader dies
                 servers: 3
                 streams:
                   - {name: KEPT, subjects: [kept], replicas: 3, leader: n1, messages: 50 x 10B}

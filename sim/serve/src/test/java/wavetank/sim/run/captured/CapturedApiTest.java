@@ -43,9 +43,9 @@ final class CapturedApiTest {
         }
         System.out.printf(
                 "all: %d of %d fields differ, %.2f %% equal%n", different, fields, equalPercent(fields, different));
-        assertThat(unknown).as("differences without a reason").isEmpty();
+        assertThat(unknown).as("undocumented differences").isEmpty();
         assertThat(known.stream().filter(k -> !k.used).map(k -> k.pattern))
-                .as("reasons without a difference")
+                .as("documented differences that did not occur")
                 .isEmpty();
         assertThat(equalPercent(fields, different)).isGreaterThanOrEqualTo(MIN_EQUAL_PERCENT);
     }

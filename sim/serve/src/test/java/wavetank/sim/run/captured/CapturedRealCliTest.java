@@ -123,7 +123,7 @@ final class CapturedRealCliTest {
 
         @Override
         public void onActionFailed(String action, String reason) {
-            System.out.println("another way than the captured one: " + action + ": " + reason);
+            System.out.println("diverged from the capture: " + action + ": " + reason);
             diverged = true;
         }
 
@@ -211,7 +211,7 @@ final class CapturedRealCliTest {
                 missing(lines, actual).forEach(line -> found.add("- " + line));
                 missing(actual, lines).forEach(line -> found.add("+ " + line));
                 if (found.isEmpty()) {
-                    found.add("another order of lines");
+                    found.add("lines are in a different order");
                 }
             }
             return found;
@@ -229,7 +229,7 @@ final class CapturedRealCliTest {
                 differences.compare("", CapturedJson.parseAll(expected), CapturedJson.parseAll(actual));
                 return differences.differences();
             } catch (JacksonException e) {
-                return List.of("no JSON: " + actual);
+                return List.of("not JSON: " + actual);
             }
         }
     }
@@ -262,7 +262,7 @@ final class CapturedRealCliTest {
             explained.forEach(item -> System.out.println("known: " + item));
         }
         System.out.printf(
-                "the real tool at simulated servers: %d commands print what was captured, %d differ for a known reason, %d differ, %d not compared%n",
+                "real CLI against simulated servers: %d commands match the capture, %d differ for a known reason, %d differ, %d not compared%n",
                 equal, explained.size(), different.size(), notCompared);
         assertThat(equal).isGreaterThanOrEqualTo(FOLDER_FILTER.isEmpty() ? MIN_MATCHING_COMMANDS : 1);
         assertThat(different).hasSizeLessThanOrEqualTo(MAX_DIFFERING_COMMANDS);

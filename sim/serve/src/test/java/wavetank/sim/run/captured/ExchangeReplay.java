@@ -298,7 +298,7 @@ final class ExchangeReplay {
     }
 
     private static String outcome(ResponseCollector responses) {
-        return responses.sawNoResponders ? "no responders" : responses.count() == 0 ? "none" : "an answer";
+        return responses.sawNoResponders ? "no responders" : responses.count() == 0 ? "none" : "a response";
     }
 
     private void replayMonitoringRequest(String capture, String server, String page) {
@@ -343,7 +343,7 @@ final class ExchangeReplay {
             differences.compareValue(
                     path + " answer",
                     "none",
-                    collector.texts.isEmpty() && !collector.sawNoResponders ? "none" : "an answer");
+                    collector.texts.isEmpty() && !collector.sawNoResponders ? "none" : "a response");
             return;
         }
         List<JsonNode> expected = new ArrayList<>();
@@ -513,7 +513,7 @@ final class ExchangeReplay {
         }
         if (!isLeader(group, server)) {
             throw new AssertionError(
-                    server + " does not take the lead of " + name + " at " + (fixture.now() - start) / SECOND);
+                    server + " did not become leader of " + name + " at " + (fixture.now() - start) / SECOND);
         }
     }
 
