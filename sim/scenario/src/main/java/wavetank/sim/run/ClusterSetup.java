@@ -47,7 +47,7 @@ final class ClusterSetup {
     private static final long REQUEST_TIMEOUT = 5 * SECOND;
     private static final long QUIET_BEFORE_T0 = 12 * SECOND;
     private static final int MAX_LEADER_ATTEMPTS = 5;
-    private static final int FILL_WINDOW = 256;
+    private static final int PRELOAD_WINDOW = 256;
 
     private final RunContext context;
     private final Scenario scenario;
@@ -163,13 +163,13 @@ final class ClusterSetup {
                 .ifPresent(leader -> moveLeader(group, "STREAM.LEADER.STEPDOWN." + stream.name(), stream, leader));
         boolean interestRetention = stream.config().retention() == Retention.INTEREST;
         if (!interestRetention) {
-            stream.messages().ifPresent(fill -> fill(stream, fill));
+            stream.messages().ifPresent(preload -> preload(stream, preload));
         }
         for (ConsumerSpec consumer : stream.consumers()) {
             create(stream, consumer);
         }
         if (interestRetention) {
-            stream.messages().ifPresent(fill -> fill(stream, fill));
+            stream.messages().ifPresent(preload -> preload(stream, preload));
         }
     }
 
@@ -270,7 +270,7 @@ final class ClusterSetup {
 
     // ---- messages
 
-    private void fill(StreamSpec stream, StreamSpec.Preload fill) {
+    private void preload(StreamSpec stream, StreamSpec.Preload preload) {
         String subject = stream.effectiveSubjects().get(0).replace(">", "new").replace("*", "new");
         GroupRef group = new GroupRef.Stream(stream.name());
         SimServer server = context.inspector()
@@ -278,14 +278,14 @@ final class ClusterSetup {
                 .orElse(context.cluster().servers().get(0));
         SimClient client = context.cluster().connect(server, stream.account(), "setup");
         BulkPublisher publisher = new BulkPublisher(
-                client, subject, fill.count(), number -> Payload.sized("setup-" + number, fill.sizeBytes()));
-        publisher.start(FILL_WINDOW);
+                client, subject, preload.count(), number -> Payload.sized("setup-" + number, preload.sizeBytes()));
+        publisher.start(PRELOAD_WINDOW);
         context.awaitChange(publisher::isDone, STEP_TIMEOUT);
         client.close();
         publisher.lastResponse().map(ResponseReader::readError).ifPresent(error -> {
             throw setupError("messages of " + stream.name() + ": " + error);
         });
-        await(fill.count() + " messages in " + stream.name(), () -> context.inspector()
+        await(preload.count() + " messages in " + stream.name(), () -> context.inspector()
                 .isCurrent(group));
     }
 

@@ -71,7 +71,7 @@ public final class ScenarioRun {
     /** Number of recent faults listed in a violation report. */
     private static final int REPORTED_FAULTS = 3;
 
-    private static final long DEFAULT_TAIL = 30 * SECOND;
+    private static final long DEFAULT_TAIL_MICROS = 30 * SECOND;
 
     /** Totals for the result line. {@code time} is in µs since t0. */
     private record RunTotals(long time, long steps, long acked, long digest) {}
@@ -311,7 +311,7 @@ public final class ScenarioRun {
                 context.time(),
                 cluster().loop().eventCount(),
                 seed,
-                eventLogger.name(violation.group()),
+                eventLogger.displayName(violation.group()),
                 servers,
                 violation.expected(),
                 violation.actual(),
@@ -390,23 +390,23 @@ public final class ScenarioRun {
      * @throws ScenarioException if the line is invalid or its action is not supported
      */
     public ActionLineParser.ParsedEntry parseLine(String source, int number, String line) {
-        ActionLineParser.ParsedEntry typed = ActionLineParser.parse(
+        ActionLineParser.ParsedEntry parsed = ActionLineParser.parse(
                 source,
                 number,
                 line,
                 scenarioWithManualEntries(),
                 context.inspector().knownNames());
-        TimelineExecutor.requireSupported(source, List.of(typed.parseEntry()));
-        return typed;
+        TimelineExecutor.requireSupported(source, List.of(parsed.parseEntry()));
+        return parsed;
     }
 
     /** Returns the scenario with the interactive entries appended to its timeline. */
     private Scenario scenarioWithManualEntries() {
-        Scenario.Builder draft = scenario.toBuilder();
+        Scenario.Builder builder = scenario.toBuilder();
         List<TimelineEntry> entries = new ArrayList<>(scenario.timeline());
         entries.addAll(manualEntries);
-        draft.timeline = entries;
-        return draft.build();
+        builder.timeline = entries;
+        return builder.build();
     }
 
     /** Executes an entry now, as if it were the next entry of the timeline. */
@@ -598,7 +598,7 @@ public final class ScenarioRun {
             return Math.max(context.time(), scenario.runForMicros().getAsLong());
         }
         boolean idle = scenario.timeline().isEmpty() && scenario.workloads().isEmpty();
-        return context.time() + (idle ? 0 : DEFAULT_TAIL);
+        return context.time() + (idle ? 0 : DEFAULT_TAIL_MICROS);
     }
 
     private void runShowCommands() {

@@ -193,25 +193,25 @@ final class TimelineExecutor {
 
     /** Waits until the entry is due. Returns false if its condition times out or the run ends first. */
     private boolean await(TimelineEntry entry) {
-        Trigger when = entry.trigger();
-        if (when instanceof Trigger.At at) {
+        Trigger trigger = entry.trigger();
+        if (trigger instanceof Trigger.At at) {
             advanceTo(at.micros());
-        } else if (when instanceof Trigger.After after) {
+        } else if (trigger instanceof Trigger.After after) {
             advanceTo(context.time() + after.micros());
-        } else if (when instanceof Trigger.OnCondition once) {
-            return await(entry, once);
+        } else if (trigger instanceof Trigger.OnCondition onCondition) {
+            return await(entry, onCondition);
         }
         return !hasReachedEnd() || entry.trigger() instanceof Trigger.Next;
     }
 
-    private boolean await(TimelineEntry entry, Trigger.OnCondition once) {
-        long timeoutAt = context.time() + once.withinMicros();
+    private boolean await(TimelineEntry entry, Trigger.OnCondition onCondition) {
+        long timeoutAt = context.time() + onCondition.withinMicros();
         long deadline = Math.min(timeoutAt, end);
-        boolean met = conditions.holds(once.condition());
+        boolean met = conditions.holds(onCondition.condition());
         while (!met && context.time() < deadline) {
             RepeatingEntry next = nextDue(deadline);
             long stop = next == null ? deadline : Math.max(next.dueAt, context.time());
-            met = context.await(() -> conditions.holds(once.condition()), stop - context.time());
+            met = context.await(() -> conditions.holds(onCondition.condition()), stop - context.time());
             if (!met && next != null) {
                 next.dueAt += next.period;
                 perform(next.entry);
@@ -220,15 +220,15 @@ final class TimelineExecutor {
         if (!met && timeoutAt <= end) {
             expectations.recordFailure(
                     entry.location(),
-                    "when: " + once.text(),
-                    "timed out after " + DurationFormat.format(once.withinMicros()));
+                    "when: " + onCondition.text(),
+                    "timed out after " + DurationFormat.format(onCondition.withinMicros()));
         }
         if (!met) {
             return false;
         }
-        conditions.markMet(once.condition());
+        conditions.markMet(onCondition.condition());
         if (entry.action().isEmpty()) {
-            output.onEntry(context.time(), "when " + once.text());
+            output.onEntry(context.time(), "when " + onCondition.text());
         }
         return true;
     }

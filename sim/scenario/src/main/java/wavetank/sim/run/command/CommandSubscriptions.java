@@ -29,7 +29,7 @@ final class CommandSubscriptions implements ProtocolClient.Receiver {
     private record SubscriptionSpec(String subject, String queue, Consumer<Message> listener) {}
 
     private final SimCluster cluster;
-    private final Supplier<Optional<SimClient>> dial;
+    private final Supplier<Optional<SimClient>> dialer;
     private final long createdAt;
     private final Map<String, SubscriptionSpec> subscriptions = new LinkedHashMap<>();
     private SimClient client;
@@ -38,10 +38,10 @@ final class CommandSubscriptions implements ProtocolClient.Receiver {
     private Runnable onReconnect = () -> {};
     private long lastSid;
 
-    CommandSubscriptions(SimCluster cluster, SimClient client, Supplier<Optional<SimClient>> dial) {
+    CommandSubscriptions(SimCluster cluster, SimClient client, Supplier<Optional<SimClient>> dialer) {
         this.cluster = cluster;
         this.client = client;
-        this.dial = dial;
+        this.dialer = dialer;
         this.createdAt = cluster.now();
     }
 
@@ -112,7 +112,7 @@ final class CommandSubscriptions implements ProtocolClient.Receiver {
         if (subscriptions.isEmpty()) {
             return;
         }
-        Optional<SimClient> next = dial.get();
+        Optional<SimClient> next = dialer.get();
         if (next.isEmpty()) {
             cluster.loop().at(cluster.now() + RECONNECT_DELAY, this::reconnect);
             return;

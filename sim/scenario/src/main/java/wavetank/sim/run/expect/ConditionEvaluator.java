@@ -43,9 +43,9 @@ public final class ConditionEvaluator {
             return inspector.leader(has.group()).isPresent();
         } else if (condition instanceof Condition.HasNoLeader none) {
             return inspector.leader(none.group()).isEmpty();
-        } else if (condition instanceof Condition.LeaderIs is) {
-            List<SimServer> candidates = selectors.resolve(is.server());
-            return inspector.leader(is.group()).map(candidates::contains).orElse(false);
+        } else if (condition instanceof Condition.LeaderIs leaderIs) {
+            List<SimServer> candidates = selectors.resolve(leaderIs.server());
+            return inspector.leader(leaderIs.group()).map(candidates::contains).orElse(false);
         } else if (condition instanceof Condition.LeaderChanged changed) {
             return hasLeaderChanged(changed.group());
         } else if (condition instanceof Condition.IsCurrent current) {

@@ -158,8 +158,8 @@ public final class ExpectationEvaluator {
             checkCommandFails(text, fails);
         } else if (expectation instanceof Expectation.LostOnlyBefore before) {
             checkLostOnlyBefore(text, before);
-        } else if (expectation instanceof Expectation.AckedBy by) {
-            checkAckedBy(text, by);
+        } else if (expectation instanceof Expectation.AckedBy ackedBy) {
+            checkAckedBy(text, ackedBy);
         } else if (expectation instanceof Expectation.InSeeds seeds) {
             checkInSeeds(text, seeds);
         } else {
@@ -228,14 +228,17 @@ public final class ExpectationEvaluator {
                 && checker.isDeletionRequested(context.inspector().account(acked.stream()), acked.stream());
     }
 
-    private void checkAckedBy(String text, Expectation.AckedBy by) {
-        Optional<AppliedFault> fault = faults.byId(by.fault());
+    private void checkAckedBy(String text, Expectation.AckedBy ackedBy) {
+        Optional<AppliedFault> fault = faults.byId(ackedBy.fault());
         if (fault.isEmpty()) {
-            record(text, false, RunResult.NO_DATA_PREFIX + "no fault " + by.fault());
+            record(text, false, RunResult.NO_DATA_PREFIX + "no fault " + ackedBy.fault());
             return;
         }
         long to = fault.get().undoneAt().orElse(context.cluster().now());
-        compare(text, pubAcks.count(selectors.resolve(by.servers()), fault.get().appliedAt, to), by.comparison());
+        compare(
+                text,
+                pubAcks.count(selectors.resolve(ackedBy.servers()), fault.get().appliedAt, to),
+                ackedBy.comparison());
     }
 
     /**

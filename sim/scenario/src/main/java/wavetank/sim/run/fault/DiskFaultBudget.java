@@ -37,21 +37,22 @@ public final class DiskFaultBudget {
     }
 
     /** Returns whether damaging these servers would exceed the budget. If not, records them as damaged. */
-    boolean rejects(Action.DiskFault damage, List<SimServer> servers) {
+    boolean rejects(Action.DiskFault diskFault, List<SimServer> servers) {
         damagedInRun
                 .entrySet()
                 .removeIf(entry -> hasRecovered(context.cluster().servers().get(entry.getKey()), entry.getValue()));
         if (budget == Budget.RECOVERABLE && !leavesIntactMajority(servers)) {
             return true;
         }
-        boolean permanent = damage.file() == FileKind.MESSAGE_BLOCKS;
+        boolean permanent = diskFault.file() == FileKind.MESSAGE_BLOCKS;
         servers.forEach(s -> damagedInRun.put(
                 s.index(), permanent && !s.profile().discardsCorruptReplicas() ? Integer.MAX_VALUE : s.startCount()));
         return false;
     }
 
-    private boolean hasRecovered(SimServer server, int run) {
-        return server.startCount() > run && context.cluster().diskFaults().isFullyRecovered(server);
+    private boolean hasRecovered(SimServer server, int startCount) {
+        return server.startCount() > startCount
+                && context.cluster().diskFaults().isFullyRecovered(server);
     }
 
     private boolean leavesIntactMajority(List<SimServer> newlyDamaged) {

@@ -115,14 +115,14 @@ public final class FaultInjector {
      * @throws NotApplicableException if there are none
      */
     List<SimServer> resolveTargets(Action.ServerAction action) throws NotApplicableException {
-        List<SimServer> chosen = selectors.resolve(action.target());
-        List<SimServer> eligible = chosen.stream().filter(eligibility(action)).toList();
+        List<SimServer> selected = selectors.resolve(action.target());
+        List<SimServer> eligible = selected.stream().filter(eligibility(action)).toList();
         if (eligible.isEmpty()) {
-            String reason = chosen.isEmpty()
+            String reason = selected.isEmpty()
                     ? "no server matches " + action.target().text()
                     : String.join(
                             ", ",
-                            chosen.stream()
+                            selected.stream()
                                     .map(s -> s.name() + " is " + stateName(s))
                                     .toList());
             throw new NotApplicableException("cannot " + action.kind() + ": " + reason);
@@ -138,7 +138,7 @@ public final class FaultInjector {
         if (action instanceof Action.Start || action instanceof Action.Wipe) {
             return s -> !s.isRunning();
         }
-        if (action instanceof Action.PowerOff off && off.during().isEmpty()) {
+        if (action instanceof Action.PowerOff powerOff && powerOff.during().isEmpty()) {
             return s -> s.state() != ServerState.POWER_OFF;
         }
         if (action instanceof Action.Resume) {
@@ -183,11 +183,13 @@ public final class FaultInjector {
             requireNetworkFault(fault.id());
         }
         Optional<String> id = action instanceof Action.Fault ? Optional.of(nextId()) : Optional.empty();
-        List<SimServer> servers =
-                action instanceof Action.ServerAction on ? resolveTargets(on) : involvedServers(action);
+        List<SimServer> servers = action instanceof Action.ServerAction serverAction
+                ? resolveTargets(serverAction)
+                : involvedServers(action);
         String names = String.join(", ", servers.stream().map(SimServer::name).toList());
-        String targetText =
-                action instanceof Action.ServerAction on ? on.target().text() : action.subject();
+        String targetText = action instanceof Action.ServerAction serverAction
+                ? serverAction.target().text()
+                : action.subject();
         boolean alreadyNamed = names.equals(targetText) || ("[" + names + "]").equals(targetText);
         String targetSuffix = servers.isEmpty() || alreadyNamed ? "" : " → " + names;
         return new Plan(
@@ -215,8 +217,8 @@ public final class FaultInjector {
      * server, the stream reappears with its messages when it is added again, and disappears at the next start.
      */
     private boolean corruptsStandaloneStreamMeta(Action action) {
-        return action instanceof Action.DiskFault damage
-                && damage.file() == FileKind.STREAM_META
+        return action instanceof Action.DiskFault diskFault
+                && diskFault.file() == FileKind.STREAM_META
                 && cluster.servers().size() == 1;
     }
 
@@ -253,12 +255,12 @@ public final class FaultInjector {
     /** Applies the action to the servers of the plan. */
     void perform(Action action, Plan plan) {
         selectors.recordTargets(plan.servers());
-        if (action instanceof Action.DiskFault damage && budget.rejects(damage, plan.servers())) {
+        if (action instanceof Action.DiskFault diskFault && budget.rejects(diskFault, plan.servers())) {
             record(action.kind(), List.of());
             output.onClusterEvent(context.time(), "skipped: would exceed the disk fault budget");
         } else if (action instanceof Action.Fault faultAction) {
             List<PartitionResolver.DirectedLink> links = network.resolveLinks(action, plan.servers());
-            long durationMicros = action instanceof Action.PowerOff off ? off.withinMicros() : 0;
+            long durationMicros = action instanceof Action.PowerOff powerOff ? powerOff.withinMicros() : 0;
             AppliedFault fault = new AppliedFault(
                     nextId(),
                     action.kind(),
@@ -299,8 +301,8 @@ public final class FaultInjector {
         if (action instanceof Action.Kill kill) {
             return Optional.of(haltServers(fault, kill.during(), s -> halt(fault, s, cluster::kill)));
         }
-        if (action instanceof Action.PowerOff off) {
-            return Optional.of(haltServers(fault, off.during(), s -> powerOff(fault, s, off)));
+        if (action instanceof Action.PowerOff powerOff) {
+            return Optional.of(haltServers(fault, powerOff.during(), s -> powerOff(fault, s, powerOff)));
         }
         if (action instanceof Action.Stop) {
             return Optional.of(haltServers(fault, cluster::stop));
@@ -420,9 +422,9 @@ public final class FaultInjector {
      * Powers off the server at a random time within the action's window, unless it is already off or the fault has
      * ended.
      */
-    private void powerOff(AppliedFault fault, SimServer server, Action.PowerOff off) {
-        UnsyncedWritePolicy mode = toUnsyncedMode(off.unsynced());
-        long delay = off.withinMicros() == 0 ? 0 : context.nextRandomMicros(off.withinMicros());
+    private void powerOff(AppliedFault fault, SimServer server, Action.PowerOff powerOff) {
+        UnsyncedWritePolicy mode = toUnsyncedMode(powerOff.unsynced());
+        long delay = powerOff.withinMicros() == 0 ? 0 : context.nextRandomMicros(powerOff.withinMicros());
         if (delay == 0) {
             halt(fault, server, s -> cluster.powerOff(s, mode));
             return;
@@ -511,10 +513,10 @@ public final class FaultInjector {
     }
 
     private void startAfter(SimServer server, long micros) {
-        int run = server.startCount();
+        int startCount = server.startCount();
         cluster.loop().at(cluster.now() + micros, () -> {
             boolean halted = applied.stream().anyMatch(fault -> fault.halted.contains(server));
-            if (halted || server.startCount() != run) {
+            if (halted || server.startCount() != startCount) {
                 return;
             }
             if (server.isRunning()) {

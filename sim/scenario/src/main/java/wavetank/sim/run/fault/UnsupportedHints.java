@@ -15,8 +15,8 @@ public final class UnsupportedHints {
 
     /** Returns the hint to append to the error message, or an empty string if there is no alternative. */
     public static String forAction(Action action) {
-        return action instanceof Action.ServerAction on
-                ? formatHint(alternative(on, on.target().text()))
+        return action instanceof Action.ServerAction serverAction
+                ? formatHint(alternative(serverAction, serverAction.target().text()))
                 : "";
     }
 
@@ -27,26 +27,26 @@ public final class UnsupportedHints {
         if (action instanceof Action.Clock) {
             return "clock: {target: " + target + ", skew: 1s}";
         }
-        if (action instanceof Action.DiskFault damage) {
-            return damage.kind() + ": {servers: " + target + ", file: "
-                    + nearestSupportedFile(damage).keyword() + operationField(damage) + "}";
+        if (action instanceof Action.DiskFault diskFault) {
+            return diskFault.kind() + ": {servers: " + target + ", file: "
+                    + nearestSupportedFile(diskFault).keyword() + operationField(diskFault) + "}";
         }
         return "slow: {target: " + target + ", latency: 200ms}";
     }
 
     /** Returns a kind of file that supports the fault and whose corruption has a similar effect. */
-    private static FileKind nearestSupportedFile(Action.DiskFault damage) {
-        FileKind file = damage.file();
+    private static FileKind nearestSupportedFile(Action.DiskFault diskFault) {
+        FileKind file = diskFault.file();
         boolean streamFile = file == FileKind.MESSAGE_BLOCKS
                 || file == FileKind.STREAM_INDEX
                 || file == FileKind.STREAM_META
                 || file == FileKind.CONSUMER_STATE;
-        boolean synced = !(damage instanceof Action.IoError error) || error.operation() == DiskOperation.SYNC;
+        boolean synced = !(diskFault instanceof Action.IoError error) || error.operation() == DiskOperation.SYNC;
         return streamFile && synced ? FileKind.MESSAGE_BLOCKS : FileKind.RAFT_LOG;
     }
 
-    private static String operationField(Action.DiskFault damage) {
-        return damage instanceof Action.IoError error
+    private static String operationField(Action.DiskFault diskFault) {
+        return diskFault instanceof Action.IoError error
                 ? ", op: " + error.operation().keyword()
                 : "";
     }

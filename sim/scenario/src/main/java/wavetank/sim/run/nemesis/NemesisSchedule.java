@@ -105,10 +105,10 @@ final class NemesisSchedule {
     }
 
     private double rate(NemesisSpec.FaultType fault) {
-        double u = spec.swarm()
+        double uniform = spec.swarm()
                 ? 2 * random.unit(RandomStream.NEMESIS, RATE, fault.keyword().hashCode(), 0) - 1
                 : 0;
-        return StrictMath.pow(2, RATE_SPREAD * u);
+        return StrictMath.pow(2, RATE_SPREAD * uniform);
     }
 
     private double totalRate(List<NemesisSpec.FaultType> active) {
@@ -117,8 +117,8 @@ final class NemesisSchedule {
 
     private long nextGap(List<NemesisSpec.FaultType> active) {
         double mean = spec.everyMicros() * active.size() / totalRate(active);
-        double u = random.unit(RandomStream.NEMESIS, GAP, gapCount++, 0);
-        return 1 + (long) (-mean * StrictMath.log(1 - u));
+        double uniform = random.unit(RandomStream.NEMESIS, GAP, gapCount++, 0);
+        return 1 + (long) (-mean * StrictMath.log(1 - uniform));
     }
 
     private NemesisSpec.FaultType pickFault(List<NemesisSpec.FaultType> active, long faultNumber) {

@@ -167,7 +167,7 @@ public final class ClusterEventLogger implements ClusterObserver {
 
     private void logElection(
             GroupRef group, int server, long term, long leaderlessMicros, int deposed, long quorumContactAt) {
-        String name = name(server);
+        String name = displayName(server);
         elections.add(new Election(group, name, context.cluster().now(), leaderlessMicros, deposed, quorumContactAt));
         List<String> details = new ArrayList<>();
         if (leaderlessMicros >= 0) {
@@ -239,13 +239,13 @@ public final class ClusterEventLogger implements ClusterObserver {
         List<String> removed = new ArrayList<>();
         for (int peer : before) {
             if (!peers.contains(peer)) {
-                removed.add(name(peer));
+                removed.add(displayName(peer));
             }
         }
         List<String> added = new ArrayList<>();
         for (int peer : peers) {
             if (!before.contains(peer)) {
-                added.add(name(peer));
+                added.add(displayName(peer));
                 groupState.joining.put(peer, context.cluster().now());
                 joining++;
             }
@@ -281,7 +281,7 @@ public final class ClusterEventLogger implements ClusterObserver {
                 long joinedAt = groupState.joining.remove(peer);
                 joining--;
                 catchUpTimes.add(context.cluster().now() - joinedAt);
-                log(group.text() + ": " + name(peer) + " current ("
+                log(group.text() + ": " + displayName(peer) + " current ("
                         + DurationFormat.formatSeconds(context.cluster().now() - joinedAt) + ")");
             }
         }
@@ -308,11 +308,11 @@ public final class ClusterEventLogger implements ClusterObserver {
     }
 
     /** Returns the display name of a Raft group, such as {@code ORDERS (S-R3F-…)}. */
-    public String name(String raftGroup) {
+    public String displayName(String raftGroup) {
         return groupOf(raftGroup).map(g -> g.text() + " (" + raftGroup + ")").orElse(raftGroup);
     }
 
-    private String name(int server) {
+    private String displayName(int server) {
         return context.cluster().servers().get(server).name();
     }
 

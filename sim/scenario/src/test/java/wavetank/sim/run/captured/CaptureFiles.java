@@ -8,13 +8,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Loads captured requests and responses from the test resources of this and other packages. */
-final class CaptureFiles {
+public final class CaptureFiles {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
     private static final List<String> RESOURCE_ROOTS = List.of("/oracle/", "/natscli/oracle/", "/run/captured/");
 
     private CaptureFiles() {}
 
-    static JsonNode json(String folder, String name) {
+    public static JsonNode json(String folder, String name) {
         for (String root : RESOURCE_ROOTS) {
             try (InputStream in = CaptureFiles.class.getResourceAsStream(root + folder + "/" + name + ".json")) {
                 if (in != null) {
@@ -27,7 +27,7 @@ final class CaptureFiles {
         throw new AssertionError("no capture " + folder + "/" + name);
     }
 
-    static JsonNode array(List<JsonNode> nodes) {
+    public static JsonNode array(List<JsonNode> nodes) {
         return MAPPER.createArrayNode().addAll(nodes);
     }
 }

@@ -26,7 +26,7 @@ public final class CapturedJson {
     }
 
     /** Parses a sequence of JSON values into an array. */
-    static JsonNode parseAll(String json) {
+    public static JsonNode parseAll(String json) {
         List<JsonNode> all = new ArrayList<>();
         MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(json).forEachRemaining(all::add);
         return CaptureFiles.array(all);

@@ -5,18 +5,18 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Converts HTTP monitoring requests to the equivalent system account requests. */
-final class MonitoringPageRequests {
+public final class MonitoringPageRequests {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     private MonitoringPageRequests() {}
 
     /** Returns the service name of a page: {@code JSZ} for {@code jsz?accounts=true}. */
-    static String service(String page) {
+    public static String service(String page) {
         return page.split("\\?", 2)[0].toUpperCase(Locale.ROOT);
     }
 
     /** Converts the page's query to a request body that is filtered to one server. */
-    static String options(String page, String server) {
+    public static String options(String page, String server) {
         ObjectNode options = MAPPER.createObjectNode();
         options.put("server_name", server);
         options.put("exact_match", true);

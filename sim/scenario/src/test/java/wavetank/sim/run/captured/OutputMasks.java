@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Masks the parts of {@code nats} CLI output that vary between runs. */
-final class OutputMasks {
+public final class OutputMasks {
     /** Lines whose order is arbitrary: hash order, or simultaneous reports from several servers. */
     private static final Pattern ANY_ORDER = Pattern.compile("(Nats-[\\w-]+|Kind): |<clock> \\[|"
             + "│ n\\d-c\\d\\*? │|Replica: |(<id> )?n\\d-c\\d (rtt=|<measure>)|<clock> Nats server '|│ │ │ │ <gateway>");
@@ -36,7 +36,7 @@ final class OutputMasks {
     }
 
     /** Additionally masks values that depend on random choices, process load and catch-up speed. */
-    static List<String> maskNondeterministic(String text) {
+    public static List<String> maskNondeterministic(String text) {
         return sortUnorderedRuns(maskTimesAndIds(maskProcessStats(maskConnections(maskIds(text.replace('\u00a0', ' '))))
                 .replaceAll("New leader elected \"\\S+\"", "New leader elected \"<server>\"")
                 .replaceAll("elected \\S+ (of|in cluster)", "elected <server> $1")
@@ -87,7 +87,7 @@ final class OutputMasks {
     }
 
     /** Masks the names of leaders and replicas, for sessions that do not fix the placement. */
-    static List<String> maskPlacement(List<String> lines) {
+    public static List<String> maskPlacement(List<String> lines) {
         return sortUnorderedRuns(lines.stream()
                 .map(line -> line.replaceAll("^(Leader|Replica): n\\d-c1", "$1: <server>"))
                 .toList());

@@ -7,10 +7,10 @@ import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 
 /** Applies the process actions of a captured session to a simulated server. */
-final class SessionActions {
+public final class SessionActions {
     private SessionActions() {}
 
-    static void apply(ClusterFixture fixture, String verb, SimServer server) {
+    public static void apply(ClusterFixture fixture, String verb, SimServer server) {
         SimCluster cluster = fixture.run().cluster();
         switch (verb) {
             case "kill" -> cluster.kill(server);

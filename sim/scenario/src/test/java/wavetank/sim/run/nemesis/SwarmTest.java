@@ -25,7 +25,7 @@ import wavetank.sim.scenario.Scenario;
 final class SwarmTest {
     private static final int WORKERS = 2;
 
-    private record Run(RunResult result, List<String> unmet) {}
+    private record Run(RunResult result, List<String> failures) {}
 
     private static Run run(Scenario scenario, long seed) {
         RecordingOutput recorder = new RecordingOutput();
@@ -60,7 +60,7 @@ final class SwarmTest {
                 assertThat(run.result().verdict())
                         .as(
                                 "./wavetank run scenarios/first/10-chance.yaml --seed %d: %s",
-                                run.result().seed(), run.unmet())
+                                run.result().seed(), run.failures())
                         .isEqualTo(RunResult.Verdict.PASS);
                 faults += run.result().faults();
             }

@@ -47,11 +47,11 @@ final class AdvisoryEventsTest {
         fixture.advance(SECOND);
     }
 
-    private void subscribe(SimServer server, String account, String subject, List<ReceivedEvent> into) {
+    private void subscribe(SimServer server, String account, String subject, List<ReceivedEvent> events) {
         ProtocolClient.Receiver receiver = new ProtocolClient.Receiver() {
             @Override
-            public void onMessage(ClientSubscription subscription, RoutedMessage m) {
-                into.add(new ReceivedEvent(account, m.subject(), JSON.readTree(m.body())));
+            public void onMessage(ClientSubscription subscription, RoutedMessage message) {
+                events.add(new ReceivedEvent(account, message.subject(), JSON.readTree(message.body())));
             }
 
             @Override
@@ -93,7 +93,7 @@ final class AdvisoryEventsTest {
 
     private JsonNode event(String text) {
         return received.stream()
-                .filter(h -> h.summary().equals(text))
+                .filter(event -> event.summary().equals(text))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(text + " not among " + summaries()))
                 .event();

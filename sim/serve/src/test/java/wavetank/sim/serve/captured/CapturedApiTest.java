@@ -1,4 +1,4 @@
-package wavetank.sim.run.captured;
+package wavetank.sim.serve.captured;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import wavetank.sim.run.RunResources;
+import wavetank.sim.run.captured.JsonDiff;
 
 /**
  * Replays every captured request against simulated servers in the same state, and compares the responses field by

@@ -1,4 +1,4 @@
-package wavetank.sim.run.captured;
+package wavetank.sim.serve.captured;
 
 import static wavetank.core.kernel.Micros.MILLISECOND;
 import static wavetank.core.kernel.Micros.SECOND;
@@ -24,6 +24,11 @@ import wavetank.sim.cluster.client.ResponseListener;
 import wavetank.sim.cluster.client.SimClient;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.RunResources;
+import wavetank.sim.run.captured.CaptureFiles;
+import wavetank.sim.run.captured.CapturedJson;
+import wavetank.sim.run.captured.JsonDiff;
+import wavetank.sim.run.captured.MonitoringPageRequests;
+import wavetank.sim.run.captured.SessionActions;
 import wavetank.sim.scenario.GroupRef;
 import wavetank.sim.serve.RealNatsCli;
 import wavetank.sim.serve.ServedRun;

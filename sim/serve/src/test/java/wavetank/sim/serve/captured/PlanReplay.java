@@ -1,4 +1,4 @@
-package wavetank.sim.run.captured;
+package wavetank.sim.serve.captured;
 
 import static wavetank.core.kernel.Micros.SECOND;
 
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
+import wavetank.sim.run.captured.SessionActions;
 import wavetank.sim.serve.RealNatsCli;
 import wavetank.sim.serve.ServedRun;
 

@@ -1,4 +1,4 @@
-package wavetank.sim.run.captured;
+package wavetank.sim.serve.captured;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,6 +31,9 @@ import wavetank.sim.natscli.PromptCapture;
 import wavetank.sim.natscli.ScreenEmulator;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.RunResources;
+import wavetank.sim.run.captured.CapturedJson;
+import wavetank.sim.run.captured.JsonDiff;
+import wavetank.sim.run.captured.OutputMasks;
 import wavetank.sim.serve.RealNatsCli;
 import wavetank.sim.serve.ServedRun;
 

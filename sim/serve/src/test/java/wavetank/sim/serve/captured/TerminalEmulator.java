@@ -1,4 +1,4 @@
-package wavetank.sim.run.captured;
+package wavetank.sim.serve.captured;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -41,7 +41,7 @@ final class TerminalEmulator implements ServedRun.Interaction {
     public String interact(Process script) throws IOException {
         InputStream stdout = script.getInputStream();
         ByteArrayOutputStream output = new ByteArrayOutputStream();
-        int answered = 0;
+        int keysSent = 0;
         int scanned = 0;
         long lastActivity = System.nanoTime();
         while (script.isAlive() || stdout.available() > 0) {
@@ -50,11 +50,11 @@ final class TerminalEmulator implements ServedRun.Interaction {
                 output.write(stdout.readNBytes(stdout.available()));
                 scanned = answerCursorQueries(script, output.toString(StandardCharsets.UTF_8), scanned);
                 lastActivity = System.nanoTime();
-            } else if (quiet > PAUSE_NANOS && isPromptingFor(output, answered) && isInRawMode(script)) {
-                type(script, session.keys().get(answered++));
+            } else if (quiet > PAUSE_NANOS && isPromptingFor(output, keysSent) && isInRawMode(script)) {
+                type(script, session.keys().get(keysSent++));
                 lastActivity = System.nanoTime();
             } else if (quiet > TIMEOUT_NANOS
-                    && (answered < session.keys().size() || isPromptingFor(output, answered - 1))) {
+                    && (keysSent < session.keys().size() || isPromptingFor(output, keysSent - 1))) {
                 lostKey = true;
                 script.toHandle().destroyForcibly();
                 return output.toString(StandardCharsets.UTF_8);
