@@ -6,6 +6,7 @@ import wavetank.sim.natscli.args.CliCommand;
 import wavetank.sim.natscli.args.CliFlag;
 import wavetank.sim.natscli.args.PositionalArgument;
 import wavetank.sim.natscli.args.ValueType;
+import wavetank.sim.natscli.backup.BackupCommands;
 import wavetank.sim.natscli.client.CliAction;
 import wavetank.sim.natscli.common.UnsimulatedCommands;
 import wavetank.sim.natscli.consumer.ConsumerCommands;
@@ -130,7 +131,7 @@ final class NatsCommandTree {
                 .subcommand(ServerCommands.command())
                 .subcommand(UnsimulatedCommands.command("service", "Services discovery and management")
                         .aliases("micro"))
-                .subcommand(StreamCommands.command())
+                .subcommand(StreamCommands.command(BackupCommands::backup, BackupCommands::restore))
                 .subcommand(SubscribeAction.command())
                 .subcommand(UnsimulatedCommands.command(
                         "top", "Shows top-like statistic for connections on a specific server"))

@@ -5,18 +5,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.regex.Pattern;
 import wavetank.sim.natscli.args.ParseResult;
 import wavetank.sim.natscli.client.CliAction;
-import wavetank.sim.natscli.common.UnsimulatedCommands;
 import wavetank.sim.natscli.format.CliStyle;
 
 /** Selector of the help page for each CLI style. */
 final class VersionedHelp {
     private static final List<String> REQUEST_JETSTREAM = List.of("server", "request", "jetstream");
-
-    private static final Pattern START_OF_PAGE = Pattern.compile("(?m)^(?=usage: nats )");
-    private static final Pattern PARAMETERS = Pattern.compile(" [\\[<].*");
 
     private VersionedHelp() {}
 
@@ -27,13 +22,6 @@ final class VersionedHelp {
     static String pageFor(ParseResult.Help<CliAction> help, CliStyle style) {
         if (style != CliStyle.MODERN && help.path().equals(REQUEST_JETSTREAM)) {
             return readResource("request-jetstream-help-" + version(style) + ".txt");
-        }
-        String usage = "usage: nats " + String.join(" ", help.path());
-        for (String real : START_OF_PAGE.split(readResource("unplayed-help.txt"))) {
-            String first = real.lines().findFirst().orElse("");
-            if (PARAMETERS.matcher(first).replaceFirst("").equals(usage)) {
-                return real + help.page().substring(help.page().indexOf("Global Flags:")) + UnsimulatedCommands.NOTE;
-            }
         }
         return help.page();
     }
@@ -53,7 +41,7 @@ final class VersionedHelp {
     private static String readResource(String name) {
         try (InputStream in = VersionedHelp.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new AssertionError("the program lacks its file " + name);
+                throw new AssertionError("missing resource " + name);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -161,7 +161,7 @@ class HelpPagesTest {
         assertThat(pages)
                 .allSatisfy(page -> assertThat(page.lines()).allMatch(HelpPagesTest::fits))
                 .noneMatch(page -> page.contains(" [<args>...]\n"))
-                .filteredOn(page -> page.endsWith("\n\nThe simulator does not play this command.\n"))
+                .filteredOn(page -> page.equals("This command is not simulated.\n"))
                 .hasSize(UNSIMULATED_COMMANDS);
     }
 

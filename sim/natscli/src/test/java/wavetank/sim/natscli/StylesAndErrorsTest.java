@@ -344,7 +344,7 @@ class StylesAndErrorsTest {
     void unsimulatedCommandFailsWithoutConnecting() {
         assertThat(run("01-docs-supercluster/019-stream-ls-names", "schema", "ls"))
                 .isEqualTo(1);
-        assertThat(out).hasToString("nats: error: the simulator does not play the command schema\n");
+        assertThat(out).hasToString("nats: error: the schema command is not simulated\n");
         assertThat(dialed).isEmpty();
     }
 }

@@ -9,7 +9,7 @@ public final class GoStrconv {
     /** Thrown for an invalid number, with a message such as {@code strconv.ParseInt: parsing "x": invalid syntax}. */
     public static final class InvalidNumberException extends Exception {
         InvalidNumberException(String function, String text, String reason) {
-            super("strconv." + function + ": parsing " + GoQuoting.quote(text) + ": " + reason);
+            super("strconv." + function + ": parsing " + GoText.quote(text) + ": " + reason);
         }
     }
 

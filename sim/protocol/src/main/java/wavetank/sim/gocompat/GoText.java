@@ -62,33 +62,42 @@ public final class GoText {
         return Character.toString(c);
     }
 
-    /** Indents compact JSON by two spaces per level, without a trailing newline (Go {@code json.MarshalIndent}). */
+    /** Indents compact UTF-8 JSON by two spaces per level (Go {@code json.MarshalIndent}). */
     public static String indent(byte[] compact) {
-        StringBuilder out = new StringBuilder(compact.length * 2);
+        return indent(new String(compact, StandardCharsets.UTF_8));
+    }
+
+    /** Indents valid JSON by two spaces per level. */
+    public static String indent(String json) {
+        return indent(json, INDENT_WIDTH);
+    }
+
+    /** Indents valid JSON by {@code width} spaces per level, without a trailing newline (Go {@code json.Indent}). */
+    public static String indent(String json, int width) {
+        StringBuilder out = new StringBuilder(json.length() * 2);
         int depth = 0;
         boolean inString = false;
-        String text = new String(compact, StandardCharsets.UTF_8);
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
+        for (int i = 0; i < json.length(); i++) {
+            char c = json.charAt(i);
             if (inString) {
                 out.append(c);
                 if (c == '\\') {
-                    out.append(text.charAt(++i));
+                    out.append(json.charAt(++i));
                 } else if (c == '"') {
                     inString = false;
                 }
             } else if (c == '{' || c == '[') {
-                if (text.charAt(i + 1) == c + 2) {
-                    out.append(c).append(text.charAt(++i));
+                if (json.charAt(i + 1) == c + 2) {
+                    out.append(c).append(json.charAt(++i));
                 } else {
-                    newLine(out.append(c), ++depth);
+                    newLine(out.append(c), ++depth * width);
                 }
             } else if (c == '}' || c == ']') {
-                newLine(out, --depth);
+                newLine(out, --depth * width);
                 out.append(c);
             } else if (c == ',') {
-                newLine(out.append(c), depth);
-            } else {
+                newLine(out.append(c), depth * width);
+            } else if (!Character.isWhitespace(c)) {
                 inString = c == '"';
                 out.append(c);
                 if (c == ':') {
@@ -99,7 +108,7 @@ public final class GoText {
         return out.toString();
     }
 
-    private static void newLine(StringBuilder out, int depth) {
-        out.append('\n').append(" ".repeat(depth * INDENT_WIDTH));
+    private static void newLine(StringBuilder out, int spaces) {
+        out.append('\n').append(" ".repeat(spaces));
     }
 }

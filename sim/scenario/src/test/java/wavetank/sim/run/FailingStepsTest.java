@@ -45,8 +45,8 @@ final class FailingStepsTest {
                 "nats stream bogus | error: expected command but got \"bogus\", use --help for full help including flags and arguments",
                 "nats stream ls --bogus | error: unknown long flag '--bogus'",
                 "nats stream ls --user app --password wrong | nats: error: setup failed: nats: Authorization Violation",
-                "nats counter view HITS -x | nats: error: the simulator does not play the command counter",
-                "nats cheat kv | nats: error: the simulator does not play the command cheat",
+                "nats counter view HITS -x | nats: error: the counter command is not simulated",
+                "nats cheat kv | nats: error: the cheat command is not simulated",
                 "nats server cluster peer-remove nope --force | nats: error: did not find a replica named nope"
             })
     void failingCommandFailsRunAndShowsCliError(String command, String error) {

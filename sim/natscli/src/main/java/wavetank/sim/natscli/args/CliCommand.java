@@ -24,6 +24,7 @@ public final class CliCommand<A> {
     private @Nullable Supplier<List<CliCommand<A>>> lazySubcommands;
 
     private String longHelp = "";
+    private @Nullable String helpPage;
     private final List<String> requiredFlags = new ArrayList<>();
     private boolean hidden;
     private boolean ignoresUnknownFlags;
@@ -70,7 +71,7 @@ public final class CliCommand<A> {
     }
 
     /** Appends subcommands that are built on first use, so an invocation does not build the whole tree. */
-    public CliCommand<A> subcommand(Supplier<List<CliCommand<A>>> children) {
+    public CliCommand<A> lazySubcommands(Supplier<List<CliCommand<A>>> children) {
         lazySubcommands = children;
         return this;
     }
@@ -83,6 +84,12 @@ public final class CliCommand<A> {
 
     public CliCommand<A> hide() {
         hidden = true;
+        return this;
+    }
+
+    /** Sets a fixed text to print instead of the generated help page. */
+    public CliCommand<A> replaceHelpPage(String text) {
+        helpPage = text;
         return this;
     }
 
@@ -107,6 +114,11 @@ public final class CliCommand<A> {
 
     String longHelp() {
         return longHelp;
+    }
+
+    @Nullable
+    String helpPage() {
+        return helpPage;
     }
 
     /** Returns whether the help omits this command. */

@@ -2,7 +2,7 @@ package wavetank.sim.natscli.args;
 
 import java.util.List;
 import java.util.Locale;
-import wavetank.sim.gocompat.GoQuoting;
+import wavetank.sim.gocompat.GoText;
 
 /**
  * A flag of a command.
@@ -93,7 +93,7 @@ public record CliFlag(
         }
         String ellipsis = defaults.size() > 1 ? "..." : "";
         boolean quoted = type == ValueType.STRING && !repeatable;
-        return (quoted ? GoQuoting.quote(defaults.get(0)) : defaults.get(0)) + ellipsis;
+        return (quoted ? GoText.quote(defaults.get(0)) : defaults.get(0)) + ellipsis;
     }
 
     String displayHelp() {

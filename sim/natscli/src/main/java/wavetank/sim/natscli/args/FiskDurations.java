@@ -2,7 +2,7 @@ package wavetank.sim.natscli.args;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.gocompat.GoQuoting;
+import wavetank.sim.gocompat.GoText;
 
 /** Parser of duration flags. It accepts Go's units plus d, w, M (30 days) and y (365 days). */
 public final class FiskDurations {
@@ -52,7 +52,7 @@ public final class FiskDurations {
             return Double.parseDouble(digits);
         } catch (NumberFormatException e) {
             throw new InvalidDurationException(
-                    "invalid duration: strconv.ParseFloat: parsing " + GoQuoting.quote(digits) + ": invalid syntax");
+                    "invalid duration: strconv.ParseFloat: parsing " + GoText.quote(digits) + ": invalid syntax");
         }
     }
 

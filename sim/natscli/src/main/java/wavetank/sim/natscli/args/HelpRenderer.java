@@ -27,9 +27,13 @@ final class HelpRenderer<A> {
      * @param withGlobalFlags whether to list the global flags, as {@code --help} does
      */
     String render(ScannedCommandLine<A> line, boolean withGlobalFlags) {
+        CliCommand<A> command = line.command();
+        String fixedPage = command.helpPage();
+        if (fixedPage != null) {
+            return fixedPage;
+        }
         StringBuilder out = new StringBuilder();
         boolean isRoot = line.path().isEmpty();
-        CliCommand<A> command = line.command();
         appendIntro(out, line, command);
         if (!isRoot && !line.expectedArguments().isEmpty()) {
             appendTable(out, "Args:", argumentRows(line.expectedArguments()));

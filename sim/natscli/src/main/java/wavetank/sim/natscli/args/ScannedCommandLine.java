@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import wavetank.sim.gocompat.GoQuoting;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ArgTokenizer.ArgToken;
 
 /**
@@ -103,7 +103,7 @@ final class ScannedCommandLine<A> {
         ArgToken token = tokens.peek();
         CliCommand<A> child = current.findSubcommand(token.value());
         if (child == null) {
-            error = "expected command but got " + GoQuoting.quote(token.toString())
+            error = "expected command but got " + GoText.quote(token.toString())
                     + ", use --help for full help including flags and arguments";
             return false;
         }

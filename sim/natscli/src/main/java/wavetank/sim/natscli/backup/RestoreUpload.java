@@ -5,7 +5,7 @@ import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.kernel.Micros;
-import wavetank.sim.gocompat.GoQuoting;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.json.ResponseReader;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.client.CliSession;
@@ -61,7 +61,7 @@ final class RestoreUpload {
     private void sendChunk(byte[] chunk) throws CommandException {
         Payload response = request(Payload.of(chunk), session.timeoutMicros());
         if (ResponseReader.readError(response) != null) {
-            throw CommandException.of("restore failed: " + GoQuoting.quote(response.text()));
+            throw CommandException.of("restore failed: " + GoText.quote(response.text()));
         }
     }
 

@@ -14,8 +14,8 @@ import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.stream.StreamSourceInfo;
 import wavetank.core.kernel.DurationStrings;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
@@ -447,8 +447,8 @@ final class AssetChecks {
         try {
             return Instant.ofEpochSecond(Long.parseLong(body.strip()));
         } catch (NumberFormatException e) {
-            throw CommandException.of("invalid timestamp body: strconv.ParseInt: parsing "
-                    + AssetNames.quote(body.strip()) + ": invalid syntax");
+            throw CommandException.of("invalid timestamp body: strconv.ParseInt: parsing " + GoText.quote(body.strip())
+                    + ": invalid syntax");
         }
     }
 }

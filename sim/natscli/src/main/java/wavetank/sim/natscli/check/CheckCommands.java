@@ -41,7 +41,7 @@ public final class CheckCommands {
                         CliFlag.string("namespace", "The prometheus namespace to use in output")
                                 .withDefault("nats_server_check"),
                         CliFlag.string("outfile", "Save output to a file rather than STDOUT"))
-                .subcommand(CheckCommands::commands);
+                .lazySubcommands(CheckCommands::commands);
     }
 
     private static List<CliCommand<CliAction>> commands() {

@@ -19,7 +19,6 @@ import wavetank.sim.natscli.client.SystemClient;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.pubsub.PublishAction;
-import wavetank.sim.natscli.server.MonitorReportActions;
 
 /** The {@code server check} commands for the connection, a service, the meta group, the account and a server. */
 final class ServerChecks {
@@ -72,14 +71,14 @@ final class ServerChecks {
         boolean[] received = {false};
         Runnable unsubscribe = connection.subscribe(ECHO_SUBJECT, "", message -> received[0] = true);
         connection.publish(ECHO_SUBJECT, Headers.NONE, Payload.of("check"));
-        while (!received[0] && SystemClient.microsSince(start, connection) < session.timeoutMicros()) {
+        while (!received[0] && connection.microsSince(start) < session.timeoutMicros()) {
             connection.sleep(SECOND_MICROS / 1_000);
         }
         unsubscribe.run();
         if (!received[0]) {
             throw CommandException.of("did not receive from " + ECHO_SUBJECT + ": nats: timeout");
         }
-        return SystemClient.microsSince(start, connection);
+        return connection.microsSince(start);
     }
 
     static int checkRequest(CliSession session) throws CommandException {
@@ -240,7 +239,7 @@ final class ServerChecks {
             connect(session);
             ServerVariables server;
             try {
-                server = MonitorReportActions.requestVarz(session, name);
+                server = new SystemClient(session).varzByName(name);
             } catch (CommandException e) {
                 throw e.withContext("varz failed");
             }

@@ -1,5 +1,6 @@
 package wavetank.sim.natscli.client;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -129,4 +130,9 @@ public interface CliConnection {
 
     /** Returns the client's clock time. */
     Instant now();
+
+    /** Returns the time (µs) that has elapsed on the client's clock since {@code start}. */
+    default long microsSince(Instant start) {
+        return Duration.between(start, now()).toNanos() / 1_000;
+    }
 }

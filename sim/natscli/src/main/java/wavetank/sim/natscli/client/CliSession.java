@@ -15,14 +15,11 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TableFormat;
 import wavetank.sim.natscli.prompt.PromptTheme;
 import wavetank.sim.natscli.prompt.Prompter;
-import wavetank.sim.natscli.pubsub.RateGraph;
 
 /** State of one CLI invocation: the parsed arguments, the console, the environment and the lazily opened connection. */
 public final class CliSession {
     private static final DateTimeFormatter LOG_TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final long NANOS_PER_MICRO = 1_000;
-    private static final int MIN_TERMINAL_SIZE = 20;
-    private static final int MAX_GRAPHS = 4;
     private static final int INBOX_ID_LENGTH = 22;
     private static final int INBOX_TOKEN_LENGTH = 8;
     private static final String NO_TERMINAL = "cannot ask for confirmation without a terminal";
@@ -252,18 +249,14 @@ public final class CliSession {
         return io.prompter().readLine();
     }
 
-    /** Creates a rate graph sized for the terminal. */
-    public RateGraph rateGraph(List<String> subjects) throws CommandException {
-        if (io.terminalWidth() == 0 || io.terminalHeight() == 0) {
-            throw CommandException.of("failed to get terminal dimensions: inappropriate ioctl for device");
-        }
-        if (Math.min(io.terminalWidth(), io.terminalHeight()) < MIN_TERMINAL_SIZE) {
-            throw CommandException.of("please increase terminal dimensions");
-        }
-        if (subjects.size() > MAX_GRAPHS) {
-            throw CommandException.of("maximum 4 subject patterns may be graphed");
-        }
-        return new RateGraph(subjects, io.terminalWidth(), io.terminalHeight());
+    /** Returns the terminal's columns; 0 if stdout is not a terminal. */
+    public int terminalWidth() {
+        return io.terminalWidth();
+    }
+
+    /** Returns the terminal's rows; 0 if unknown. */
+    public int terminalHeight() {
+        return io.terminalHeight();
     }
 
     /** Returns whether stdout is a terminal. */

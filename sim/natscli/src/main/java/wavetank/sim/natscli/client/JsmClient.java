@@ -346,7 +346,7 @@ public final class JsmClient {
 
     /** Sleeps for the rest of the timeout. After a disconnect the real client reconnects, but the response is lost. */
     private void awaitTimeout(CliConnection connection, Instant start) {
-        long remainingMicros = session.timeoutMicros() - SystemClient.microsSince(start, connection);
+        long remainingMicros = session.timeoutMicros() - connection.microsSince(start);
         if (remainingMicros > 0) {
             connection.sleep(remainingMicros);
         }

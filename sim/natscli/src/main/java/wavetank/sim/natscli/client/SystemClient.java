@@ -1,6 +1,5 @@
 package wavetank.sim.natscli.client;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +11,8 @@ import wavetank.core.api.common.Payload;
 import wavetank.core.api.monitor.EventFilter;
 import wavetank.core.api.monitor.JetStreamInfo;
 import wavetank.core.api.monitor.JszOptions;
+import wavetank.core.api.monitor.MonitorOptions;
+import wavetank.core.api.monitor.ServerVariables;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.json.RequestWriter;
 import wavetank.sim.json.ResponseReader;
@@ -25,6 +26,10 @@ public final class SystemClient {
 
     /** Maximum wait for a further response when the number of servers is unknown. */
     public static final long QUIET_MICROS = 300_000;
+
+    /** The error when no server responds to a request. */
+    public static final String NO_RESULTS =
+            "no results received, ensure the account used has system privileges and appropriate permissions";
 
     private static final Payload EMPTY_OBJECT = Payload.of("{}");
     private static final String NO_SYSTEM_ACCOUNT =
@@ -86,10 +91,6 @@ public final class SystemClient {
         throw CommandException.of("Could not decode response: no statistics in it");
     }
 
-    public static long microsSince(Instant start, CliConnection connection) {
-        return Duration.between(start, connection.now()).toNanos() / 1_000;
-    }
-
     /** Requests JSZ from the meta leader. Fails with the nats.go error message if there is no response. */
     public JetStreamInfo leaderInfo() throws CommandException {
         return leaderInfo(session.timeoutMicros());
@@ -106,6 +107,47 @@ public final class SystemClient {
         throw result instanceof CliConnection.RequestResult.NoResponders
                 ? CommandException.noResponders()
                 : CommandException.of("nats: timeout");
+    }
+
+    /** Requests VARZ from the server with the given name. */
+    public ServerVariables varzByName(String name) throws CommandException {
+        EventFilter filter = new EventFilter(name, "", "", true, List.of(), "");
+        return varz(PING + ".VARZ", RequestWriter.write(new ApiRequest.Monitor(new MonitorOptions.Varz(), filter)));
+    }
+
+    /** Requests VARZ from the server with the given ID. */
+    public ServerVariables varzById(String id) throws CommandException {
+        return varz("$SYS.REQ.SERVER." + id + ".VARZ", EMPTY_OBJECT);
+    }
+
+    private ServerVariables varz(String subject, Payload body) throws CommandException {
+        session.trace(">>> " + subject + ": " + body.text() + "\n");
+        CliConnection.RequestResult result =
+                session.connection().request(subject, Headers.NONE, body, session.timeoutMicros());
+        if (!(result instanceof CliConnection.RequestResult.Success success)) {
+            throw CommandException.of(NO_RESULTS);
+        }
+        if (!(parseMonitorResponse(success.message()).data() instanceof ServerVariables variables)) {
+            throw CommandException.of("no data received in response");
+        }
+        return variables;
+    }
+
+    /** Parses the response of a monitoring endpoint, and fails if it is an error. */
+    public static ApiResponse.Monitor parseMonitorResponse(CliConnection.Message reply) throws CommandException {
+        ApiResponse response;
+        try {
+            response = ResponseReader.read(reply.payload());
+        } catch (JsonException e) {
+            throw CommandException.of(String.valueOf(e.getMessage()));
+        }
+        if (response instanceof ApiResponse.SystemError error) {
+            throw CommandException.of(error.description() + " (0)");
+        }
+        if (response instanceof ApiResponse.Monitor monitor) {
+            return monitor;
+        }
+        throw CommandException.of("no data received");
     }
 
     /** Parses a JSZ response. */
@@ -139,7 +181,7 @@ public final class SystemClient {
                 Headers.NONE,
                 body,
                 new CliConnection.GatherLimits(expected, session.timeoutMicros(), quietMicros));
-        if (replies.isEmpty() && microsSince(start, connection) < session.timeoutMicros()) {
+        if (replies.isEmpty() && connection.microsSince(start) < session.timeoutMicros()) {
             throw CommandException.of(NO_SYSTEM_ACCOUNT);
         }
         for (CliConnection.Message reply : replies) {

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.format.CliStyle;
-import wavetank.sim.natscli.stream.StreamListReport;
 
 /**
  * Resolver of the stream or consumer that a command acts on (natscli {@code selectStream}, {@code selectConsumer}). It
@@ -101,10 +101,10 @@ public final class AssetSelector {
             throw CommandException.of("cannot pick a Stream without a terminal and no Stream name supplied");
         }
         if (force) {
-            throw CommandException.of("unknown stream " + AssetNames.quote(name));
+            throw CommandException.of("unknown stream " + GoText.quote(name));
         }
         List<String> options = names.stream()
-                .filter(n -> includeInternal || !StreamListReport.isInternal(n))
+                .filter(n -> includeInternal || !AssetNames.isInternalStream(n))
                 .toList();
         if (options.isEmpty()) {
             throw CommandException.of("no Streams are defined");
@@ -125,7 +125,7 @@ public final class AssetSelector {
 
     private SelectedConsumer promptForConsumer(String stream, String name) throws CommandException {
         if (force) {
-            throw CommandException.of("unknown consumer " + AssetNames.quote(stream) + " > " + AssetNames.quote(name));
+            throw CommandException.of("unknown consumer " + GoText.quote(stream) + " > " + GoText.quote(name));
         }
         if (!session.isInteractive() && session.style() == CliStyle.MODERN) {
             throw CommandException.of("cannot pick a Consumer without a terminal and no Consumer name supplied");

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import wavetank.core.api.common.Payload;
-import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.ProgramRunner;
 import wavetank.sim.natscli.format.MessageFormatter;
@@ -17,7 +17,7 @@ public final class BodyFormatter {
     /** Thrown when the translation program fails. The message is ready to print. */
     public static final class TranslationException extends Exception {
         TranslationException(Payload output, String reason) {
-            super(AssetNames.quote(output.text()) + "\nError while translating msg body: " + reason + "\n\n");
+            super(GoText.quote(output.text()) + "\nError while translating msg body: " + reason + "\n\n");
         }
     }
 

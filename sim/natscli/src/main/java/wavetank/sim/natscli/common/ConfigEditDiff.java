@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.Placement;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.stream.StreamSource;
-import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.format.Humanize;
 
 /**
@@ -24,8 +24,8 @@ public final class ConfigEditDiff {
     public record Field<C>(String name, Function<C, Object> value) {}
 
     private static final List<Field<StreamConfig>> FIELDS = List.of(
-            new Field<>("Name", c -> AssetNames.quote(c.name())),
-            new Field<>("Description", c -> AssetNames.quote(c.description())),
+            new Field<>("Name", c -> GoText.quote(c.name())),
+            new Field<>("Description", c -> GoText.quote(c.description())),
             new Field<>("Subjects", c -> formatList(c.subjects())),
             new Field<>("Retention", c -> goEnumName(c.retention())),
             new Field<>("MaxConsumers", StreamConfig::maxConsumers),
@@ -84,7 +84,7 @@ public final class ConfigEditDiff {
     }
 
     private static String formatList(List<String> items) {
-        return items.stream().sorted().map(AssetNames::quote).toList().toString();
+        return items.stream().sorted().map(GoText::quote).toList().toString();
     }
 
     private static String formatDuration(long nanos) {
@@ -104,10 +104,10 @@ public final class ConfigEditDiff {
         if (placement == null) {
             return "nil";
         }
-        return "cluster " + AssetNames.quote(placement.cluster()) + ", tags " + formatList(placement.tags());
+        return "cluster " + GoText.quote(placement.cluster()) + ", tags " + formatList(placement.tags());
     }
 
     private static String formatSource(StreamSource source) {
-        return AssetNames.quote(source.name());
+        return GoText.quote(source.name());
     }
 }

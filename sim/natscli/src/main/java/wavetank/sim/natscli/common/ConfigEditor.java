@@ -26,7 +26,7 @@ public final class ConfigEditor {
     private ConfigEditor() {}
 
     public static StreamConfig edit(CliSession session, StreamConfig config) throws CommandException {
-        return ConfigFiles.streamConfig(edit(session, ConfigFiles.toJson(config)));
+        return ConfigFiles.parseStreamConfig(edit(session, ConfigFiles.toJson(config)));
     }
 
     public static ConsumerConfig edit(CliSession session, ConsumerConfig config) throws CommandException {

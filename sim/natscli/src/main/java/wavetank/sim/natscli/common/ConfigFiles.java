@@ -9,16 +9,13 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.common.Payload;
-import wavetank.core.api.common.Placement;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.json.RequestReader;
 import wavetank.sim.json.RequestWriter;
-import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
-import wavetank.sim.natscli.format.JsonIndent;
-import wavetank.sim.natscli.stream.StreamConfigWizard;
 
 /**
  * Reader and writer of {@code --config} files, which hold either a configuration or the output of {@code info --json}.
@@ -30,50 +27,20 @@ public final class ConfigFiles {
 
     /** Serializes a stream configuration as indented JSON. */
     public static String toJson(StreamConfig config) {
-        return JsonIndent.of(
-                RequestWriter.write(new ApiRequest.StreamCreate(config, false)).text(), "  ");
+        return GoText.indent(
+                RequestWriter.write(new ApiRequest.StreamCreate(config, false)).text());
     }
 
     /** Serializes a consumer configuration as indented JSON. */
     public static String toJson(ConsumerConfig config) {
         String request = RequestWriter.write(new ApiRequest.ConsumerCreate("", config, "", false))
                 .text();
-        return JsonIndent.of(String.valueOf(extractField(request, "config")), "  ");
-    }
-
-    /**
-     * Reads the {@code --config} file and applies the overriding arguments and flags (natscli {@code prepareConfig}).
-     */
-    public static StreamConfig streamConfig(CliSession session) throws CommandException {
-        ParsedArgs args = session.args();
-        StreamConfig.Builder config;
-        try {
-            config = readStreamConfig(session).toBuilder();
-        } catch (CommandException e) {
-            throw e.withContext("invalid input");
-        }
-        config.metadata = MetadataFlags.withoutReservedKeys(config.metadata);
-        if (!args.strings("subjects").isEmpty()) {
-            config.subjects = args.strings("subjects");
-        }
-        Placement placement = config.placement == null ? Placement.NONE : config.placement;
-        String cluster = args.string("cluster").isEmpty() ? placement.cluster() : args.string("cluster");
-        var tags = StreamConfigWizard.placementTags(args).isEmpty()
-                ? placement.tags()
-                : StreamConfigWizard.placementTags(args);
-        config.placement = cluster.isEmpty() && tags.isEmpty() ? null : new Placement(cluster, tags, "");
-        if (!args.string("description").isEmpty()) {
-            config.description = args.string("description");
-        }
-        if (args.number("replicas") > 0) {
-            config.numReplicas = (int) args.number("replicas");
-        }
-        return config.build();
+        return GoText.indent(String.valueOf(extractField(request, "config")));
     }
 
     /** Reads the {@code --config} file, overriding only the stream name with the command's argument. */
     public static StreamConfig readStreamConfig(CliSession session) throws CommandException {
-        StreamConfig config = streamConfig(read(session));
+        StreamConfig config = parseStreamConfig(read(session));
         String name = session.args().argument("stream");
         if (name.isEmpty()) {
             return config;
@@ -83,7 +50,7 @@ public final class ConfigFiles {
         return renamed.build();
     }
 
-    static StreamConfig streamConfig(String text) throws CommandException {
+    static StreamConfig parseStreamConfig(String text) throws CommandException {
         String config = extractField(text, "config");
         ApiRequest request = RequestReader.read("$JS.API.STREAM.CREATE.x", Payload.of(config == null ? text : config));
         if (!(request instanceof ApiRequest.StreamCreate create)) {

@@ -7,17 +7,16 @@ import wavetank.sim.natscli.client.CommandException;
 
 /** Placeholders for commands of the real CLI that appear in help but are not simulated. */
 public final class UnsimulatedCommands {
-    /** The line that their help prints. */
-    public static final String NOTE = "The simulator does not play this command.\n";
-
     private UnsimulatedCommands() {}
 
+    /** Defines a command that accepts any arguments and fails when it is run. */
     public static CliCommand<CliAction> command(String name, String help) {
         return CliCommand.<CliAction>named(name, help)
                 .arguments(PositionalArgument.string("args", "").asVariadic())
                 .ignoreUnknownFlags()
+                .replaceHelpPage("This command is not simulated.\n")
                 .action(session -> {
-                    throw CommandException.of("the simulator does not play the command " + name);
+                    throw CommandException.of("the " + name + " command is not simulated");
                 });
     }
 }

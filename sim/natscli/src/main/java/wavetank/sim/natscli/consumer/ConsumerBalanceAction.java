@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.api.common.ClusterInfo;
 import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
@@ -52,7 +52,7 @@ final class ConsumerBalanceAction {
         for (ConsumerInfo consumer : consumers) {
             ClusterInfo cluster = consumer.cluster();
             if (cluster == null) {
-                throw CommandException.of("consumer " + AssetNames.quote(consumer.name()) + " has no cluster info");
+                throw CommandException.of("consumer " + GoText.quote(consumer.name()) + " has no cluster info");
             }
             entities.add(new LeaderBalancer.Entity(consumer.name(), cluster));
         }

@@ -41,7 +41,7 @@ public final class ConsumerCommands {
                 .aliases("con", "obs", "c")
                 .flags(CliFlag.bool("all", "Operate on all streams including system ones")
                         .withShortName('a'))
-                .subcommand(ConsumerCommands::commands);
+                .lazySubcommands(ConsumerCommands::commands);
     }
 
     private static List<CliCommand<CliAction>> commands() {

@@ -3,8 +3,8 @@ package wavetank.sim.natscli.consumer;
 import java.util.List;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
@@ -25,9 +25,9 @@ final class ConsumerEditAction {
     /** The editable fields, named as in the NATS Go struct. */
     private static final List<Field<ConsumerConfig>> FIELDS = List.of(
             new Field<>("AckWait", c -> Humanize.goDuration(c.ackWaitNanos())),
-            new Field<>("DeliverSubject", c -> AssetNames.quote(c.deliverSubject())),
-            new Field<>("Description", c -> AssetNames.quote(c.description())),
-            new Field<>("FilterSubject", c -> AssetNames.quote(c.filterSubject())),
+            new Field<>("DeliverSubject", c -> GoText.quote(c.deliverSubject())),
+            new Field<>("Description", c -> GoText.quote(c.description())),
+            new Field<>("FilterSubject", c -> GoText.quote(c.filterSubject())),
             new Field<>("FilterSubjects", ConsumerConfig::filterSubjects),
             new Field<>("MaxAckPending", ConsumerConfig::maxAckPending),
             new Field<>("MaxDeliver", ConsumerConfig::maxDeliver),
@@ -37,7 +37,7 @@ final class ConsumerEditAction {
             new Field<>("MaxRequestBatch", ConsumerConfig::maxRequestBatch),
             new Field<>("MaxRequestExpires", c -> Humanize.goDuration(c.maxRequestExpiresNanos())),
             new Field<>("MaxRequestMaxBytes", ConsumerConfig::maxRequestMaxBytes),
-            new Field<>("SampleFrequency", c -> AssetNames.quote(c.sampleFrequency())),
+            new Field<>("SampleFrequency", c -> GoText.quote(c.sampleFrequency())),
             new Field<>("HeadersOnly", ConsumerConfig::headersOnly),
             new Field<>("InactiveThreshold", c -> Humanize.goDuration(c.inactiveThresholdNanos())),
             new Field<>("Replicas", ConsumerConfig::numReplicas),

@@ -7,6 +7,7 @@ import wavetank.core.api.ApiRequest;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.json.RequestWriter;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.AssetNames;
@@ -72,10 +73,10 @@ final class ConsumerNextAction {
         try {
             info = cachedInfo.isPresent() ? cachedInfo.get() : api.consumerInfo(stream, consumer);
         } catch (CommandException e) {
-            throw e.withContext("could not load consumer " + AssetNames.quote(consumer));
+            throw e.withContext("could not load consumer " + GoText.quote(consumer));
         }
         if (!info.config().deliverSubject().isEmpty()) {
-            throw CommandException.fatal("consumer " + AssetNames.quote(consumer) + " is not a Pull consumer");
+            throw CommandException.fatal("consumer " + GoText.quote(consumer) + " is not a Pull consumer");
         }
     }
 

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.ClusterInfo;
 import wavetank.core.api.common.Placement;
 import wavetank.core.api.consumer.ConsumerInfo;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
@@ -27,12 +27,12 @@ final class ConsumerStepDownAction {
         ConsumerInfo before = api.consumerInfo(selected.stream(), selected.name());
         ClusterInfo cluster = before.cluster();
         if (cluster == null) {
-            throw CommandException.of("consumer " + AssetNames.quote(selected.stream()) + " > "
-                    + AssetNames.quote(selected.name()) + " is not clustered");
+            throw CommandException.of("consumer " + GoText.quote(selected.stream()) + " > "
+                    + GoText.quote(selected.name()) + " is not clustered");
         }
         String leader = StreamClusterActions.leaderOf(session, cluster, "consumer has no current leader");
         Placement placement = StreamClusterActions.preferredPlacement(session, api);
-        session.log("Requesting leader step down of " + AssetNames.quote(leader) + " in a "
+        session.log("Requesting leader step down of " + GoText.quote(leader) + " in a "
                 + (cluster.replicas().size() + 1) + " peer RAFT group");
         api.stepDownConsumer(selected.stream(), selected.name(), placement);
         ConsumerInfo after = awaitLeader(session, api, before, leader);
@@ -65,7 +65,7 @@ final class ConsumerStepDownAction {
         if (cluster.leader().equals(leader)) {
             return false;
         }
-        session.log("New leader elected " + AssetNames.quote(cluster.leader()));
+        session.log("New leader elected " + GoText.quote(cluster.leader()));
         return true;
     }
 }

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import wavetank.core.api.common.DigitParser;
 
 /** The metadata of a stream or consumer, separated into server entries ({@code _nats.*}) and user entries. */
 public final class AssetMetadata {
@@ -49,5 +50,10 @@ public final class AssetMetadata {
 
     private String value(String key) {
         return metadata.getOrDefault(key, "");
+    }
+
+    /** Returns the API level that an asset's metadata requires; 0 if it is unknown. */
+    public static int requiredApiLevel(SortedMap<String, String> metadata) {
+        return (int) DigitParser.parse(new AssetMetadata(metadata).requiredLevel(), DigitParser.MAX_INT_DIGITS, 0);
     }
 }

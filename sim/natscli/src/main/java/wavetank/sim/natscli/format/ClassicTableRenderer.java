@@ -63,7 +63,7 @@ final class ClassicTableRenderer {
             widen(texts(row.cells()));
         }
         widen(texts(table.footer()));
-        int missing = DisplayWidth.of(table.title()) + 2 - innerWidth();
+        int missing = TextTable.displayWidth(table.title()) + 2 - innerWidth();
         if (missing > 0 && !table.title().isEmpty()) {
             widths[widths.length - 1] += missing;
         }
@@ -71,7 +71,7 @@ final class ClassicTableRenderer {
 
     private void widen(List<String> texts) {
         for (int column = 0; column < texts.size(); column++) {
-            widths[column] = Math.max(widths[column], DisplayWidth.of(texts.get(column)));
+            widths[column] = Math.max(widths[column], TextTable.displayWidth(texts.get(column)));
         }
     }
 
@@ -90,7 +90,7 @@ final class ClassicTableRenderer {
 
     /** Appends the centered title. An odd space of padding goes to the right. */
     private void appendTitle() {
-        int free = innerWidth() - DisplayWidth.of(table.title());
+        int free = innerWidth() - TextTable.displayWidth(table.title());
         int left = free / 2;
         out.append(box.vertical())
                 .append(" ".repeat(left))
@@ -106,7 +106,7 @@ final class ClassicTableRenderer {
             out.append(box.vertical())
                     .append(' ')
                     .append(text)
-                    .append(" ".repeat(widths[column] - DisplayWidth.of(text) + 1));
+                    .append(" ".repeat(widths[column] - TextTable.displayWidth(text) + 1));
         }
         out.append(box.vertical()).append('\n');
     }

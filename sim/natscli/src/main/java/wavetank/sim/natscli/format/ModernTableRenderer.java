@@ -5,6 +5,7 @@ import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jline.utils.AttributedString;
 import wavetank.sim.natscli.format.TextTable.Cell;
 import wavetank.sim.natscli.format.TextTable.Row;
 
@@ -97,7 +98,7 @@ final class ModernTableRenderer {
     private void widen(List<Cell> cells) {
         for (int column = 0; column < cells.size(); column++) {
             for (String line : lines(cells.get(column))) {
-                widths[column] = Math.max(widths[column], DisplayWidth.of(line));
+                widths[column] = Math.max(widths[column], TextTable.displayWidth(line));
             }
         }
     }
@@ -117,7 +118,7 @@ final class ModernTableRenderer {
         appendUntruncated(
                 colorize(box.top().left()) + colorize(line) + colorize(box.top().right()));
         for (String piece : wrapTitle(table.title(), available)) {
-            int free = available - DisplayWidth.of(piece);
+            int free = available - TextTable.displayWidth(piece);
             int after = free / 2;
             appendUntruncated(colorize(box.vertical()) + " " + " ".repeat(free - after) + piece + " ".repeat(after)
                     + " " + colorize(box.vertical()));
@@ -128,13 +129,18 @@ final class ModernTableRenderer {
     private static List<String> wrapTitle(String title, int available) {
         List<String> pieces = new ArrayList<>();
         String rest = title.strip();
-        while (DisplayWidth.of(rest) > available) {
-            String piece = DisplayWidth.truncate(rest, available);
+        while (TextTable.displayWidth(rest) > available) {
+            String piece = truncate(rest, available);
             pieces.add(piece.strip());
             rest = rest.substring(Math.max(1, piece.length())).strip();
         }
         pieces.add(rest);
         return pieces;
+    }
+
+    /** Returns the longest prefix that fits into the given number of columns, without escape sequences. */
+    private static String truncate(String text, int columns) {
+        return AttributedString.fromAnsi(text).columnSubSequence(0, columns).toString();
     }
 
     private void appendCells(List<Cell> cells) {
@@ -162,7 +168,7 @@ final class ModernTableRenderer {
             boolean isEmpty =
                     column >= cells.size() || number >= cells.get(column).size();
             String content = isEmpty ? "" : cells.get(column).get(number);
-            String padding = " ".repeat(widths[column] - DisplayWidth.of(content));
+            String padding = " ".repeat(widths[column] - TextTable.displayWidth(content));
             text.border(box.vertical());
             text.text(" " + (rightAligned[column] ? padding + content : content + padding) + " ", widths[column] + 2);
         }
@@ -209,7 +215,7 @@ final class ModernTableRenderer {
         private int width;
 
         void border(String piece) {
-            add(piece, DisplayWidth.of(piece), true);
+            add(piece, TextTable.displayWidth(piece), true);
         }
 
         void text(String piece, int columns) {
@@ -225,11 +231,11 @@ final class ModernTableRenderer {
 
         void flush() {
             boolean truncated = context.isTerminal() && width > context.terminalWidth();
-            int available = truncated ? context.terminalWidth() - DisplayWidth.of(TRUNCATION_MARK) : width;
+            int available = truncated ? context.terminalWidth() - TextTable.displayWidth(TRUNCATION_MARK) : width;
             for (int index = 0; index < pieces.size(); index++) {
                 String piece = pieces.get(index);
                 int columns = pieceWidths.getInt(index);
-                String shown = columns <= available ? piece : DisplayWidth.truncate(piece, available);
+                String shown = columns <= available ? piece : truncate(piece, available);
                 out.append(borders.getBoolean(index) ? colorize(shown) : shown);
                 available = Math.max(0, available - columns);
             }

@@ -2,6 +2,8 @@ package wavetank.sim.natscli.format;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jline.utils.AttributedString;
+import org.jline.utils.WCWidth;
 
 /**
  * The content of a table, independent of its rendering: a title, a header, rows with optional separators, and a footer.
@@ -117,5 +119,17 @@ public final class TextTable {
             cells.add(Cell.of(value));
         }
         return cells;
+    }
+
+    /** Returns the number of terminal columns that a string takes. Escape sequences and control characters take none. */
+    static int displayWidth(String text) {
+        String visible = text.indexOf('\u001b') < 0 ? text : AttributedString.stripAnsi(text);
+        int columns = 0;
+        for (int i = 0; i < visible.length(); ) {
+            int codePoint = visible.codePointAt(i);
+            columns += codePoint >= ' ' && codePoint <= '~' ? 1 : Math.max(0, WCWidth.wcwidth(codePoint));
+            i += Character.charCount(codePoint);
+        }
+        return columns;
     }
 }

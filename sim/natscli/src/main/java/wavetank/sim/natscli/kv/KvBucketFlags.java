@@ -13,8 +13,8 @@ import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTransform;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.gocompat.GoStrconv;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.common.ByteSizeParser;
 import wavetank.sim.natscli.common.MetadataFlags;
@@ -50,8 +50,7 @@ final class KvBucketFlags {
         try {
             history = GoStrconv.atoi(text);
         } catch (GoStrconv.InvalidNumberException e) {
-            throw CommandException.of(
-                    "history: strconv.ParseInt: parsing " + AssetNames.quote(text) + ": invalid syntax");
+            throw CommandException.of("history: strconv.ParseInt: parsing " + GoText.quote(text) + ": invalid syntax");
         }
         if (history < 1) {
             throw CommandException.of("history: must be greater than or equal to 1");

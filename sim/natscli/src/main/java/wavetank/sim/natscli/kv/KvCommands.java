@@ -20,7 +20,7 @@ public final class KvCommands {
     public static CliCommand<CliAction> command() {
         return CliCommand.<CliAction>named("kv", "Interacts with a JetStream based Key-Value store")
                 .longHelp(HELP)
-                .subcommand(KvCommands::commands);
+                .lazySubcommands(KvCommands::commands);
     }
 
     private static List<CliCommand<CliAction>> commands() {

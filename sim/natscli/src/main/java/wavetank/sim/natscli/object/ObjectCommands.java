@@ -21,7 +21,7 @@ public final class ObjectCommands {
         return CliCommand.<CliAction>named("object", "Interacts with a JetStream based Object store")
                 .aliases("obj")
                 .longHelp(HELP)
-                .subcommand(ObjectCommands::commands);
+                .lazySubcommands(ObjectCommands::commands);
     }
 
     private static List<CliCommand<CliAction>> commands() {

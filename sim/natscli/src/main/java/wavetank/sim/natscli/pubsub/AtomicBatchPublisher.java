@@ -6,8 +6,8 @@ import java.util.Optional;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
@@ -67,7 +67,7 @@ final class AtomicBatchPublisher {
         messages.add(
                 new BatchMessage(subject, PublishAction.parseHeaders(session, args.strings("header"), number), body));
         if (!args.isTrue("quiet")) {
-            session.log("Adding " + body.size() + " bytes to batch on subject " + AssetNames.quote(subject));
+            session.log("Adding " + body.size() + " bytes to batch on subject " + GoText.quote(subject));
         }
     }
 
@@ -97,7 +97,7 @@ final class AtomicBatchPublisher {
         if (!args.isTrue("quiet")) {
             session.log("Wrote batch ID: " + ack.batch() + " Messages: " + Humanize.commas(ack.count()) + " Sequence: "
                     + Humanize.commas(ack.seq())
-                    + (ack.domain().isEmpty() ? "" : " Domain: " + AssetNames.quote(ack.domain())));
+                    + (ack.domain().isEmpty() ? "" : " Domain: " + GoText.quote(ack.domain())));
         }
     }
 }

@@ -20,6 +20,8 @@ final class CliSubscription {
     private static final String INBOXES = "_INBOX.>";
     private static final String CLEAR_SCREEN = "\u001b[2J\u001b[H";
     private static final long NANOS_PER_MICRO = 1_000;
+    private static final int MIN_TERMINAL_SIZE = 20;
+    private static final int MAX_GRAPHS = 4;
 
     private final CliSession session;
     private final ParsedArgs args;
@@ -81,7 +83,7 @@ final class CliSubscription {
                     + ignoredSubjectsNote());
         }
         if (args.isTrue("graph")) {
-            graph = Optional.of(session.rateGraph(options.subjects()));
+            graph = Optional.of(createRateGraph(options.subjects()));
         }
         for (String subject : options.subjects()) {
             cleanups.add(session.connection()
@@ -217,5 +219,19 @@ final class CliSubscription {
                 scheduleReport();
             });
         }
+    }
+
+    /** Creates a rate graph sized for the terminal. */
+    private RateGraph createRateGraph(List<String> subjects) throws CommandException {
+        if (session.terminalWidth() == 0 || session.terminalHeight() == 0) {
+            throw CommandException.of("failed to get terminal dimensions: inappropriate ioctl for device");
+        }
+        if (Math.min(session.terminalWidth(), session.terminalHeight()) < MIN_TERMINAL_SIZE) {
+            throw CommandException.of("please increase terminal dimensions");
+        }
+        if (subjects.size() > MAX_GRAPHS) {
+            throw CommandException.of("maximum 4 subject patterns may be graphed");
+        }
+        return new RateGraph(subjects, session.terminalWidth(), session.terminalHeight());
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import wavetank.core.api.common.Payload;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.json.natscli.EventMessage;
 import wavetank.sim.natscli.args.CliCommand;
@@ -18,7 +19,6 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.OrderedPullConsumer;
 import wavetank.sim.natscli.format.Humanize;
-import wavetank.sim.natscli.format.JsonIndent;
 
 /** Implementation of {@code events}: prints advisories and system events as they arrive. */
 public final class EventsAction {
@@ -186,11 +186,10 @@ public final class EventsAction {
         String schema = String.join("/", List.of(names).subList(2, names.length));
         String data = text.replaceAll(",\"offline\":true(,\"active\":)", "$1")
                 .replaceAll("(,\"active\":\\d+)(,\"lag\":\\d+)?(,\"peer\":\"\\w+\")", "$1");
-        return Optional.of(JsonIndent.of(
+        return Optional.of(GoText.indent(
                 "{\"type\":\"" + event.type() + "\",\"time\":\"" + event.string("timestamp") + "\",\"id\":\""
                         + event.id()
                         + "\",\"source\":\"urn:nats:" + names[2] + "\",\"dataschema\":\"" + SCHEMAS + schema
-                        + ".json\",\"specversion\":\"1.0\",\"subject\":\"" + names[3] + "\",\"data\":" + data + "}",
-                "  "));
+                        + ".json\",\"specversion\":\"1.0\",\"subject\":\"" + names[3] + "\",\"data\":" + data + "}"));
     }
 }

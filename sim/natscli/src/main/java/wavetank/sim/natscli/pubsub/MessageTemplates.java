@@ -6,7 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.format.Humanize;
@@ -69,7 +69,7 @@ final class MessageTemplates {
             case "Time" -> GO_KITCHEN_TIME.format(now.atZone(session.zone()));
             case "ID" -> session.uniqueId(ID_LENGTH);
             case "Random" -> random(session, arguments);
-            default -> throw CommandException.of(ERROR_PREFIX + "function " + AssetNames.quote(name) + " not defined");
+            default -> throw CommandException.of(ERROR_PREFIX + "function " + GoText.quote(name) + " not defined");
         };
     }
 

@@ -6,14 +6,13 @@ import java.util.Optional;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.json.ResponseReader;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
-import wavetank.sim.natscli.client.SystemClient;
 import wavetank.sim.natscli.format.Humanize;
 
 /**
@@ -76,7 +75,7 @@ public final class PublishAction {
                 Instant start = session.now();
                 logPublished(payload, subject);
                 publishToStream(subject, headers, payload);
-                sleepMicros -= SystemClient.microsSince(start, session.connection());
+                sleepMicros -= session.connection().microsSince(start);
             } else {
                 session.connection().publish(subject, args.string("reply"), headers, payload);
             }
@@ -91,7 +90,7 @@ public final class PublishAction {
 
     private void logPublished(Payload body, String subject) throws CommandException {
         if (!args.isTrue("quiet")) {
-            session.log("Published " + body.size() + " bytes to " + AssetNames.quote(subject));
+            session.log("Published " + body.size() + " bytes to " + GoText.quote(subject));
         }
     }
 
@@ -101,7 +100,7 @@ public final class PublishAction {
         for (String line : lines) {
             String[] parts = line.split(":", 2);
             if (parts.length != 2) {
-                throw CommandException.of("invalid header " + AssetNames.quote(line));
+                throw CommandException.of("invalid header " + GoText.quote(line));
             }
             try {
                 headers = headers.with(parts[0].strip(), MessageTemplates.expand(session, parts[1].strip(), number));
@@ -126,7 +125,7 @@ public final class PublishAction {
         }
         if (!args.isTrue("quiet")) {
             session.log("Stored in Stream: " + ack.stream() + " Sequence: " + Humanize.commas(ack.seq())
-                    + (ack.domain().isEmpty() ? "" : " Domain: " + AssetNames.quote(ack.domain()))
+                    + (ack.domain().isEmpty() ? "" : " Domain: " + GoText.quote(ack.domain()))
                     + (ack.duplicate() ? " Duplicate: true" : ""));
         }
     }

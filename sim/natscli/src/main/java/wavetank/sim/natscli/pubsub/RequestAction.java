@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
-import wavetank.sim.natscli.client.SystemClient;
 import wavetank.sim.natscli.common.BodyFormatter;
 import wavetank.sim.natscli.format.Humanize;
 
@@ -58,7 +57,7 @@ final class RequestAction {
         String subject = MessageTemplates.expandOrKeep(session, "subject", args.argument("subject"), number);
         Payload body = Payload.of(MessageTemplates.expandOrKeep(session, "body", text, number));
         if (!args.isTrue("raw")) {
-            session.log("Sending request on " + AssetNames.quote(subject));
+            session.log("Sending request on " + GoText.quote(subject));
         }
         Headers headers = PublishAction.parseHeaders(session, args.strings("header"), number);
         int replies = args.isTrue("wait-for-empty") ? UNLIMITED : (int) args.number("replies");
@@ -91,7 +90,7 @@ final class RequestAction {
                 return true;
             }
         }
-        boolean timedOut = SystemClient.microsSince(start, session.connection()) >= session.timeoutMicros();
+        boolean timedOut = session.connection().microsSince(start) >= session.timeoutMicros();
         return !replies.isEmpty() || timedOut;
     }
 

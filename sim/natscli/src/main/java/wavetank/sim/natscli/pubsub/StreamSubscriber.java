@@ -9,8 +9,8 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.api.consumer.DeliverPolicy;
 import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
@@ -103,12 +103,12 @@ final class StreamSubscriber {
                 library.createConsumer(name, durable, builder.build(), "create");
             } catch (CommandException e) {
                 throw CommandException.of(
-                        "failed to create durable consumer " + AssetNames.quote(durable) + ": " + e.message());
+                        "failed to create durable consumer " + GoText.quote(durable) + ": " + e.message());
             }
             return requireConsumer(durable);
         }
-        String suffix = " consumer " + AssetNames.quote(durable);
-        String subscribing = "Subscribing to JetStream Stream " + AssetNames.quote(name) + " using existing ";
+        String suffix = " consumer " + GoText.quote(durable);
+        String subscribing = "Subscribing to JetStream Stream " + GoText.quote(name) + " using existing ";
         ConsumerInfo info = requireConsumer(durable);
         if (info.config().deliverSubject().isEmpty()) {
             session.log(subscribing + "pull" + suffix);
@@ -116,7 +116,7 @@ final class StreamSubscriber {
         }
         info = requireConsumer(durable);
         session.log(subscribing + "push" + suffix);
-        session.log("Detected push" + suffix + " on stream " + AssetNames.quote(name)
+        session.log("Detected push" + suffix + " on stream " + GoText.quote(name)
                 + " — push consumers are deprecated and will be removed in a future release."
                 + " Please update to use a pull-based consumer.");
         return info;

@@ -7,9 +7,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.Payload;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.json.NatsCliJson;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
@@ -59,11 +59,11 @@ final class SubscriptionPrinter {
         } else {
             String time = "[#" + number + "]"
                     + formatTimestamp(session.requireConnection().now(), start);
-            String reply = message.reply().isEmpty() ? "" : " with reply " + AssetNames.quote(message.reply());
-            session.printLine(time + " Received on " + AssetNames.quote(message.subject()) + reply);
+            String reply = message.reply().isEmpty() ? "" : " with reply " + GoText.quote(message.reply());
+            session.printLine(time + " Received on " + GoText.quote(message.subject()) + reply);
             printContent(message);
             if (response != null) {
-                session.printLine(time + " Matched reply on " + AssetNames.quote(response.subject()));
+                session.printLine(time + " Matched reply on " + GoText.quote(response.subject()));
                 printHeadersAndBody(response);
             }
         }

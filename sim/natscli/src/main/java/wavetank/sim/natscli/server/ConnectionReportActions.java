@@ -172,7 +172,7 @@ public final class ConnectionReportActions {
         }
         List<AccountActivityReport.Statistics> servers = new ArrayList<>();
         for (CliConnection.Message reply : replies) {
-            ApiResponse.Monitor response = MonitorReportActions.parseResponse(reply);
+            ApiResponse.Monitor response = SystemClient.parseMonitorResponse(reply);
             if (response.data() instanceof MonitorData.AccountStats stats
                     && !stats.accounts().isEmpty()) {
                 servers.add(new AccountActivityReport.Statistics(

@@ -1,10 +1,7 @@
 package wavetank.sim.natscli.server;
 
 import java.util.List;
-import java.util.SortedMap;
-import wavetank.core.api.common.DigitParser;
 import wavetank.sim.json.natscli.ReportJson.Asset;
-import wavetank.sim.natscli.format.AssetMetadata;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
@@ -13,11 +10,6 @@ import wavetank.sim.natscli.format.TextTable;
  */
 public final class DowngradeReport {
     private DowngradeReport() {}
-
-    /** Returns the API level that an asset's metadata requires. */
-    public static int requiredApiLevel(SortedMap<String, String> metadata) {
-        return (int) DigitParser.parse(new AssetMetadata(metadata).requiredLevel(), DigitParser.MAX_INT_DIGITS, 0);
-    }
 
     /**
      * Renders a stream table and a consumer table, each followed by a blank line, or a notice that all assets are

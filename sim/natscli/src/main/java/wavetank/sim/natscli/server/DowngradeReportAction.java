@@ -22,6 +22,7 @@ import wavetank.sim.natscli.client.CliAction;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.SystemClient;
+import wavetank.sim.natscli.format.AssetMetadata;
 
 /**
  * Implementation of {@code server report downgrade}: scans all servers for streams and consumers that need a higher API
@@ -96,7 +97,7 @@ final class DowngradeReportAction {
 
     private void collectStream(String account, StreamDetail stream) {
         StreamConfig config = stream.config();
-        int streamLevel = config == null ? 0 : DowngradeReport.requiredApiLevel(config.metadata());
+        int streamLevel = config == null ? 0 : AssetMetadata.requiredApiLevel(config.metadata());
         if (streamLevel > targetLevel) {
             streams.add(new Asset(account, stream.name(), "", streamLevel));
         }
@@ -107,8 +108,7 @@ final class DowngradeReportAction {
             reported.forEach(info -> byName.put(info.name(), info));
         }
         byName.forEach((name, consumer) -> {
-            int consumerLevel =
-                    DowngradeReport.requiredApiLevel(consumer.config().metadata());
+            int consumerLevel = AssetMetadata.requiredApiLevel(consumer.config().metadata());
             if (consumerLevel > targetLevel || streamIncompatible) {
                 consumers.add(new Asset(account, stream.name() + (streamIncompatible ? "*" : ""), name, consumerLevel));
             }

@@ -3,17 +3,17 @@ package wavetank.sim.natscli.server;
 import java.util.List;
 import wavetank.core.api.monitor.EventFilter;
 import wavetank.core.api.monitor.JszOptions;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.SystemClient;
-import wavetank.sim.natscli.format.JsonIndent;
 
 /** Implementation of {@code server request jetstream}: prints each server's raw JSZ response on one line. */
 final class JszRequestAction {
     /** natscli 0.0.22 prints the responses as indented JSON. */
-    private static final String FIRST_GENERATION_INDENT = "   ";
+    private static final int FIRST_GENERATION_INDENT = 3;
 
     private JszRequestAction() {}
 
@@ -36,7 +36,7 @@ final class JszRequestAction {
     }
 
     private static String formatResponse(CliSession session, String json) {
-        return session.isFirstGeneration() ? JsonIndent.of(json, FIRST_GENERATION_INDENT) : json;
+        return session.isFirstGeneration() ? GoText.indent(json, FIRST_GENERATION_INDENT) : json;
     }
 
     private static JszOptions options(ParsedArgs args) {

@@ -8,8 +8,8 @@ import wavetank.core.api.common.Placement;
 import wavetank.core.api.monitor.EventFilter;
 import wavetank.core.api.monitor.JetStreamInfo;
 import wavetank.core.api.monitor.MetaClusterInfo;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
@@ -88,7 +88,7 @@ final class MetaClusterActions {
         session.log(
                 session.style() == CliStyle.DOCS
                         ? "Current leader: " + leader
-                        : "Requesting leader step down of " + AssetNames.quote(leader) + " in a " + peers
+                        : "Requesting leader step down of " + GoText.quote(leader) + " in a " + peers
                                 + " peer RAFT group");
     }
 
@@ -106,7 +106,7 @@ final class MetaClusterActions {
         session.log(
                 session.style() == CliStyle.DOCS
                         ? "New leader: " + currentLeader
-                        : "New leader elected " + AssetNames.quote(currentLeader));
+                        : "New leader elected " + GoText.quote(currentLeader));
         return true;
     }
 

@@ -4,21 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.ApiResponse;
-import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.monitor.EventFilter;
 import wavetank.core.api.monitor.GatewayList;
 import wavetank.core.api.monitor.HealthStatus;
-import wavetank.core.api.monitor.MonitorData;
 import wavetank.core.api.monitor.MonitorOptions;
 import wavetank.core.api.monitor.RouteList;
 import wavetank.core.api.monitor.ServerVariables;
-import wavetank.sim.gocompat.JsonException;
 import wavetank.sim.json.RequestWriter;
-import wavetank.sim.json.ResponseReader;
 import wavetank.sim.json.natscli.ReportJson;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliConnection;
@@ -32,8 +27,6 @@ import wavetank.sim.natscli.client.SystemClient;
  */
 public final class MonitorReportActions {
     private static final int SERVER_ID_LENGTH = 56;
-    private static final String NO_RESULTS =
-            "no results received, ensure the account used has system privileges and appropriate permissions";
 
     private MonitorReportActions() {}
 
@@ -42,32 +35,10 @@ public final class MonitorReportActions {
     static int info(CliSession session) throws CommandException {
         String server = session.args().argument("server");
         boolean isId = server.length() == SERVER_ID_LENGTH && server.matches("[A-Z0-9]+");
-        ServerVariables variables = isId
-                ? requestVarz(session, "$SYS.REQ.SERVER." + server + ".VARZ", Payload.of("{}"))
-                : requestVarz(session, server);
+        SystemClient system = new SystemClient(session);
+        ServerVariables variables = isId ? system.varzById(server) : system.varzByName(server);
         session.print(ServerInfoReport.render(variables, session.reportContext()));
         return 0;
-    }
-
-    /** Requests VARZ from the server with the given name. */
-    public static ServerVariables requestVarz(CliSession session, String name) throws CommandException {
-        EventFilter filter = new EventFilter(name, "", "", true, List.of(), "");
-        Payload body = RequestWriter.write(new ApiRequest.Monitor(new MonitorOptions.Varz(), filter));
-        return requestVarz(session, SystemClient.PING + ".VARZ", body);
-    }
-
-    private static ServerVariables requestVarz(CliSession session, String subject, Payload body)
-            throws CommandException {
-        session.trace(">>> " + subject + ": " + body.text() + "\n");
-        CliConnection.RequestResult result =
-                session.connection().request(subject, Headers.NONE, body, session.timeoutMicros());
-        if (!(result instanceof CliConnection.RequestResult.Success success)) {
-            throw CommandException.of(NO_RESULTS);
-        }
-        if (!(parseData(success.message()) instanceof ServerVariables variables)) {
-            throw CommandException.of("no data received in response");
-        }
-        return variables;
     }
 
     // ---- reports
@@ -178,7 +149,7 @@ public final class MonitorReportActions {
         List<ApiResponse.Monitor> responses = new ArrayList<>();
         for (CliConnection.Message reply : new SystemClient(session)
                 .requestAll(SystemClient.PING + "." + service, RequestWriter.write(request), expected)) {
-            responses.add(parseResponse(reply));
+            responses.add(SystemClient.parseMonitorResponse(reply));
         }
         return responses;
     }
@@ -191,26 +162,5 @@ public final class MonitorReportActions {
                 true,
                 List.copyOf(args.strings("tags")),
                 args.string("js-domain"));
-    }
-
-    static ApiResponse.Monitor parseResponse(CliConnection.Message reply) throws CommandException {
-        ApiResponse response;
-        try {
-            response = ResponseReader.read(reply.payload());
-        } catch (JsonException e) {
-            throw CommandException.of(String.valueOf(e.getMessage()));
-        }
-        if (response instanceof ApiResponse.SystemError error) {
-            throw CommandException.of(error.description() + " (0)");
-        }
-        if (response instanceof ApiResponse.Monitor monitor) {
-            return monitor;
-        }
-        throw CommandException.of("no data received");
-    }
-
-    /** Returns the data of a monitoring response, or null if it has none. */
-    static @Nullable MonitorData parseData(CliConnection.Message reply) throws CommandException {
-        return parseResponse(reply).data();
     }
 }

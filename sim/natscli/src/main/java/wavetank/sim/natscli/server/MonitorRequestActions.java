@@ -5,13 +5,13 @@ import wavetank.core.api.ApiRequest;
 import wavetank.core.api.monitor.ConnectionList;
 import wavetank.core.api.monitor.EventFilter;
 import wavetank.core.api.monitor.MonitorOptions;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.json.RequestWriter;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.SystemClient;
-import wavetank.sim.natscli.format.JsonIndent;
 
 /**
  * Implementations of the {@code server request} commands other than {@code jetstream}. They print each server's raw
@@ -70,7 +70,7 @@ final class MonitorRequestActions {
                 args.string("filter-account"),
                 args.string("filter-subject"));
         for (CliConnection.Message reply : requestAll(session, "CONNZ", options, expectedResponses(args))) {
-            boolean empty = MonitorReportActions.parseData(reply) instanceof ConnectionList list
+            boolean empty = SystemClient.parseMonitorResponse(reply).data() instanceof ConnectionList list
                     && list.entries().isEmpty();
             if (!args.isTrue("filter-empty") || !empty) {
                 session.printLine(reply.payload().text());
@@ -137,7 +137,7 @@ final class MonitorRequestActions {
             throw CommandException.of("no responses received");
         }
         for (CliConnection.Message reply : replies) {
-            session.printLine(JsonIndent.of(reply.payload().text(), "  "));
+            session.printLine(GoText.indent(reply.payload().text()));
         }
         return 0;
     }

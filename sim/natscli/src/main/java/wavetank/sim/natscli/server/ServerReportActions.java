@@ -10,12 +10,12 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.monitor.EventFilter;
 import wavetank.core.api.monitor.JszOptions;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliConnection;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.SystemClient;
-import wavetank.sim.natscli.format.JsonIndent;
 
 /** Implementations of {@code server report jetstream}, {@code server list} and {@code server ping}. */
 final class ServerReportActions {
@@ -24,9 +24,6 @@ final class ServerReportActions {
 
     /** Response fields that the real CLI does not decode and therefore omits from its JSON output. */
     private static final Pattern UNKNOWN_FIELDS = Pattern.compile(",\"(sent_to|received_from)_clients\":\\{[^}]*}");
-
-    private static final String NO_RESULTS =
-            "no results received, ensure the account used has system privileges and appropriate permissions";
 
     private ServerReportActions() {}
 
@@ -39,7 +36,7 @@ final class ServerReportActions {
         List<ApiResponse.Jsz> replies = SystemClient.parseJsz(new SystemClient(session)
                 .jsz(jszOptions(args.string("account")), serverFilter(args), (int) args.numberArgument("limit")));
         if (replies.isEmpty()) {
-            throw CommandException.of(session.isModern() ? NO_RESULTS : "no responses received");
+            throw CommandException.of(session.isModern() ? SystemClient.NO_RESULTS : "no responses received");
         }
         boolean filtered = !args.string("host").isEmpty()
                 || !args.string("cluster").isEmpty()
@@ -108,13 +105,13 @@ final class ServerReportActions {
             replies = List.of();
         }
         if (replies.isEmpty()) {
-            throw CommandException.of(NO_RESULTS);
+            throw CommandException.of(SystemClient.NO_RESULTS);
         }
         if (args.isTrue("json")) {
             String all = replies.stream()
                     .map(reply -> UNKNOWN_FIELDS.matcher(reply.payload().text()).replaceAll(""))
                     .collect(Collectors.joining(",", "[", "]"));
-            session.printLine(JsonIndent.of(all, "  "));
+            session.printLine(GoText.indent(all));
             return 0;
         }
         ServerListReport.Options options = new ServerListReport.Options(
@@ -161,7 +158,7 @@ final class ServerReportActions {
                 Headers.NONE,
                 Payload.EMPTY,
                 new CliConnection.GatherLimits(requested, timeout, requested == 0 ? SystemClient.QUIET_MICROS : 0));
-        if (responses.isEmpty() && SystemClient.microsSince(start, connection) < timeout) {
+        if (responses.isEmpty() && connection.microsSince(start) < timeout) {
             session.printLine("503 status from $SYS.REQ.SERVER.PING, ensure a system account is used with appropriate "
                     + "permissions");
             return 1;
@@ -171,7 +168,7 @@ final class ServerReportActions {
                 ? requested
                 : replies.get(0).statsz().stats().activeServers();
         replies.forEach(reply -> session.print(ServerPingReport.renderReply(reply, args.isTrue("id"))));
-        long remainingMicros = timeout - SystemClient.microsSince(start, connection);
+        long remainingMicros = timeout - connection.microsSince(start);
         if (replies.size() < expected && remainingMicros > 0) {
             connection.sleep(remainingMicros);
         }

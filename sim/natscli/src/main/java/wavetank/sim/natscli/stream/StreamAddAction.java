@@ -3,6 +3,7 @@ package wavetank.sim.natscli.stream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import wavetank.core.api.common.Placement;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.natscli.args.ParsedArgs;
@@ -11,6 +12,7 @@ import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.ConfigFiles;
+import wavetank.sim.natscli.common.MetadataFlags;
 
 /**
  * Implementation of {@code stream add}: builds the configuration from flags and prompts, validates it and creates the
@@ -26,7 +28,7 @@ final class StreamAddAction {
         boolean maxBytesRequired = isMaxBytesRequired(api);
         StreamConfig config = args.string("config").isEmpty()
                 ? StreamConfigWizard.buildConfig(session, limits, maxBytesRequired)
-                : ConfigFiles.streamConfig(session);
+                : fromFile(session);
         if (args.isTrue("validate")) {
             return validate(session, config);
         }
@@ -104,5 +106,35 @@ final class StreamAddAction {
         if (!errors.isEmpty()) {
             throw CommandException.fatal("Validation Failed: " + String.join("\n\t", errors));
         }
+    }
+
+    /**
+     * Reads the {@code --config} file and applies the overriding arguments and flags (natscli {@code prepareConfig}).
+     */
+    private static StreamConfig fromFile(CliSession session) throws CommandException {
+        ParsedArgs args = session.args();
+        StreamConfig.Builder config;
+        try {
+            config = ConfigFiles.readStreamConfig(session).toBuilder();
+        } catch (CommandException e) {
+            throw e.withContext("invalid input");
+        }
+        config.metadata = MetadataFlags.withoutReservedKeys(config.metadata);
+        if (!args.strings("subjects").isEmpty()) {
+            config.subjects = args.strings("subjects");
+        }
+        Placement placement = config.placement == null ? Placement.NONE : config.placement;
+        String cluster = args.string("cluster").isEmpty() ? placement.cluster() : args.string("cluster");
+        var tags = StreamConfigWizard.placementTags(args).isEmpty()
+                ? placement.tags()
+                : StreamConfigWizard.placementTags(args);
+        config.placement = cluster.isEmpty() && tags.isEmpty() ? null : new Placement(cluster, tags, "");
+        if (!args.string("description").isEmpty()) {
+            config.description = args.string("description");
+        }
+        if (args.number("replicas") > 0) {
+            config.numReplicas = (int) args.number("replicas");
+        }
+        return config.build();
     }
 }

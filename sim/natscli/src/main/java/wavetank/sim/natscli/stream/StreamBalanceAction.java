@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.api.common.ClusterInfo;
 import wavetank.core.api.stream.StreamInfo;
-import wavetank.sim.natscli.client.AssetNames;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
@@ -38,7 +38,7 @@ final class StreamBalanceAction {
             String name = stream.config().name();
             ClusterInfo cluster = stream.cluster();
             if (cluster == null) {
-                throw CommandException.of("stream " + AssetNames.quote(name) + " has no cluster information");
+                throw CommandException.of("stream " + GoText.quote(name) + " has no cluster information");
             }
             entities.add(new LeaderBalancer.Entity(name, cluster));
         }

@@ -7,8 +7,8 @@ import wavetank.core.api.common.ClusterInfo;
 import wavetank.core.api.common.PeerInfo;
 import wavetank.core.api.common.Placement;
 import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
@@ -34,7 +34,7 @@ public final class StreamClusterActions {
         String name = before.config().name();
         ClusterInfo cluster = before.cluster();
         if (cluster == null || (session.isModern() && cluster.replicas().isEmpty())) {
-            throw CommandException.of("stream " + AssetNames.quote(name) + " is not clustered");
+            throw CommandException.of("stream " + GoText.quote(name) + " is not clustered");
         }
         String leader = leaderOf(session, cluster, describeStream(session, name) + " has no current leader");
         Placement placement = preferredPlacement(session, api);
@@ -73,14 +73,14 @@ public final class StreamClusterActions {
     }
 
     private static String stepDownMessage(CliSession session, String leader, String stream, int peers) {
-        return "Requesting leader step down of " + AssetNames.quote(leader)
+        return "Requesting leader step down of " + GoText.quote(leader)
                 + (session.isModern()
-                        ? " for stream " + AssetNames.quote(stream) + " in a " + peers + " peer cluster group"
+                        ? " for stream " + GoText.quote(stream) + " in a " + peers + " peer cluster group"
                         : " in a " + peers + " peer RAFT group");
     }
 
     private static String describeStream(CliSession session, String name) {
-        return session.isModern() ? "stream " + AssetNames.quote(name) : "stream";
+        return session.isModern() ? "stream " + GoText.quote(name) : "stream";
     }
 
     private static StreamInfo awaitLeader(
@@ -108,7 +108,7 @@ public final class StreamClusterActions {
         if (cluster.leader().equals(leader)) {
             return false;
         }
-        session.log("New leader elected " + AssetNames.quote(cluster.leader()));
+        session.log("New leader elected " + GoText.quote(cluster.leader()));
         return true;
     }
 
@@ -122,7 +122,7 @@ public final class StreamClusterActions {
         }
         ClusterInfo cluster = api.refreshStreamInfo(stream.name()).cluster();
         if (cluster == null) {
-            throw CommandException.of("stream " + AssetNames.quote(stream.name()) + " is not clustered");
+            throw CommandException.of("stream " + GoText.quote(stream.name()) + " is not clustered");
         }
         List<String> peers = peersOf(cluster);
         if (peers.size() == 1 && !args.isTrue("force")) {
@@ -133,9 +133,9 @@ public final class StreamClusterActions {
         if (peer.isEmpty()) {
             peer = session.choose("Select a Peer", peers);
         }
-        session.log("Removing peer " + AssetNames.quote(peer));
+        session.log("Removing peer " + GoText.quote(peer));
         api.removePeer(stream.name(), peer);
-        session.log("Requested removal of peer " + AssetNames.quote(peer));
+        session.log("Requested removal of peer " + GoText.quote(peer));
         return 0;
     }
 

@@ -2,11 +2,11 @@ package wavetank.sim.natscli.stream;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import wavetank.sim.natscli.args.CliCommand;
 import wavetank.sim.natscli.args.CliFlag;
 import wavetank.sim.natscli.args.PositionalArgument;
 import wavetank.sim.natscli.args.ValueType;
-import wavetank.sim.natscli.backup.BackupCommands;
 import wavetank.sim.natscli.client.CliAction;
 import wavetank.sim.natscli.common.UnsimulatedCommands;
 
@@ -47,15 +47,22 @@ public final class StreamCommands {
 
     private StreamCommands() {}
 
-    public static CliCommand<CliAction> command() {
+    /**
+     * Defines {@code nats stream}.
+     *
+     * @param backup the {@code backup} subcommand, whose package depends on this one
+     * @param restore the {@code restore} subcommand
+     */
+    public static CliCommand<CliAction> command(
+            Supplier<CliCommand<CliAction>> backup, Supplier<CliCommand<CliAction>> restore) {
         return CliCommand.<CliAction>named("stream", "JetStream stream management")
                 .aliases("str", "st", "ms", "s")
                 .flags(CliFlag.bool("all", "When listing or selecting streams show all streams including system ones")
                         .withShortName('a'))
-                .subcommand(StreamCommands::commands);
+                .lazySubcommands(() -> commands(backup.get(), restore.get()));
     }
 
-    private static List<CliCommand<CliAction>> commands() {
+    private static List<CliCommand<CliAction>> commands(CliCommand<CliAction> backup, CliCommand<CliAction> restore) {
         return List.of(
                 add(),
                 ls(),
@@ -71,8 +78,8 @@ public final class StreamCommands {
                 rmm(),
                 view(),
                 get(),
-                BackupCommands.backup(),
-                BackupCommands.restore(),
+                backup,
+                restore,
                 seal(),
                 gaps(),
                 UnsimulatedCommands.command("graph", "View a graph of stream activity"),

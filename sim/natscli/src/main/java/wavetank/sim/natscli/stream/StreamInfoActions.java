@@ -6,6 +6,7 @@ import wavetank.core.api.ApiResponse;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.json.NatsCliJson;
 import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
@@ -70,7 +71,7 @@ final class StreamInfoActions {
         if (args.isTrue("json")) {
             session.printLine(NatsCliJson.names(list.streams().stream()
                     .map(s -> s.config().name())
-                    .filter(n -> args.isTrue("all") || !StreamListReport.isInternal(n))
+                    .filter(n -> args.isTrue("all") || !AssetNames.isInternalStream(n))
                     .toList()));
             return 0;
         }

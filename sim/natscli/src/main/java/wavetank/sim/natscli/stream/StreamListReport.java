@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.stream.StreamInfo;
+import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.MissingAssetsReport;
 import wavetank.sim.natscli.format.ReportContext;
@@ -12,19 +13,7 @@ import wavetank.sim.natscli.format.TextTable;
 
 /** Output of {@code stream ls}. */
 public final class StreamListReport {
-    /** Name prefixes of the streams that back key-value buckets, object stores and MQTT. */
-    private static final List<String> INTERNAL_PREFIXES = List.of("KV_", "OBJ_", "$MQTT_");
-
     private StreamListReport() {}
-
-    /**
-     * Returns whether the CLI hides the stream unless {@code --all} is set.
-     *
-     * @param name stream name
-     */
-    public static boolean isInternal(String name) {
-        return INTERNAL_PREFIXES.stream().anyMatch(name::startsWith);
-    }
 
     /**
      * Renders the table, sorted by size and followed by two blank lines (one in the {@code classic-utf8} style). The
@@ -37,7 +26,7 @@ public final class StreamListReport {
             ApiResponse.StreamList list, String subject, boolean includeInternal, ReportContext context) {
         List<StreamInfo> streams = new ArrayList<>();
         for (StreamInfo stream : list.streams()) {
-            if (includeInternal || !isInternal(stream.config().name())) {
+            if (includeInternal || !AssetNames.isInternalStream(stream.config().name())) {
                 streams.add(stream);
             }
         }

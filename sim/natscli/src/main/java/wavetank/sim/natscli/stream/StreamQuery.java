@@ -10,6 +10,7 @@ import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.subject.Subjects;
 import wavetank.sim.natscli.args.ParsedArgs;
+import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
@@ -44,7 +45,7 @@ final class StreamQuery {
     /** Adds a predicate for each flag, following the observed behavior of natscli v0.4.0. */
     private void addPredicates() throws CommandException {
         filter.add(s ->
-                args.isTrue("all") || !StreamListReport.isInternal(s.config().name()));
+                args.isTrue("all") || !AssetNames.isInternalStream(s.config().name()));
         if (!args.string("server-name").isEmpty()) {
             Pattern name = FilterFlags.parsePattern(args, "server-name");
             filter.addInvertible(s -> serversOf(s).stream().anyMatch(name.asPredicate()));

@@ -15,8 +15,8 @@ import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.client.JsmClient;
 import wavetank.sim.natscli.common.AssetSelector;
 import wavetank.sim.natscli.common.Confirmations;
+import wavetank.sim.natscli.format.AssetMetadata;
 import wavetank.sim.natscli.format.Humanize;
-import wavetank.sim.natscli.server.DowngradeReport;
 
 /** Implementations of {@code stream find}, {@code stream subjects} and {@code stream gaps}. */
 final class StreamSearchActions {
@@ -31,7 +31,7 @@ final class StreamSearchActions {
         List<StreamInfo> found = new StreamQuery(session, api)
                 .findMatching().stream()
                         .filter(stream ->
-                                DowngradeReport.requiredApiLevel(stream.config().metadata()) >= level)
+                                AssetMetadata.requiredApiLevel(stream.config().metadata()) >= level)
                         .toList();
         if (args.isTrue("names")) {
             List<String> names =

@@ -12,8 +12,8 @@ import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.stream.ExternalStream;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTransform;
+import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
-import wavetank.sim.natscli.client.AssetNames;
 import wavetank.sim.natscli.client.CliSession;
 import wavetank.sim.natscli.client.CommandException;
 import wavetank.sim.natscli.common.NumberPrompts;
@@ -62,7 +62,7 @@ final class StreamSourceWizard {
     }
 
     private StreamSource promptAll() throws CommandException {
-        String quoted = AssetNames.quote(stream);
+        String quoted = GoText.quote(stream);
         if (session.confirm("Configure a custom durable consumer" + (mirror ? "" : " for " + quoted), false)) {
             throw CommandException.of("the simulator has no custom durable consumers of mirrors and sources");
         }
@@ -101,8 +101,8 @@ final class StreamSourceWizard {
             return new StreamSource(
                     stream, seq, LocalDateTime.parse(time, TIME).toInstant(ZoneOffset.UTC), "", List.of(), null);
         } catch (DateTimeParseException e) {
-            throw CommandException.fatal("invalid time format: parsing time " + AssetNames.quote(time)
-                    + " as \"2006:01:02 15:04:05\": cannot parse " + AssetNames.quote(time) + " as \"2006\"");
+            throw CommandException.fatal("invalid time format: parsing time " + GoText.quote(time)
+                    + " as \"2006:01:02 15:04:05\": cannot parse " + GoText.quote(time) + " as \"2006\"");
         }
     }
 

@@ -159,12 +159,21 @@ final class TextTableTest {
                 .isEqualTo("Report\nReplicas\tCount\nn1-c1, n2-c1*\t1\n\t1\n");
     }
 
+    @Test
+    void measuresTextAsATerminalDisplaysIt() {
+        assertThat(TextTable.displayWidth("日本")).isEqualTo(4);
+        assertThat(TextTable.displayWidth("\uD83D\uDE80")).as("emoji").isEqualTo(2);
+        assertThat(TextTable.displayWidth("a\u200bb")).as("zero-width space").isEqualTo(2);
+        assertThat(TextTable.displayWidth("e\u0301")).as("combining accent").isEqualTo(1);
+        assertThat(TextTable.displayWidth("\u001b[1mfalse\u001b[22m")).isEqualTo(5);
+    }
+
     @Property
     void allLinesOfATableAreEquallyWide(
             @ForAll("rows") List<List<String>> rows, @ForAll("cell") String title, @ForAll CliStyle style) {
         assertThat(lines(table(title, rows).render(ReportContext.of(style))))
-                .extracting(DisplayWidth::of)
-                .containsOnly(DisplayWidth.of(lines(table(title, rows).render(ReportContext.of(style)))
+                .extracting(TextTable::displayWidth)
+                .containsOnly(TextTable.displayWidth(lines(table(title, rows).render(ReportContext.of(style)))
                         .get(0)));
     }
 
@@ -174,7 +183,7 @@ final class TextTableTest {
             @ForAll("cell") String title,
             @ForAll @IntRange(min = 8, max = 60) int width) {
         for (String line : lines(table(title, rows).render(MODERN.onTerminal(width, false)))) {
-            assertThat(DisplayWidth.of(line)).isLessThanOrEqualTo(width);
+            assertThat(TextTable.displayWidth(line)).isLessThanOrEqualTo(width);
         }
     }
 
