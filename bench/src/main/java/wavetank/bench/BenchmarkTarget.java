@@ -2,7 +2,6 @@ package wavetank.bench;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import wavetank.bench.raft.LoadBench;
 
@@ -39,9 +38,6 @@ record BenchmarkTarget(
     static final int IDLE_EVENTS = 5;
 
     static final int SECONDS_PER_MINUTE = 60;
-
-    /** Target for 100 groups with ten entries per second each. */
-    private static final double LOADED_SECONDS_PER_SECOND = 1_500;
 
     /** Target in simulated hours per second for 10,000 quiesced groups. */
     private static final double IDLE_HOURS = 100;
@@ -164,36 +160,25 @@ record BenchmarkTarget(
     }
 
     private static void idle(List<BenchmarkTarget> targets) {
-        int[] groups = {100, 1_000, 10_000};
-        double[] rates = {25_000, 2_500, 300};
-        for (int i = 0; i < groups.length; i++) {
-            for (String played : new String[] {"APART", "TOGETHER"}) {
-                targets.add(new BenchmarkTarget(
-                        "simulated s of " + groups[i] + " idle groups, " + played.toLowerCase(Locale.ROOT),
-                        BenchmarkRef.of(
-                                "IdleBench.stretch",
-                                "groups=" + groups[i],
-                                "servers=5",
-                                "seconds=60",
-                                "played=" + played),
-                        null,
-                        SECONDS_PER_MINUTE,
-                        played.equals("APART") ? rates[i] : 0,
-                        0,
-                        NO_ALLOCATION * IDLE_EVENTS * groups[i]));
-            }
-        }
-        for (String apart : new String[] {"true", "false"}) {
+        for (int groups : new int[] {100, 1_000, 10_000}) {
             targets.add(new BenchmarkTarget(
-                    "simulated s of 100 groups, 10 entries a second each, "
-                            + (apart.equals("true") ? "apart" : "together"),
-                    BenchmarkRef.of("LoadBench.stretch", "groups=100", "apart=" + apart),
+                    "simulated s of " + groups + " idle groups",
+                    BenchmarkRef.of(
+                            "IdleBench.stretch", "groups=" + groups, "servers=5", "seconds=60", "quiesced=false"),
                     null,
-                    LoadBench.SECONDS,
-                    apart.equals("true") ? LOADED_SECONDS_PER_SECOND : 0,
+                    SECONDS_PER_MINUTE,
                     0,
-                    UNLIMITED));
+                    0,
+                    NO_ALLOCATION * IDLE_EVENTS * groups));
         }
+        targets.add(new BenchmarkTarget(
+                "simulated s of 100 groups, 10 entries a second each",
+                BenchmarkRef.of("LoadBench.stretch", "groups=100"),
+                null,
+                LoadBench.SECONDS,
+                0,
+                0,
+                UNLIMITED));
         for (String ending : new String[] {"counted", "lookedAt"}) {
             targets.add(new BenchmarkTarget(
                     "idle hours of 10,000 groups, skipped and " + (ending.equals("counted") ? "counted" : "looked at"),

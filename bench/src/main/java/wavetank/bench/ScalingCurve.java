@@ -21,9 +21,8 @@ record ScalingCurve(String operation, String parameter, List<Point> points) {
     /** Returns all curves. */
     static List<ScalingCurve> all() {
         return List.of(
-                idleGroups("event of idle groups", "APART"),
-                idleGroups("the same, in order of time", "TOGETHER"),
-                curve("event of 100 idle groups", "servers", new long[] {3, 9, 27, 63}, x -> idle(x, 100, x, "APART")),
+                curve("event of idle groups", "groups", new long[] {10, 100, 1_000, 10_000}, x -> idle(x, x, 5)),
+                curve("event of 100 idle groups", "servers", new long[] {3, 9, 27, 63}, x -> idle(x, 100, x)),
                 curve(
                         "election",
                         "peers",
@@ -56,13 +55,9 @@ record ScalingCurve(String operation, String parameter, List<Point> points) {
                                 1)));
     }
 
-    private static ScalingCurve idleGroups(String operation, String mode) {
-        return curve(operation, "groups", new long[] {10, 100, 1_000, 10_000}, x -> idle(x, x, 5, mode));
-    }
-
-    private static Point idle(long x, long groups, long servers, String mode) {
+    private static Point idle(long x, long groups, long servers) {
         BenchmarkTarget.BenchmarkRef benchmark = BenchmarkTarget.BenchmarkRef.of(
-                "IdleBench.stretch", "groups=" + groups, "servers=" + servers, "seconds=60", "played=" + mode);
+                "IdleBench.stretch", "groups=" + groups, "servers=" + servers, "seconds=60", "quiesced=false");
         return new Point(
                 x, benchmark, (double) BenchmarkTarget.SECONDS_PER_MINUTE * BenchmarkTarget.IDLE_EVENTS * groups);
     }

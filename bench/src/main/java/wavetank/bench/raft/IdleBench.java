@@ -14,15 +14,6 @@ import wavetank.sim.cluster.RaftSimulation;
  * <p>Target: no allocation, and with quiescence a cost that does not depend on the number of groups.
  */
 public class IdleBench extends BenchmarkDefaults {
-    /** How heartbeats are simulated. */
-    public enum Played {
-        /** Every event runs in time order. */
-        TOGETHER,
-        /** Every event runs, one group after another. */
-        APART,
-        /** The groups are quiesced and heartbeats are skipped. */
-        SKIPPED
-    }
 
     @Param({"100", "1000", "10000"})
     public int groups = 100;
@@ -34,8 +25,9 @@ public class IdleBench extends BenchmarkDefaults {
     @Param("60")
     public int seconds = 60;
 
-    @Param
-    public Played played = Played.APART;
+    /** Whether idle groups are quiesced, so that their heartbeats are skipped. */
+    @Param({"false", "true"})
+    public boolean quiesced;
 
     private RaftSimulation simulation = RaftSimulations.of(servers);
 
@@ -43,8 +35,7 @@ public class IdleBench extends BenchmarkDefaults {
     public void setUp() {
         simulation = RaftSimulations.of(servers);
         RaftSimulations.addGroupsWithLeaders(simulation, servers, groups);
-        simulation.skipHeartbeats(played == Played.SKIPPED);
-        simulation.playApart(played != Played.TOGETHER);
+        simulation.skipHeartbeats(quiesced);
     }
 
     @Benchmark

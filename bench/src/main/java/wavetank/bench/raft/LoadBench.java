@@ -28,10 +28,6 @@ public class LoadBench extends BenchmarkDefaults {
     @Param({"100", "1000"})
     public int groups = 100;
 
-    /** Whether the groups run one after another. */
-    @Param({"true", "false"})
-    public boolean apart = true;
-
     private RaftSimulation simulation = RaftSimulations.of(SERVERS);
     private List<RaftSimulationGroup> raftGroups = List.of();
 
@@ -39,7 +35,7 @@ public class LoadBench extends BenchmarkDefaults {
     public void setUp() {
         simulation = RaftSimulations.of(SERVERS);
         raftGroups = RaftSimulations.addGroupsWithLeaders(simulation, SERVERS, groups);
-        simulation.playApart(apart);
+
         long first = simulation.now() + 1;
         for (int i = 0; i < groups; i++) {
             RaftSimulationGroup group = raftGroups.get(i);

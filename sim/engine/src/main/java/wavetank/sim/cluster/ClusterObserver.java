@@ -26,11 +26,6 @@ public interface ClusterObserver {
         public boolean observesHeartbeats() {
             return false;
         }
-
-        @Override
-        public boolean mindsOrder() {
-            return false;
-        }
     };
 
     /**
@@ -38,14 +33,6 @@ public interface ClusterObserver {
      * not, those groups may be quiesced.
      */
     default boolean observesHeartbeats() {
-        return true;
-    }
-
-    /**
-     * Whether what happens in different groups must be told in the order in which it happens; if not, one group may be told of up to a time after
-     * the other.
-     */
-    default boolean mindsOrder() {
         return true;
     }
 

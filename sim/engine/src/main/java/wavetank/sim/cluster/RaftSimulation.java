@@ -95,7 +95,7 @@ public final class RaftSimulation {
                 random,
                 new DiskLatencyModel(random, spec.disk().write(), spec.disk().sync()));
         this.loop = runtime.loop();
-        runtime.playApart(true);
+
         WallClock clock = new WallClock(ClusterSpec.of(spec.seed(), List.of()).epoch());
         for (int i = 0; i < spec.servers(); i++) {
             SimServer server =
@@ -173,14 +173,6 @@ public final class RaftSimulation {
     /** Sets whether idle groups may be quiesced. This affects only the speed of the simulation. */
     public void skipHeartbeats(boolean skip) {
         runtime.setSkipHeartbeats(skip);
-    }
-
-    /**
-     * Whether one group may be played after the other, each as far as the next thing that touches several, where nobody would see it: nothing but the
-     * time it takes depends on it.
-     */
-    public void playApart(boolean apart) {
-        runtime.playApart(apart);
     }
 
     public void setObserver(ClusterObserver observer) {

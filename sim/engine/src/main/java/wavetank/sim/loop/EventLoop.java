@@ -25,16 +25,6 @@ public final class EventLoop {
             return 0;
         }
 
-        /** Whether groups may be played one after the other: what happens in one touches nothing of another, and nobody minds the order. */
-        default boolean isApart() {
-            return false;
-        }
-
-        /** Whether nothing waits for the next event, whichever that is, to be {@link #afterTask}. */
-        default boolean isSettled() {
-            return true;
-        }
-
         /**
          * Stops skipping events until the current run ends, because the caller inspects the state after every event.
          */
@@ -43,12 +33,7 @@ public final class EventLoop {
 
     private final EventQueue queue = new EventQueue();
 
-    /** Where the events of groups lie while they are played one after the other. */
-    private final GroupQueues groups = new GroupQueues();
-
-    private boolean apart;
     private final Handler handler;
-    private final BooleanSupplier settled;
     private long now;
     private long handledEvents;
 
@@ -63,14 +48,10 @@ public final class EventLoop {
     /** Whether the current or most recent run inspects the state after every event. */
     private boolean singleStepping;
 
-    /** Whether a group is being played that others may be ahead of, or behind. */
-    private boolean inTurn;
-
     private @Nullable Runnable afterEachEvent;
 
     public EventLoop(Handler handler) {
         this.handler = handler;
-        this.settled = handler::isSettled;
     }
 
     /** Returns the current virtual time in µs since the start of the run. */
@@ -109,7 +90,7 @@ public final class EventLoop {
 
     /** Schedules the event in the position it would have if it had been scheduled at the earlier time {@code scheduledAt}. */
     public void scheduleAsOf(long scheduledAt, Event event) {
-        assert scheduledAt <= now : scheduledAt + " is not past at " + now;
+        assert scheduledAt <= now : scheduledAt + " is after the current time " + now;
         event.schedulingOrder = scheduledAt;
         enqueue(event);
     }
@@ -125,24 +106,11 @@ public final class EventLoop {
 
     private void enqueue(Event event) {
         assert event.time >= now : describePastEvent(event);
-        if (apart) {
-            placeApart(event);
-        } else {
-            queue.schedule(event);
-        }
+        queue.schedule(event);
     }
 
     private String describePastEvent(Event event) {
         return event.time + " < " + now;
-    }
-
-    private void placeApart(Event event) {
-        if (event.group != Event.NO_GROUP) {
-            groups.schedule(event);
-        } else {
-            assert !inTurn : "what happens in a group schedules something for all";
-            queue.schedule(event);
-        }
     }
 
     /** Schedules {@code action} to run at {@code time}. */
@@ -173,78 +141,7 @@ public final class EventLoop {
      * in the past.
      */
     public void runUntil(long time) {
-        boolean early = runUntilHandled(time, mayPart() ? settled : EventLoop::notBefore);
-        if (early && !runApart(time)) {
-            runUntil(time);
-        }
-    }
-
-    private boolean mayPart() {
-        return afterEachEvent == null && handler.isApart();
-    }
-
-    private static boolean notBefore() {
-        return false;
-    }
-
-    // ---- one group after the other
-
-    /** Whether it came to {@code time}, or no farther than an event after which groups may not be apart. */
-    private boolean runApart(long time) {
-        running = true;
-        try {
-            part();
-            for (Event shared = queue.poll(time); shared != null; shared = queue.poll(time)) {
-                playGroups(shared.time, shared.schedulingOrder);
-                dispatch(shared);
-                if (!mayPart()) {
-                    return false;
-                }
-            }
-            playGroups(time, NEVER);
-            advanceClock(time);
-            return true;
-        } finally {
-            running = false;
-            inTurn = false;
-        }
-    }
-
-    /** Lets what belongs to groups happen up to {@code time}, and at it what was made at {@code scheduledAt} or before. */
-    private void playGroups(long time, long scheduledAt) {
-        inTurn = true;
-        for (int group = groups.nextGroup(0, time); group >= 0; group = groups.nextGroup(group + 1, time)) {
-            for (Event event = groups.poll(group, time, scheduledAt);
-                    event != null;
-                    event = groups.poll(group, time, scheduledAt)) {
-                assert event.group == group : event;
-                dispatch(event);
-            }
-        }
-        inTurn = false;
-    }
-
-    /** From now on each group has a queue of its own. */
-    private void part() {
-        if (apart) {
-            return;
-        }
-        apart = true;
-        Event event = queue.takeAll();
-        while (event != null) {
-            Event rest = event.next;
-            event.next = null;
-            enqueue(event);
-            event = rest;
-        }
-    }
-
-    /** From now on all events lie in one queue. */
-    private void join() {
-        if (apart) {
-            apart = false;
-            groups.drainTo(queue);
-        }
+        runUntilHandled(time, () -> false);
     }
 
     /**
@@ -266,7 +163,6 @@ public final class EventLoop {
         if (!singleStepping) {
             singleStepping = true;
             handler.stopSkipping();
-            join();
         }
     }
 
@@ -280,13 +176,13 @@ public final class EventLoop {
     }
 
     private boolean runUntilDone(long time, BooleanSupplier condition) {
-        assert !running : "the loop is running already";
+        assert !running : "the loop is already running";
         running = true;
         try {
             if (condition.getAsBoolean()) {
                 return true;
             }
-            join();
+
             for (Event event = queue.poll(time); event != null; event = queue.poll(time)) {
                 dispatch(event);
                 if (condition.getAsBoolean()) {

@@ -184,12 +184,4 @@ public final class EventQueue {
                 Math.min(Math.min(k[i + 7], k[i + 6]), Math.min(k[i + 5], k[i + 4])),
                 Math.min(Math.min(k[i + 3], k[i + 2]), Math.min(k[i + 1], k[i])));
     }
-
-    /** Takes all events, in order, linked by their {@code next}; time is what it was. */
-    @Nullable
-    Event takeAll() {
-        placeDeferred();
-        startWindow(windowStart);
-        return wheel.takeAll();
-    }
 }

@@ -3,7 +3,7 @@ package wavetank.sim.loop;
 import wavetank.core.kernel.Event;
 
 /** Event that runs arbitrary code; used for everything off the hot path. */
-public final class TaskEvent extends Event {
+final class TaskEvent extends Event {
     final Runnable action;
 
     /** Repeat interval in µs; 0 to run once. */
@@ -20,7 +20,7 @@ public final class TaskEvent extends Event {
         this.action = action;
     }
 
-    public void run() {
+    void run() {
         action.run();
     }
 }

@@ -65,17 +65,6 @@ final class TimingWheel {
         return size;
     }
 
-    /** Resets the clock of an empty wheel. */
-    void restart() {
-        assert size == 0 : size;
-        startAt(0);
-    }
-
-    private void startAt(long time) {
-        clock = time;
-        listedUntil = NEVER;
-    }
-
     /** Adds an event. Its time must not precede that of the last polled event. */
     void schedule(Event event) {
         assert event.time >= clock : describePastEvent(event);
@@ -141,20 +130,6 @@ final class TimingWheel {
         clock = event.time;
         size--;
         return event;
-    }
-
-    /** Takes all events, in order, linked by their {@code next}; time is what it was. */
-    @Nullable
-    Event takeAll() {
-        long savedClock = clock;
-        Event head = poll(NEVER);
-        Event end = head;
-        while (end != null) {
-            end.next = poll(NEVER);
-            end = end.next;
-        }
-        startAt(savedClock);
-        return head;
     }
 
     // ---- sorted list

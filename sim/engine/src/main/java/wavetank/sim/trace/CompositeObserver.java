@@ -30,11 +30,6 @@ public final class CompositeObserver implements ClusterObserver {
     }
 
     @Override
-    public boolean mindsOrder() {
-        return Arrays.stream(observers).anyMatch(ClusterObserver::mindsOrder);
-    }
-
-    @Override
     public void onLeadershipChange(long now, String group, int server, boolean leader, long term) {
         for (ClusterObserver observer : observers) {
             observer.onLeadershipChange(now, group, server, leader, term);

@@ -75,7 +75,7 @@ final class MostlyIdleRun {
     private long drawCount;
     private long skipped;
 
-    private MostlyIdleRun(Scale scale, long seed, boolean skipHeartbeats, boolean apart) {
+    private MostlyIdleRun(Scale scale, long seed, boolean skipHeartbeats) {
         this.scale = scale;
         this.heartbeatInterval = scale.timings().heartbeat();
         this.random = new RandomSource(seed);
@@ -90,7 +90,7 @@ final class MostlyIdleRun {
                 120 * heartbeatInterval,
                 20));
         simulation.skipHeartbeats(skipHeartbeats);
-        simulation.playApart(apart);
+
         simulation.setObserver(new EventRecorder());
         if (draw(8) == 0) {
             simulation.useDatagrams();
@@ -111,11 +111,6 @@ final class MostlyIdleRun {
     private final class EventRecorder implements ClusterObserver {
         @Override
         public boolean observesHeartbeats() {
-            return false;
-        }
-
-        @Override
-        public boolean mindsOrder() {
             return false;
         }
 
@@ -145,8 +140,8 @@ final class MostlyIdleRun {
     }
 
     /** Executes a run with {@code steps} rounds of random actions. */
-    static MostlyIdleRun execute(Scale scale, long seed, int steps, boolean skipHeartbeats, boolean apart) {
-        MostlyIdleRun run = new MostlyIdleRun(scale, seed, skipHeartbeats, apart);
+    static MostlyIdleRun execute(Scale scale, long seed, int steps, boolean skipHeartbeats) {
+        MostlyIdleRun run = new MostlyIdleRun(scale, seed, skipHeartbeats);
         run.runFor(20 * run.heartbeatInterval);
         for (int i = 0; i < steps; i++) {
             run.step();

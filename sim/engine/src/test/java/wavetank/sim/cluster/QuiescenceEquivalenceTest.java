@@ -43,8 +43,8 @@ class QuiescenceEquivalenceTest {
     /** Fails if a new field of a node, its log or its storage is missing from {@code QuiescedNode}. */
     @Property(tries = 40)
     void quiescencePreservesAllNodeFields(@ForAll long seed, @ForAll MostlyIdleRun.Scale scale) {
-        MostlyIdleRun quiesced = MostlyIdleRun.execute(scale, seed, STEPS, true, false);
-        MostlyIdleRun reference = MostlyIdleRun.execute(scale, seed, STEPS, false, false);
+        MostlyIdleRun quiesced = MostlyIdleRun.execute(scale, seed, STEPS, true);
+        MostlyIdleRun reference = MostlyIdleRun.execute(scale, seed, STEPS, false);
         assertThat(quiesced.nodes())
                 .usingRecursiveComparison()
                 .ignoringFieldsMatchingRegexes(IGNORED_FIELDS)
@@ -161,8 +161,8 @@ class QuiescenceEquivalenceTest {
     }
 
     private static void compare(MostlyIdleRun.Scale scale, long seed) {
-        MostlyIdleRun skipped = MostlyIdleRun.execute(scale, seed, STEPS, true, false);
-        MostlyIdleRun reference = MostlyIdleRun.execute(scale, seed, STEPS, false, false);
+        MostlyIdleRun skipped = MostlyIdleRun.execute(scale, seed, STEPS, true);
+        MostlyIdleRun reference = MostlyIdleRun.execute(scale, seed, STEPS, false);
         assertThat(skipped.states()).isEqualTo(reference.states());
         assertThat(skipped.events()).isEqualTo(reference.events());
         assertThat(reference.skipped()).isZero();

@@ -17,18 +17,10 @@ public final class LinkController {
     private final LinkMatrix links;
     private final ImpairedLinkSender impairedSender;
 
-    /** How many links have something wrong. */
-    private int impairments;
-
     LinkController(MultiRaftRuntime runtime, LinkMatrix links, ImpairedLinkSender impairedSender) {
         this.runtime = runtime;
         this.links = links;
         this.impairedSender = impairedSender;
-    }
-
-    /** Whether something is wrong with any link, cuts and latencies apart. */
-    boolean isImpaired() {
-        return impairments > 0;
     }
 
     /** Opens or closes the connection between two servers, both ways. */
@@ -97,7 +89,7 @@ public final class LinkController {
         Link link = links.link(from, to);
         boolean wasImpaired = !link.impairment().isNone();
         boolean isImpaired = !impairment.isNone();
-        impairments += (isImpaired ? 1 : 0) - (wasImpaired ? 1 : 0);
+
         if ((wasImpaired || isImpaired) && !link.impairment().equals(impairment)) {
             link.impair(impairment);
             impairedSender.onImpairmentChange(link);

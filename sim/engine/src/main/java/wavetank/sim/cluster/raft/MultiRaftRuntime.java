@@ -67,9 +67,6 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
     private boolean skipHeartbeats = true;
     private boolean orderedDelivery = true;
 
-    /** Whether one group may be played after the other. */
-    private boolean apart;
-
     private long messages;
 
     public MultiRaftRuntime(LinkMatrix links, RandomSource random, DiskLatencyModel disk) {
@@ -138,24 +135,6 @@ public final class MultiRaftRuntime implements EventLoop.Handler {
 
     private void updateQuiescenceEnabled() {
         quiescence.setEnabled(skipHeartbeats && filter == null && !observer.observesHeartbeats());
-    }
-
-    /**
-     * Whether one group may be played after the other where nobody would see it. Only for groups of which none touches another, which goes for the
-     * layers above them, too.
-     */
-    public void playApart(boolean newApart) {
-        apart = newApart;
-    }
-
-    @Override
-    public boolean isApart() {
-        return apart && filter == null && !linkController.isImpaired() && !observer.mindsOrder();
-    }
-
-    @Override
-    public boolean isSettled() {
-        return firstDirty == null;
     }
 
     @Override
