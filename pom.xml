@@ -38,6 +38,7 @@
     <picocli.version>4.7.7</picocli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <jline.version>3.30.16</jline.version>
+    <record-builder.version>47</record-builder.version>
     <jspecify.version>1.0.0</jspecify.version>
     <jmh.version>1.37</jmh.version>
 
@@ -186,6 +187,13 @@
         <groupId>org.jline</groupId>
         <artifactId>jline-terminal-jni</artifactId>
         <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.soabase.record-builder</groupId>
+        <artifactId>record-builder-core</artifactId>
+        <version>${record-builder.version}</version>
+        <!-- Source-retention annotations only; nothing is needed at run time. -->
+        <scope>provided</scope>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

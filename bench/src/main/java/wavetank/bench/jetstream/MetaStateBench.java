@@ -12,6 +12,7 @@ import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.meta.GroupAssignment;
 import wavetank.core.meta.MetaSnapshot;
@@ -43,16 +44,16 @@ public class MetaStateBench extends BenchmarkDefaults {
         state = new MetaState();
         next = 0;
         for (int i = 0; i < assignments / 2; i++) {
-            StreamConfig.Builder config = StreamConfig.builder();
-            config.name = "ORDERS_" + i;
-            config.subjects = List.of("orders." + i + ".>");
-            config.numReplicas = 3;
+            StreamConfigBuilder config = StreamConfig.builder()
+                    .name("ORDERS_" + i)
+                    .subjects(List.of("orders." + i + ".>"))
+                    .numReplicas(3);
             List<Integer> peers = List.of(i % SERVERS, (i + 1) % SERVERS, (i + 2) % SERVERS);
             GroupAssignment group = new GroupAssignment("S-R3F-" + i, peers, Storage.FILE, "C1");
             streams.add(
                     new StreamAssignment(client, Instant.EPOCH, config.build(), group, "$JSC.SYNC." + i, Inbox.NONE));
             consumers.add(new ConsumerAssignment(
-                    client, Instant.EPOCH, "NEW", config.name, ConsumerConfig.NONE, group, Inbox.NONE, false));
+                    client, Instant.EPOCH, "NEW", config.name(), ConsumerConfig.NONE, group, Inbox.NONE, false));
             state.put(streams.get(i));
             state.put(consumers.get(i));
         }

@@ -20,6 +20,7 @@ import wavetank.core.api.monitor.JetStreamUsage;
 import wavetank.core.api.monitor.MetaClusterInfo;
 import wavetank.core.api.monitor.ServerInfo;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.stream.StreamState;
 import wavetank.sim.natscli.format.CliStyle;
@@ -74,10 +75,10 @@ public class ReportBench extends BenchmarkDefaults {
 
     /** Returns a stream with a pseudo-random size, so that the report has to sort. */
     private static StreamInfo stream(int i) {
-        StreamConfig.Builder config = StreamConfig.builder();
-        config.name = "ORDERS_" + i;
-        config.subjects = List.of("orders." + i + ".>");
-        config.numReplicas = REPLICAS;
+        StreamConfigBuilder config = StreamConfig.builder()
+                .name("ORDERS_" + i)
+                .subjects(List.of("orders." + i + ".>"))
+                .numReplicas(REPLICAS);
         long messages = i * 7_919L % 100_003;
         StreamState state = new StreamState(
                 messages,

@@ -6,6 +6,7 @@ import wavetank.core.api.AccountLimits;
 import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.kernel.Micros;
 
@@ -29,36 +30,36 @@ final class ConsumerDefaults {
      */
     static ConsumerConfig apply(
             ConsumerConfig config, boolean isDurable, boolean pedantic, StreamConfig stream, AccountLimits limits) {
-        ConsumerConfig.Builder builder = config.toBuilder();
-        if (builder.name.isEmpty()) {
-            builder.name = builder.durableName;
+        ConsumerConfigBuilder builder = config.toBuilder();
+        if (builder.name().isEmpty()) {
+            builder.name(builder.durableName());
         }
-        if (builder.maxDeliver == 0 || builder.maxDeliver < -1) {
-            builder.maxDeliver = -1;
+        if (builder.maxDeliver() == 0 || builder.maxDeliver() < -1) {
+            builder.maxDeliver(-1);
         }
-        builder.maxWaiting = Math.max(0, builder.maxWaiting);
-        builder.maxRequestBatch = Math.max(0, builder.maxRequestBatch);
-        builder.maxRequestExpiresNanos = Math.max(0, builder.maxRequestExpiresNanos);
-        builder.maxRequestMaxBytes = Math.max(0, builder.maxRequestMaxBytes);
-        builder.idleHeartbeatNanos = Math.max(0, builder.idleHeartbeatNanos);
-        builder.inactiveThresholdNanos = Math.max(0, builder.inactiveThresholdNanos);
-        builder.priorityTimeoutNanos = Math.max(0, builder.priorityTimeoutNanos);
-        if (builder.deliverSubject.isEmpty() && builder.maxWaiting == 0) {
-            builder.maxWaiting = MAX_WAITING;
+        builder.maxWaiting(Math.max(0, builder.maxWaiting()));
+        builder.maxRequestBatch(Math.max(0, builder.maxRequestBatch()));
+        builder.maxRequestExpiresNanos(Math.max(0, builder.maxRequestExpiresNanos()));
+        builder.maxRequestMaxBytes(Math.max(0, builder.maxRequestMaxBytes()));
+        builder.idleHeartbeatNanos(Math.max(0, builder.idleHeartbeatNanos()));
+        builder.inactiveThresholdNanos(Math.max(0, builder.inactiveThresholdNanos()));
+        builder.priorityTimeoutNanos(Math.max(0, builder.priorityTimeoutNanos()));
+        if (builder.deliverSubject().isEmpty() && builder.maxWaiting() == 0) {
+            builder.maxWaiting(MAX_WAITING);
         }
         applyAckDefaults(builder, stream, limits);
-        if (builder.ackPolicy == AckPolicy.FLOW_CONTROL && !pedantic) {
-            builder.flowControl = true;
-            builder.idleHeartbeatNanos = SECOND;
+        if (builder.ackPolicy() == AckPolicy.FLOW_CONTROL && !pedantic) {
+            builder.flowControl(true);
+            builder.idleHeartbeatNanos(SECOND);
         }
-        if (builder.inactiveThresholdNanos == 0) {
-            builder.inactiveThresholdNanos = stream.consumerLimits().inactiveThresholdNanos();
+        if (builder.inactiveThresholdNanos() == 0) {
+            builder.inactiveThresholdNanos(stream.consumerLimits().inactiveThresholdNanos());
         }
-        if (builder.inactiveThresholdNanos == 0 && !isDurable) {
-            builder.inactiveThresholdNanos = INACTIVE_THRESHOLD;
+        if (builder.inactiveThresholdNanos() == 0 && !isDurable) {
+            builder.inactiveThresholdNanos(INACTIVE_THRESHOLD);
         }
-        if (builder.priorityPolicy.equals("pinned_client") && builder.priorityTimeoutNanos == 0) {
-            builder.priorityTimeoutNanos = PINNED_TTL;
+        if (builder.priorityPolicy().equals("pinned_client") && builder.priorityTimeoutNanos() == 0) {
+            builder.priorityTimeoutNanos(PINNED_TTL);
         }
         return withRequiredLevel(builder.build());
     }
@@ -69,26 +70,24 @@ final class ConsumerDefaults {
         metadata.remove("_nats.ver");
         metadata.remove("_nats.level");
         metadata.put(StreamPlanner.REQUIRED_LEVEL, Integer.toString(requiredLevel(config)));
-        ConsumerConfig.Builder builder = config.toBuilder();
-        builder.metadata = metadata;
-        return builder.build();
+        return config.toBuilder().metadata(metadata).build();
     }
 
-    private static void applyAckDefaults(ConsumerConfig.Builder builder, StreamConfig stream, AccountLimits limits) {
-        boolean needsAck = builder.ackPolicy == AckPolicy.EXPLICIT || builder.ackPolicy == AckPolicy.ALL;
-        if (builder.ackWaitNanos == 0 && needsAck) {
-            builder.ackWaitNanos = ACK_WAIT;
+    private static void applyAckDefaults(ConsumerConfigBuilder builder, StreamConfig stream, AccountLimits limits) {
+        boolean needsAck = builder.ackPolicy() == AckPolicy.EXPLICIT || builder.ackPolicy() == AckPolicy.ALL;
+        if (builder.ackWaitNanos() == 0 && needsAck) {
+            builder.ackWaitNanos(ACK_WAIT);
         }
-        if (!builder.backoffNanos.isEmpty()) {
-            builder.ackWaitNanos = builder.backoffNanos.get(0);
+        if (!builder.backoffNanos().isEmpty()) {
+            builder.ackWaitNanos(builder.backoffNanos().get(0));
         }
-        builder.maxAckPending = Math.max(-1, builder.maxAckPending);
-        if (builder.maxAckPending == 0) {
-            builder.maxAckPending = stream.consumerLimits().maxAckPending();
+        builder.maxAckPending(Math.max(-1, builder.maxAckPending()));
+        if (builder.maxAckPending() == 0) {
+            builder.maxAckPending(stream.consumerLimits().maxAckPending());
         }
-        if (builder.maxAckPending == 0 && builder.ackPolicy != AckPolicy.NONE) {
+        if (builder.maxAckPending() == 0 && builder.ackPolicy() != AckPolicy.NONE) {
             boolean isLower = limits.maxAckPending() > 0 && limits.maxAckPending() < MAX_ACK_PENDING;
-            builder.maxAckPending = isLower ? limits.maxAckPending() : MAX_ACK_PENDING;
+            builder.maxAckPending(isLower ? limits.maxAckPending() : MAX_ACK_PENDING);
         }
     }
 

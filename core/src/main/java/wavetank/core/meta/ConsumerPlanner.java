@@ -15,6 +15,7 @@ import wavetank.core.api.common.ApiError;
 import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.stream.Retention;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
@@ -156,8 +157,7 @@ public final class ConsumerPlanner {
      * requires; standalone servers keep it.
      */
     private ConsumerConfig keepingPause(ConsumerConfig old, ConsumerConfig next) {
-        ConsumerConfig.Builder builder = next.toBuilder();
-        builder.pauseUntil = old.pauseUntil();
+        ConsumerConfigBuilder builder = next.toBuilder().pauseUntil(old.pauseUntil());
         return clusterView.isStandalone() ? ConsumerDefaults.withRequiredLevel(builder.build()) : builder.build();
     }
 
@@ -241,8 +241,7 @@ public final class ConsumerPlanner {
 
     /** Returns the configuration paused until the given time. The zero time resumes the consumer. */
     public static ConsumerConfig withPauseUntil(ConsumerConfig config, Instant until) {
-        ConsumerConfig.Builder builder = config.toBuilder();
-        builder.pauseUntil = ApiTime.isZero(until) ? null : until;
+        ConsumerConfigBuilder builder = config.toBuilder().pauseUntil(ApiTime.isZero(until) ? null : until);
         return ConsumerDefaults.withRequiredLevel(builder.build());
     }
 }

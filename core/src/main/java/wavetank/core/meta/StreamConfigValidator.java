@@ -11,6 +11,7 @@ import wavetank.core.api.stream.Republish;
 import wavetank.core.api.stream.Retention;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.subject.SubjectTransform;
 import wavetank.core.api.subject.Subjects;
 import wavetank.core.kernel.Micros;
@@ -204,41 +205,42 @@ public final class StreamConfigValidator {
     }
 
     private static StreamConfig withDefaults(StreamConfig config) {
-        StreamConfig.Builder builder = config.toBuilder();
-        builder.numReplicas = Math.max(1, config.numReplicas());
-        builder.maxMsgs = normalizeLimit(config.maxMsgs());
-        builder.maxMsgsPerSubject = normalizeLimit(config.maxMsgsPerSubject());
-        builder.maxBytes = normalizeLimit(config.maxBytes());
-        builder.maxMsgSize = (int) normalizeLimit(config.maxMsgSize());
-        builder.maxConsumers = (int) normalizeLimit(config.maxConsumers());
-        if (builder.duplicateWindowNanos == 0
+        StreamConfigBuilder builder = config.toBuilder()
+                .numReplicas(Math.max(1, config.numReplicas()))
+                .maxMsgs(normalizeLimit(config.maxMsgs()))
+                .maxMsgsPerSubject(normalizeLimit(config.maxMsgsPerSubject()))
+                .maxBytes(normalizeLimit(config.maxBytes()))
+                .maxMsgSize((int) normalizeLimit(config.maxMsgSize()))
+                .maxConsumers((int) normalizeLimit(config.maxConsumers()));
+        if (builder.duplicateWindowNanos() == 0
                 && config.mirror() == null
                 && config.sources().isEmpty()) {
-            builder.duplicateWindowNanos = config.maxAgeNanos() == 0
-                    ? DEFAULT_WINDOW_NANOS
-                    : Math.min(DEFAULT_WINDOW_NANOS, config.maxAgeNanos());
+            builder.duplicateWindowNanos(
+                    config.maxAgeNanos() == 0
+                            ? DEFAULT_WINDOW_NANOS
+                            : Math.min(DEFAULT_WINDOW_NANOS, config.maxAgeNanos()));
         }
         if (config.allowMsgSchedules() && !config.allowRollup()) {
-            builder.allowRollup = true;
-            builder.denyPurge = false;
+            builder.allowRollup(true);
+            builder.denyPurge(false);
         }
         if (config.compression().isEmpty()) {
-            builder.compression = "none";
+            builder.compression("none");
         }
         if (config.subjects().isEmpty()
                 && config.mirror() == null
                 && config.sources().isEmpty()) {
-            builder.subjects = List.of(config.name());
+            builder.subjects(List.of(config.name()));
         }
-        builder.republish = withDefaults(config.republish(), config);
+        builder.republish(withDefaults(config.republish(), config));
         if (config.subjectDeleteMarkerTtlNanos() > 0) {
-            builder.allowMsgTtl = true;
-            builder.allowRollup = true;
-            builder.denyPurge = false;
+            builder.allowMsgTtl(true);
+            builder.allowRollup(true);
+            builder.denyPurge(false);
         }
         Placement placement = config.placement();
         if (placement != null && placement.isEmpty()) {
-            builder.placement = null;
+            builder.placement(null);
         }
         return builder.build();
     }
@@ -315,13 +317,13 @@ public final class StreamConfigValidator {
 
     /** Returns the configuration with the settings that sealing implies. */
     static StreamConfig sealed(StreamConfig config) {
-        StreamConfig.Builder builder = config.toBuilder();
-        builder.maxAgeNanos = 0;
-        builder.discard = Discard.NEW;
-        builder.denyDelete = true;
-        builder.denyPurge = true;
-        builder.allowRollup = false;
-        return builder.build();
+        return config.toBuilder()
+                .maxAgeNanos(0)
+                .discard(Discard.NEW)
+                .denyDelete(true)
+                .denyPurge(true)
+                .allowRollup(false)
+                .build();
     }
 
     /** Returns an error if the update changes an immutable setting, otherwise null (NATS {@code configUpdateCheck}). */

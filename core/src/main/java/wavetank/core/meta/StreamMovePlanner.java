@@ -65,9 +65,9 @@ public final class StreamMovePlanner {
         Placement placement = config.placement();
         List<String> tags = new ArrayList<>(placement == null ? List.of() : placement.tags());
         tags.addAll(request.tags());
-        StreamConfig.Builder builder = config.toBuilder();
-        builder.placement = new Placement(placement == null ? "" : placement.cluster(), List.copyOf(tags), "");
-        return builder.build();
+        return config.toBuilder()
+                .placement(new Placement(placement == null ? "" : placement.cluster(), List.copyOf(tags), ""))
+                .build();
     }
 
     /** Adds one peer in the same cluster or, if that fails, a full peer set in another cluster. */
@@ -143,8 +143,6 @@ public final class StreamMovePlanner {
     }
 
     private static StreamConfig withoutPlacement(StreamConfig config) {
-        StreamConfig.Builder builder = config.toBuilder();
-        builder.placement = null;
-        return builder.build();
+        return config.toBuilder().placement(null).build();
     }
 }

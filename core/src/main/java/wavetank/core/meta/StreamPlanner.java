@@ -17,6 +17,7 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.stream.ConsumerLimits;
 import wavetank.core.api.stream.Retention;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.placement.PlacementResult;
 import wavetank.core.raft.RaftView;
@@ -109,9 +110,7 @@ public final class StreamPlanner {
     }
 
     private static StreamConfig withoutPlacement(StreamConfig config) {
-        StreamConfig.Builder builder = config.toBuilder();
-        builder.placement = null;
-        return builder.build();
+        return config.toBuilder().placement(null).build();
     }
 
     /** Validates a requested configuration and adds the defaults and the server's metadata. */
@@ -138,21 +137,21 @@ public final class StreamPlanner {
         if (mirror == null) {
             return config;
         }
-        StreamConfig.Builder builder = config.toBuilder();
-        builder.duplicateWindowNanos = clusterView.isStandalone() ? config.duplicateWindowNanos() : 0;
+        StreamConfigBuilder builder =
+                config.toBuilder().duplicateWindowNanos(clusterView.isStandalone() ? config.duplicateWindowNanos() : 0);
         StreamConfig upstream = mirror.external() == null ? findConfig(account, mirror.name()) : null;
-        builder.mirrorDirect = upstream == null ? config.mirrorDirect() : upstream.allowDirect();
+        builder.mirrorDirect(upstream == null ? config.mirrorDirect() : upstream.allowDirect());
         return builder.build();
     }
 
     /** Records the required API level in the metadata. */
     private static StreamConfig withRequiredLevel(StreamConfig config) {
-        StreamConfig.Builder builder = config.toBuilder();
+        StreamConfigBuilder builder = config.toBuilder();
         SortedMap<String, String> metadata = new TreeMap<>(config.metadata());
         metadata.put(REQUIRED_LEVEL, Integer.toString(requiredLevel(config)));
         metadata.remove("_nats.ver");
         metadata.remove("_nats.level");
-        builder.metadata = metadata;
+        builder.metadata(metadata);
         return builder.build();
     }
 
@@ -403,9 +402,7 @@ public final class StreamPlanner {
         if (consumer.config().numReplicas() == 0) {
             return consumer.config();
         }
-        ConsumerConfig.Builder builder = consumer.config().toBuilder();
-        builder.numReplicas = group.peers().size();
-        return builder.build();
+        return consumer.config().toBuilder().numReplicas(group.peers().size()).build();
     }
 
     private static ApiResult<List<MetaEntry>> singleEntry(MetaEntry entry) {

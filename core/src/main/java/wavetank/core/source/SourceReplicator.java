@@ -7,6 +7,7 @@ import static wavetank.core.kernel.Micros.SECOND;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.DeliverPolicy;
 import wavetank.core.api.consumer.Delivery;
 import wavetank.core.api.stream.StreamSource;
@@ -202,23 +204,24 @@ public final class SourceReplicator {
     }
 
     private ConsumerConfig directConsumerConfig(String name) {
-        ConsumerConfig.Builder builder = ConsumerConfig.builder();
-        builder.name = name;
-        builder.deliverSubject = deliverSubject;
-        builder.maxDeliver = 1;
-        builder.ackWaitNanos = ACK_WAIT * NANOS_PER_MICRO;
-        builder.flowControl = true;
-        builder.idleHeartbeatNanos = HEARTBEAT_INTERVAL * NANOS_PER_MICRO;
-        builder.inactiveThresholdNanos = HEALTH_CHECK_INTERVAL * NANOS_PER_MICRO;
-        builder.direct = true;
         String metadataPrefix = isMirror ? "_nats.mirror." : "_nats.src.";
-        builder.metadata = new TreeMap<>();
-        builder.metadata.put(metadataPrefix + "acc", stream.account());
-        builder.metadata.put(metadataPrefix + "stream", stream.name());
+        SortedMap<String, String> metadata = new TreeMap<>();
+        metadata.put(metadataPrefix + "acc", stream.account());
+        metadata.put(metadataPrefix + "stream", stream.name());
         List<String> filters =
                 source.subjectTransforms().stream().map(SubjectTransform::src).toList();
-        builder.filterSubject = filters.size() == 1 ? filters.get(0) : source.filterSubject();
-        builder.filterSubjects = filters.size() > 1 ? filters : List.of();
+        ConsumerConfigBuilder builder = ConsumerConfig.builder()
+                .name(name)
+                .deliverSubject(deliverSubject)
+                .maxDeliver(1)
+                .ackWaitNanos(ACK_WAIT * NANOS_PER_MICRO)
+                .flowControl(true)
+                .idleHeartbeatNanos(HEARTBEAT_INTERVAL * NANOS_PER_MICRO)
+                .inactiveThresholdNanos(HEALTH_CHECK_INTERVAL * NANOS_PER_MICRO)
+                .direct(true)
+                .metadata(metadata)
+                .filterSubject(filters.size() == 1 ? filters.get(0) : source.filterSubject())
+                .filterSubjects(filters.size() > 1 ? filters : List.of());
         setStartPosition(builder);
         return builder.build();
     }
@@ -227,16 +230,16 @@ public final class SourceReplicator {
      * Starts after the last replicated message or, if there is none, at the configured position (NATS
      * {@code trySetupSourceConsumer}).
      */
-    private void setStartPosition(ConsumerConfig.Builder builder) {
+    private void setStartPosition(ConsumerConfigBuilder builder) {
         if (lastOriginSeq > 0 || source.startSeq() > 0) {
-            builder.deliverPolicy = DeliverPolicy.BY_START_SEQUENCE;
-            builder.optStartSeq = lastOriginSeq > 0 ? lastOriginSeq + 1 : source.startSeq();
+            builder.deliverPolicy(DeliverPolicy.BY_START_SEQUENCE);
+            builder.optStartSeq(lastOriginSeq > 0 ? lastOriginSeq + 1 : source.startSeq());
             return;
         }
         Instant since = startTime();
         if (!since.equals(ApiTime.ZERO)) {
-            builder.deliverPolicy = DeliverPolicy.BY_START_TIME;
-            builder.optStartTime = since;
+            builder.deliverPolicy(DeliverPolicy.BY_START_TIME);
+            builder.optStartTime(since);
         }
     }
 
@@ -266,15 +269,15 @@ public final class SourceReplicator {
      * only after they are stored here, as on nats-server.
      */
     private ConsumerConfig durableConsumerConfig() {
-        ConsumerConfig.Builder builder = directConsumerConfig(durableName).toBuilder();
-        builder.durableName = builder.name;
-        builder.ackPolicy = AckPolicy.FLOW_CONTROL;
-        builder.maxDeliver = -1;
-        builder.ackWaitNanos = 0;
-        builder.inactiveThresholdNanos = 0;
-        builder.direct = false;
-        builder.sourcing = true;
-        return builder.build();
+        return directConsumerConfig(durableName).toBuilder()
+                .durableName(durableName)
+                .ackPolicy(AckPolicy.FLOW_CONTROL)
+                .maxDeliver(-1)
+                .ackWaitNanos(0)
+                .inactiveThresholdNanos(0)
+                .direct(false)
+                .sourcing(true)
+                .build();
     }
 
     private boolean isDurable() {

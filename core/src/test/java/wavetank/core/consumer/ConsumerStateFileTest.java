@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.raft.storage.FileCorruption;
 
 /** Tests recovery from a corrupt consumer state file, in which most corruption goes undetected. */
@@ -23,8 +24,7 @@ final class ConsumerStateFileTest {
 
     private static ConsumerState partlyAcknowledgedState() {
         ConsumerState state = new ConsumerState();
-        ConsumerConfig.Builder config = ConsumerConfig.builder();
-        config.ackPolicy = AckPolicy.EXPLICIT;
+        ConsumerConfigBuilder config = ConsumerConfig.builder().ackPolicy(AckPolicy.EXPLICIT);
         for (long seq = 1; seq <= 45; seq++) {
             state.applyDelivered(new ConsumerOp.Delivered(seq, seq, 1, seq * 1_000_000), config.build(), 0);
         }

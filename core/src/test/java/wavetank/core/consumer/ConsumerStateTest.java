@@ -17,10 +17,7 @@ final class ConsumerStateTest {
     private final ConsumerState state = new ConsumerState();
 
     private static ConsumerConfig config(AckPolicy policy, int maxDeliver) {
-        ConsumerConfig.Builder config = ConsumerConfig.builder();
-        config.ackPolicy = policy;
-        config.maxDeliver = maxDeliver;
-        return config.build();
+        return ConsumerConfig.builder().ackPolicy(policy).maxDeliver(maxDeliver).build();
     }
 
     private void deliver(AckPolicy policy, long... sequences) {

@@ -13,13 +13,14 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /** Tests the order of deliveries and redeliveries after acknowledgments and timeouts. */
 final class PendingMessagesTest implements PendingMessages.ChangeListener {
-    private final ConsumerConfig.Builder config = ConsumerConfig.builder();
+    private final ConsumerConfigBuilder config = ConsumerConfig.builder();
     private final StreamStore store = new StreamStore(StreamConfig.builder().build());
     private final List<String> changes = new ArrayList<>();
     private PendingMessages pending = new PendingMessages(store, config.build(), List.of(), this);
@@ -30,8 +31,8 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
         for (long seq = 1; seq <= 4; seq++) {
             store.append(new StoredMessage(seq, "s." + seq, Headers.NONE, Payload.EMPTY, 0));
         }
-        config.ackPolicy = AckPolicy.EXPLICIT;
-        config.ackWaitNanos = SECOND * NANOS_PER_MICRO;
+        config.ackPolicy(AckPolicy.EXPLICIT);
+        config.ackWaitNanos(SECOND * NANOS_PER_MICRO);
         restart();
     }
 
@@ -76,7 +77,7 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
 
     @Test
     void respectsMaxAckPending() {
-        config.maxAckPending = 2;
+        config.maxAckPending(2);
         restart();
         assertThat(deliverAll()).isEqualTo("1 2");
         pending.acknowledge(1, 1);
@@ -108,7 +109,7 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
 
     @Test
     void backoffGrowsWithEachDelivery() {
-        config.backoffNanos = List.of(SECOND * NANOS_PER_MICRO, 3 * SECOND * NANOS_PER_MICRO);
+        config.backoffNanos(List.of(SECOND * NANOS_PER_MICRO, 3 * SECOND * NANOS_PER_MICRO));
         restart();
         deliverAll();
         pending.acknowledge(2, 2);
@@ -124,7 +125,7 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
 
     @Test
     void stopsRedeliveringAfterMaxDeliver() {
-        config.maxDeliver = 2;
+        config.maxDeliver(2);
         restart();
         deliverAll();
         pending.acknowledge(2, 2);
@@ -144,7 +145,7 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
 
     @Test
     void ackAllCoversEarlierMessages() {
-        config.ackPolicy = AckPolicy.ALL;
+        config.ackPolicy(AckPolicy.ALL);
         restart();
         deliverAll();
         assertThat(pending.acknowledge(3, 3)).isEqualTo(PendingMessages.AckOutcome.SUBMITTED);
@@ -168,7 +169,7 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
 
     @Test
     void pushConsumerRetriesUndeliveredMessageAfterAckWait() {
-        config.deliverSubject = "here";
+        config.deliverSubject("here");
         restart();
         deliverAll();
         pending.markUndelivered(2);
@@ -202,8 +203,8 @@ final class PendingMessagesTest implements PendingMessages.ChangeListener {
 
     @Test
     void flowControlAckPolicyHasNoAckTimeout() {
-        config.ackPolicy = AckPolicy.FLOW_CONTROL;
-        config.ackWaitNanos = 0;
+        config.ackPolicy(AckPolicy.FLOW_CONTROL);
+        config.ackWaitNanos(0);
         restart();
         deliverAll();
         pending.restore(ConsumerState.of(pending.snapshot()), now);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.Delivery;
 
 /** Tests which pull request receives each message and which status the others receive. */
@@ -45,8 +46,7 @@ final class PullQueueTest implements PullQueue.Callbacks, StatusMessages.Positio
     }
 
     private void setPolicy(String policy) {
-        ConsumerConfig.Builder config = ConsumerConfig.builder();
-        config.priorityPolicy = policy;
+        ConsumerConfigBuilder config = ConsumerConfig.builder().priorityPolicy(policy);
         queue.update(config.build());
     }
 

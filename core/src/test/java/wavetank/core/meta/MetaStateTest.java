@@ -10,6 +10,7 @@ import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 
 /** Tests that the incrementally maintained counts match the stored assignments. */
 class MetaStateTest {
@@ -22,8 +23,7 @@ class MetaStateTest {
     }
 
     private void putStream(String account, String name) {
-        StreamConfig.Builder config = StreamConfig.builder();
-        config.name = name;
+        StreamConfigBuilder config = StreamConfig.builder().name(name);
         state.put(new StreamAssignment(client(account), Instant.EPOCH, config.build(), GROUP, "", Inbox.NONE));
     }
 

@@ -9,6 +9,7 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 
 /** Tests that the {@code textbook} profile keeps a replica until the group's log has removed its peer. */
 class ReplicaHandoffTest {
@@ -21,8 +22,7 @@ class ReplicaHandoffTest {
     }
 
     private static StreamAssignment stream(GroupAssignment group) {
-        StreamConfig.Builder config = StreamConfig.builder();
-        config.name = "ORDERS";
+        StreamConfigBuilder config = StreamConfig.builder().name("ORDERS");
         return new StreamAssignment(CLIENT, Instant.EPOCH, config.build(), group, "$JSC.SYNC.x", Inbox.NONE);
     }
 

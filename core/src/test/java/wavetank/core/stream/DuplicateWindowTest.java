@@ -6,6 +6,7 @@ import static wavetank.core.kernel.Micros.SECOND;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 
 /** Tests the eviction of message ids from a two-minute duplicate window. */
 final class DuplicateWindowTest {
@@ -13,8 +14,7 @@ final class DuplicateWindowTest {
 
     @BeforeEach
     void configureTwoMinuteWindow() {
-        StreamConfig.Builder config = StreamConfig.builder();
-        config.duplicateWindowNanos = 120_000_000_000L;
+        StreamConfigBuilder config = StreamConfig.builder().duplicateWindowNanos(120_000_000_000L);
         duplicates.update(config.build());
     }
 

@@ -1,5 +1,6 @@
 package wavetank.core.api.consumer;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +20,7 @@ import wavetank.core.api.common.DigitParser;
  * @param sourcing whether the consumer delivers to a mirror or source
  * @param pauseUntil {@link ApiTime#ZERO} if not paused; null if the JSON field is absent
  */
+@RecordBuilder
 public record ConsumerConfig(
         String durableName,
         String name,
@@ -101,132 +103,28 @@ public record ConsumerConfig(
         return (int) DigitParser.parse(digits, DigitParser.MAX_INT_DIGITS, 0);
     }
 
-    public static Builder builder() {
-        return new Builder();
+    /** Returns a builder with the values that an empty JSON object decodes to. */
+    public static ConsumerConfigBuilder builder() {
+        return ConsumerConfigBuilder.builder()
+                .durableName("")
+                .name("")
+                .description("")
+                .deliverPolicy(DeliverPolicy.ALL)
+                .ackPolicy(AckPolicy.NONE)
+                .backoffNanos(List.of())
+                .filterSubject("")
+                .filterSubjects(List.of())
+                .replayPolicy(ReplayPolicy.INSTANT)
+                .sampleFrequency("")
+                .deliverSubject("")
+                .deliverGroup("")
+                .metadata(Collections.emptySortedMap())
+                .priorityGroups(List.of())
+                .priorityPolicy("");
     }
 
-    public Builder toBuilder() {
-        return new Builder(this);
-    }
-
-    /** A mutable builder for {@link ConsumerConfig}, initialized with Go's zero values. */
-    public static final class Builder {
-        public String durableName = "";
-        public String name = "";
-        public String description = "";
-        public DeliverPolicy deliverPolicy = DeliverPolicy.ALL;
-        public long optStartSeq;
-        public @Nullable Instant optStartTime;
-        public AckPolicy ackPolicy = AckPolicy.NONE;
-        public long ackWaitNanos;
-        public int maxDeliver;
-        public List<Long> backoffNanos = List.of();
-        public String filterSubject = "";
-        public List<String> filterSubjects = List.of();
-        public ReplayPolicy replayPolicy = ReplayPolicy.INSTANT;
-        public long rateLimitBps;
-        public String sampleFrequency = "";
-        public int maxWaiting;
-        public int maxAckPending;
-        public boolean flowControl;
-        public boolean headersOnly;
-        public int maxRequestBatch;
-        public long maxRequestExpiresNanos;
-        public int maxRequestMaxBytes;
-        public String deliverSubject = "";
-        public String deliverGroup = "";
-        public long idleHeartbeatNanos;
-        public long inactiveThresholdNanos;
-        public int numReplicas;
-        public boolean memStorage;
-        public boolean direct;
-
-        /** Whether the consumer delivers to a mirror or source. */
-        public boolean sourcing;
-
-        public SortedMap<String, String> metadata = Collections.emptySortedMap();
-        public @Nullable Instant pauseUntil;
-        public List<String> priorityGroups = List.of();
-        public String priorityPolicy = "";
-        public long priorityTimeoutNanos;
-
-        private Builder() {}
-
-        private Builder(ConsumerConfig c) {
-            durableName = c.durableName;
-            name = c.name;
-            description = c.description;
-            deliverPolicy = c.deliverPolicy;
-            optStartSeq = c.optStartSeq;
-            optStartTime = c.optStartTime;
-            ackPolicy = c.ackPolicy;
-            ackWaitNanos = c.ackWaitNanos;
-            maxDeliver = c.maxDeliver;
-            backoffNanos = c.backoffNanos;
-            filterSubject = c.filterSubject;
-            filterSubjects = c.filterSubjects;
-            replayPolicy = c.replayPolicy;
-            rateLimitBps = c.rateLimitBps;
-            sampleFrequency = c.sampleFrequency;
-            maxWaiting = c.maxWaiting;
-            maxAckPending = c.maxAckPending;
-            flowControl = c.flowControl;
-            headersOnly = c.headersOnly;
-            maxRequestBatch = c.maxRequestBatch;
-            maxRequestExpiresNanos = c.maxRequestExpiresNanos;
-            maxRequestMaxBytes = c.maxRequestMaxBytes;
-            deliverSubject = c.deliverSubject;
-            deliverGroup = c.deliverGroup;
-            idleHeartbeatNanos = c.idleHeartbeatNanos;
-            inactiveThresholdNanos = c.inactiveThresholdNanos;
-            numReplicas = c.numReplicas;
-            memStorage = c.memStorage;
-            direct = c.direct;
-            sourcing = c.sourcing;
-            metadata = c.metadata;
-            pauseUntil = c.pauseUntil;
-            priorityGroups = c.priorityGroups;
-            priorityPolicy = c.priorityPolicy;
-            priorityTimeoutNanos = c.priorityTimeoutNanos;
-        }
-
-        public ConsumerConfig build() {
-            return new ConsumerConfig(
-                    durableName,
-                    name,
-                    description,
-                    deliverPolicy,
-                    optStartSeq,
-                    optStartTime,
-                    ackPolicy,
-                    ackWaitNanos,
-                    maxDeliver,
-                    backoffNanos,
-                    filterSubject,
-                    filterSubjects,
-                    replayPolicy,
-                    rateLimitBps,
-                    sampleFrequency,
-                    maxWaiting,
-                    maxAckPending,
-                    flowControl,
-                    headersOnly,
-                    maxRequestBatch,
-                    maxRequestExpiresNanos,
-                    maxRequestMaxBytes,
-                    deliverSubject,
-                    deliverGroup,
-                    idleHeartbeatNanos,
-                    inactiveThresholdNanos,
-                    numReplicas,
-                    memStorage,
-                    direct,
-                    sourcing,
-                    metadata,
-                    pauseUntil,
-                    priorityGroups,
-                    priorityPolicy,
-                    priorityTimeoutNanos);
-        }
+    /** Returns a builder initialized from this configuration. */
+    public ConsumerConfigBuilder toBuilder() {
+        return ConsumerConfigBuilder.builder(this);
     }
 }

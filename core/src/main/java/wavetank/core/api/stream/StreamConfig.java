@@ -1,5 +1,6 @@
 package wavetank.core.api.stream;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import wavetank.core.api.subject.SubjectTransform;
  * @param persistMode {@code async} or empty
  * @param metadata sorted by key
  */
+@RecordBuilder
 public record StreamConfig(
         String name,
         String description,
@@ -66,144 +68,28 @@ public record StreamConfig(
     }
 
     /** Returns a builder with the values that an empty JSON object decodes to. */
-    public static Builder builder() {
-        return new Builder();
+    public static StreamConfigBuilder builder() {
+        return StreamConfigBuilder.builder()
+                .name("")
+                .description("")
+                .subjects(List.of())
+                .retention(Retention.LIMITS)
+                .discard(Discard.OLD)
+                .storage(Storage.FILE)
+                .sources(List.of())
+                .compression("")
+                .persistMode("")
+                .consumerLimits(ConsumerLimits.NONE)
+                .metadata(Collections.emptySortedMap());
     }
 
     /** Returns a builder initialized from this configuration. */
-    public Builder toBuilder() {
-        return new Builder(this);
+    public StreamConfigBuilder toBuilder() {
+        return StreamConfigBuilder.builder(this);
     }
 
     /** Returns whether both configurations have the same subjects and mirror, the keys by which streams are indexed. */
     public boolean hasSameSubjectsAndMirror(StreamConfig other) {
         return subjects.equals(other.subjects) && Objects.equals(mirror, other.mirror);
-    }
-
-    /** A mutable builder for {@link StreamConfig}, initialized with Go's zero values. */
-    public static final class Builder {
-        public String name = "";
-        public String description = "";
-        public List<String> subjects = List.of();
-        public Retention retention = Retention.LIMITS;
-        public int maxConsumers;
-        public long maxMsgs;
-        public long maxBytes;
-        public long maxAgeNanos;
-        public long maxMsgsPerSubject;
-        public int maxMsgSize;
-        public Discard discard = Discard.OLD;
-        public Storage storage = Storage.FILE;
-        public int numReplicas;
-        public boolean noAck;
-        public long duplicateWindowNanos;
-        public @Nullable Placement placement;
-        public @Nullable StreamSource mirror;
-        public List<StreamSource> sources = List.of();
-        public String compression = "";
-        public long firstSeq;
-        public @Nullable SubjectTransform subjectTransform;
-        public @Nullable Republish republish;
-        public boolean allowDirect;
-        public boolean mirrorDirect;
-        public boolean discardNewPerSubject;
-        public boolean sealed;
-        public boolean denyDelete;
-        public boolean denyPurge;
-        public boolean allowRollup;
-        public boolean allowMsgTtl;
-        public long subjectDeleteMarkerTtlNanos;
-        public boolean allowAtomic;
-        public boolean allowMsgCounter;
-        public boolean allowMsgSchedules;
-        public boolean allowBatched;
-        public String persistMode = "";
-        public ConsumerLimits consumerLimits = ConsumerLimits.NONE;
-        public SortedMap<String, String> metadata = Collections.emptySortedMap();
-
-        private Builder() {}
-
-        private Builder(StreamConfig c) {
-            name = c.name;
-            description = c.description;
-            subjects = c.subjects;
-            retention = c.retention;
-            maxConsumers = c.maxConsumers;
-            maxMsgs = c.maxMsgs;
-            maxBytes = c.maxBytes;
-            maxAgeNanos = c.maxAgeNanos;
-            maxMsgsPerSubject = c.maxMsgsPerSubject;
-            maxMsgSize = c.maxMsgSize;
-            discard = c.discard;
-            storage = c.storage;
-            numReplicas = c.numReplicas;
-            noAck = c.noAck;
-            duplicateWindowNanos = c.duplicateWindowNanos;
-            placement = c.placement;
-            mirror = c.mirror;
-            sources = c.sources;
-            compression = c.compression;
-            firstSeq = c.firstSeq;
-            subjectTransform = c.subjectTransform;
-            republish = c.republish;
-            allowDirect = c.allowDirect;
-            mirrorDirect = c.mirrorDirect;
-            discardNewPerSubject = c.discardNewPerSubject;
-            sealed = c.sealed;
-            denyDelete = c.denyDelete;
-            denyPurge = c.denyPurge;
-            allowRollup = c.allowRollup;
-            allowMsgTtl = c.allowMsgTtl;
-            subjectDeleteMarkerTtlNanos = c.subjectDeleteMarkerTtlNanos;
-            allowAtomic = c.allowAtomic;
-            allowMsgCounter = c.allowMsgCounter;
-            allowMsgSchedules = c.allowMsgSchedules;
-            allowBatched = c.allowBatched;
-            persistMode = c.persistMode;
-            consumerLimits = c.consumerLimits;
-            metadata = c.metadata;
-        }
-
-        public StreamConfig build() {
-            return new StreamConfig(
-                    name,
-                    description,
-                    subjects,
-                    retention,
-                    maxConsumers,
-                    maxMsgs,
-                    maxBytes,
-                    maxAgeNanos,
-                    maxMsgsPerSubject,
-                    maxMsgSize,
-                    discard,
-                    storage,
-                    numReplicas,
-                    noAck,
-                    duplicateWindowNanos,
-                    placement,
-                    mirror,
-                    sources,
-                    compression,
-                    firstSeq,
-                    subjectTransform,
-                    republish,
-                    allowDirect,
-                    mirrorDirect,
-                    discardNewPerSubject,
-                    sealed,
-                    denyDelete,
-                    denyPurge,
-                    allowRollup,
-                    allowMsgTtl,
-                    subjectDeleteMarkerTtlNanos,
-                    allowAtomic,
-                    allowMsgCounter,
-                    allowMsgSchedules,
-                    allowBatched,
-                    persistMode,
-                    consumerLimits,
-                    metadata);
-        }
     }
 }

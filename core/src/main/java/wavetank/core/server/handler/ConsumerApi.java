@@ -90,11 +90,11 @@ public final class ConsumerApi {
      * but on real servers the consumer keeps its original one.
      */
     private static ConsumerConfig withStartPositionOf(ConsumerConfig old, ConsumerConfig next) {
-        ConsumerConfig.Builder builder = next.toBuilder();
-        builder.deliverPolicy = old.deliverPolicy();
-        builder.optStartSeq = old.optStartSeq();
-        builder.optStartTime = old.optStartTime();
-        return builder.build();
+        return next.toBuilder()
+                .deliverPolicy(old.deliverPolicy())
+                .optStartSeq(old.optStartSeq())
+                .optStartTime(old.optStartTime())
+                .build();
     }
 
     private void create(ApiCall call, ApiRequest.ConsumerCreate request) {

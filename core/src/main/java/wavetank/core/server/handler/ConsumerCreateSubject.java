@@ -5,6 +5,7 @@ import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.common.ApiError;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.meta.ApiResult;
 
 /**
@@ -46,8 +47,7 @@ record ConsumerCreateSubject(boolean isDurable, String stream, String consumer, 
         if (!filter.isEmpty() && !filter.equals(config.filterSubject())) {
             return ApiResult.failed(ApiErrors.CONSUMER_CREATE_FILTER_SUBJECT_MISMATCH);
         }
-        ConsumerConfig.Builder named = config.toBuilder();
-        named.name = name;
+        ConsumerConfigBuilder named = config.toBuilder().name(name);
         return new ApiResult.Ok<>(
                 new ApiRequest.ConsumerCreate(stream, named.build(), request.action(), request.pedantic()));
     }

@@ -204,15 +204,15 @@ public final class AssetInfoFactory {
     }
 
     private StreamConfig withServerMetadata(StreamConfig config) {
-        StreamConfig.Builder builder = config.toBuilder();
-        builder.metadata = withServerMetadata(config.metadata());
-        return builder.build();
+        return config.toBuilder()
+                .metadata(withServerMetadata(config.metadata()))
+                .build();
     }
 
     private ConsumerConfig withServerMetadata(ConsumerConfig config) {
-        ConsumerConfig.Builder builder = config.toBuilder();
-        builder.metadata = withServerMetadata(config.metadata());
-        return builder.build();
+        return config.toBuilder()
+                .metadata(withServerMetadata(config.metadata()))
+                .build();
     }
 
     private SortedMap<String, String> withServerMetadata(SortedMap<String, String> metadata) {

@@ -10,7 +10,7 @@ import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.common.ApiError;
-import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.backup.StreamBackup;
 import wavetank.core.meta.ApiResult;
 import wavetank.core.meta.ConsumerPlanner;
@@ -67,8 +67,7 @@ public final class RestoreManager {
         if (error != null) {
             api.fail(call, TYPE, error);
         } else if (call.request() instanceof ApiRequest.StreamRestore request) {
-            StreamConfig.Builder named = request.config().toBuilder();
-            named.name = name;
+            StreamConfigBuilder named = request.config().toBuilder().name(name);
             ApiResult<List<MetaEntry>> decision = streams.restore(
                     call.client(),
                     named.build(),

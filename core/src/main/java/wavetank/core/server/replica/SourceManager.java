@@ -285,10 +285,10 @@ public final class SourceManager {
      * durable.
      */
     private static ConsumerConfig observedConsumerConfig(SourceMessage.CreateConsumer request) {
-        ConsumerConfig.Builder builder = request.consumer().toBuilder();
-        builder.name = request.durable().name();
-        builder.sourcing = true;
-        return builder.build();
+        return request.consumer().toBuilder()
+                .name(request.durable().name())
+                .sourcing(true)
+                .build();
     }
 
     /** Returns a channel to the named stream on any server. */

@@ -6,12 +6,12 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 
 /** Tests that the total always equals the sum of its stores' bytes. */
 class StorageUsageTest {
     private static StreamStore store() {
-        StreamConfig.Builder config = StreamConfig.builder();
-        config.maxMsgs = 3;
+        StreamConfigBuilder config = StreamConfig.builder().maxMsgs(3);
         return new StreamStore(config.build());
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.raft.storage.SyncSchedule;
 import wavetank.core.raft.storage.UnsyncedWritePolicy;
 
@@ -20,9 +21,8 @@ class StoreJournalTest {
     private long now;
 
     private StreamStore store(int replicas, int maxMsgs) {
-        StreamConfig.Builder config = StreamConfig.builder();
-        config.numReplicas = replicas;
-        config.maxMsgs = maxMsgs;
+        StreamConfigBuilder config =
+                StreamConfig.builder().numReplicas(replicas).maxMsgs(maxMsgs);
         StreamStore store = new StreamStore(config.build());
         store.enableJournal(() -> now);
         store.setSyncTimes(SyncSchedule.every(10 * SECOND, now, 0));

@@ -125,10 +125,7 @@ public final class ShellSession {
 
     /** Returns a copy without a timeline and with {@code source} as its file name. */
     private static Scenario withoutTimeline(Scenario scenario, String source) {
-        Scenario.Builder builder = scenario.toBuilder();
-        builder.timeline = List.of();
-        builder.file = source;
-        return builder.build();
+        return scenario.toBuilder().timeline(List.of()).file(source).build();
     }
 
     private ScenarioRun startRun() {

@@ -3,6 +3,7 @@ package wavetank.sim.json;
 import java.time.Instant;
 import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.JsonObject;
@@ -54,9 +55,9 @@ public final class BackupJson {
      */
     public static ConsumerMeta readConsumerMeta(byte[] file) {
         JsonObject in = JsonObject.parse(file);
-        ConsumerConfig.Builder config = ConsumerJson.readConfig(in).toBuilder();
-        Instant pause = config.pauseUntil;
-        config.pauseUntil = pause == null || ApiTime.isZero(pause) ? null : pause;
+        ConsumerConfigBuilder config = ConsumerJson.readConfig(in).toBuilder();
+        Instant pause = config.pauseUntil();
+        config.pauseUntil(pause == null || ApiTime.isZero(pause) ? null : pause);
         return new ConsumerMeta(in.time(CREATED), in.string("Name"), config.build());
     }
 }

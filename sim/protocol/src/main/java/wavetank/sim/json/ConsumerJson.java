@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.api.consumer.SequenceInfo;
 import wavetank.sim.gocompat.GoJsonWriter;
@@ -146,46 +147,46 @@ public final class ConsumerJson {
     }
 
     public static ConsumerConfig readConfig(JsonObject in) {
-        ConsumerConfig.Builder c = ConsumerConfig.builder();
-        c.durableName = in.string("durable_name");
-        c.name = in.string("name");
-        c.description = in.string("description");
-        c.deliverPolicy = EnumJson.readDeliverPolicy(in);
-        c.optStartSeq = in.number("opt_start_seq");
-        c.optStartTime = in.timeOrNull("opt_start_time");
-        c.ackPolicy = EnumJson.readAckPolicy(in);
-        c.ackWaitNanos = in.number("ack_wait");
-        c.maxDeliver = in.integer("max_deliver");
-        c.backoffNanos = in.numbers("backoff");
-        c.filterSubject = in.string("filter_subject");
-        c.filterSubjects = in.strings("filter_subjects");
-        c.replayPolicy = EnumJson.readReplayPolicy(in);
-        c.rateLimitBps = in.number("rate_limit_bps");
-        c.sampleFrequency = in.string("sample_freq");
-        c.maxWaiting = in.integer("max_waiting");
-        c.maxAckPending = in.integer("max_ack_pending");
-        c.headersOnly = in.bool("headers_only");
-        c.maxRequestBatch = in.integer("max_batch");
-        c.maxRequestExpiresNanos = in.number("max_expires");
-        c.maxRequestMaxBytes = in.integer("max_bytes");
+        ConsumerConfigBuilder c = ConsumerConfig.builder()
+                .durableName(in.string("durable_name"))
+                .name(in.string("name"))
+                .description(in.string("description"))
+                .deliverPolicy(EnumJson.readDeliverPolicy(in))
+                .optStartSeq(in.number("opt_start_seq"))
+                .optStartTime(in.timeOrNull("opt_start_time"))
+                .ackPolicy(EnumJson.readAckPolicy(in))
+                .ackWaitNanos(in.number("ack_wait"))
+                .maxDeliver(in.integer("max_deliver"))
+                .backoffNanos(in.numbers("backoff"))
+                .filterSubject(in.string("filter_subject"))
+                .filterSubjects(in.strings("filter_subjects"))
+                .replayPolicy(EnumJson.readReplayPolicy(in))
+                .rateLimitBps(in.number("rate_limit_bps"))
+                .sampleFrequency(in.string("sample_freq"))
+                .maxWaiting(in.integer("max_waiting"))
+                .maxAckPending(in.integer("max_ack_pending"))
+                .headersOnly(in.bool("headers_only"))
+                .maxRequestBatch(in.integer("max_batch"))
+                .maxRequestExpiresNanos(in.number("max_expires"))
+                .maxRequestMaxBytes(in.integer("max_bytes"));
         readPush(in, c);
-        c.inactiveThresholdNanos = in.number("inactive_threshold");
-        c.numReplicas = in.integer("num_replicas");
-        c.memStorage = in.bool("mem_storage");
-        c.direct = in.bool("direct");
-        c.sourcing = in.bool("sourcing");
-        c.metadata = in.stringMap("metadata");
-        c.pauseUntil = in.timeOrNull("pause_until");
-        c.priorityGroups = in.strings("priority_groups");
-        c.priorityPolicy = in.string("priority_policy").equals("none") ? "" : in.string("priority_policy");
-        c.priorityTimeoutNanos = in.number("priority_timeout");
+        c.inactiveThresholdNanos(in.number("inactive_threshold"));
+        c.numReplicas(in.integer("num_replicas"));
+        c.memStorage(in.bool("mem_storage"));
+        c.direct(in.bool("direct"));
+        c.sourcing(in.bool("sourcing"));
+        c.metadata(in.stringMap("metadata"));
+        c.pauseUntil(in.timeOrNull("pause_until"));
+        c.priorityGroups(in.strings("priority_groups"));
+        c.priorityPolicy(in.string("priority_policy").equals("none") ? "" : in.string("priority_policy"));
+        c.priorityTimeoutNanos(in.number("priority_timeout"));
         return c.build();
     }
 
-    private static void readPush(JsonObject in, ConsumerConfig.Builder c) {
-        c.deliverSubject = in.string("deliver_subject");
-        c.deliverGroup = in.string("deliver_group");
-        c.flowControl = in.bool("flow_control");
-        c.idleHeartbeatNanos = in.number("idle_heartbeat");
+    private static void readPush(JsonObject in, ConsumerConfigBuilder c) {
+        c.deliverSubject(in.string("deliver_subject"));
+        c.deliverGroup(in.string("deliver_group"));
+        c.flowControl(in.bool("flow_control"));
+        c.idleHeartbeatNanos(in.number("idle_heartbeat"));
     }
 }

@@ -11,6 +11,7 @@ import wavetank.core.api.stream.LostData;
 import wavetank.core.api.stream.Republish;
 import wavetank.core.api.stream.StreamAlternate;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.stream.StreamSourceInfo;
@@ -104,50 +105,50 @@ public final class StreamJson {
     }
 
     public static StreamConfig readConfig(JsonObject in) {
-        StreamConfig.Builder c = StreamConfig.builder();
-        c.name = in.string("name");
-        c.description = in.string("description");
-        c.subjects = in.strings("subjects");
-        c.retention = EnumJson.readRetention(in);
-        c.maxConsumers = in.integer("max_consumers");
-        c.maxMsgs = in.number("max_msgs");
-        c.maxBytes = in.number("max_bytes");
-        c.maxAgeNanos = in.number("max_age");
-        c.maxMsgsPerSubject = in.number("max_msgs_per_subject");
-        c.maxMsgSize = in.integer("max_msg_size");
-        c.discard = EnumJson.readDiscard(in);
-        c.storage = EnumJson.readStorage(in);
-        c.numReplicas = in.integer("num_replicas");
-        c.noAck = in.bool("no_ack");
-        c.duplicateWindowNanos = in.number("duplicate_window");
-        c.placement = readPlacement(in.object("placement"));
-        c.mirror = readSource(in.object("mirror"));
-        c.sources = readSources(in);
-        c.compression = in.string("compression");
-        c.firstSeq = in.number("first_seq");
-        c.subjectTransform = readTransform(in.object("subject_transform"));
-        c.republish = readRepublish(in.object("republish"));
+        StreamConfigBuilder c = StreamConfig.builder()
+                .name(in.string("name"))
+                .description(in.string("description"))
+                .subjects(in.strings("subjects"))
+                .retention(EnumJson.readRetention(in))
+                .maxConsumers(in.integer("max_consumers"))
+                .maxMsgs(in.number("max_msgs"))
+                .maxBytes(in.number("max_bytes"))
+                .maxAgeNanos(in.number("max_age"))
+                .maxMsgsPerSubject(in.number("max_msgs_per_subject"))
+                .maxMsgSize(in.integer("max_msg_size"))
+                .discard(EnumJson.readDiscard(in))
+                .storage(EnumJson.readStorage(in))
+                .numReplicas(in.integer("num_replicas"))
+                .noAck(in.bool("no_ack"))
+                .duplicateWindowNanos(in.number("duplicate_window"))
+                .placement(readPlacement(in.object("placement")))
+                .mirror(readSource(in.object("mirror")))
+                .sources(readSources(in))
+                .compression(in.string("compression"))
+                .firstSeq(in.number("first_seq"))
+                .subjectTransform(readTransform(in.object("subject_transform")))
+                .republish(readRepublish(in.object("republish")));
         readBooleans(in, c);
-        c.subjectDeleteMarkerTtlNanos = in.number("subject_delete_marker_ttl");
-        c.persistMode = readPersistMode(in);
-        c.consumerLimits = readLimits(in.objectOrEmpty("consumer_limits"));
-        c.metadata = in.stringMap("metadata");
+        c.subjectDeleteMarkerTtlNanos(in.number("subject_delete_marker_ttl"));
+        c.persistMode(readPersistMode(in));
+        c.consumerLimits(readLimits(in.objectOrEmpty("consumer_limits")));
+        c.metadata(in.stringMap("metadata"));
         return c.build();
     }
 
-    private static void readBooleans(JsonObject in, StreamConfig.Builder c) {
-        c.allowDirect = in.bool("allow_direct");
-        c.mirrorDirect = in.bool("mirror_direct");
-        c.discardNewPerSubject = in.bool("discard_new_per_subject");
-        c.sealed = in.bool("sealed");
-        c.denyDelete = in.bool("deny_delete");
-        c.denyPurge = in.bool("deny_purge");
-        c.allowRollup = in.bool("allow_rollup_hdrs");
-        c.allowMsgTtl = in.bool("allow_msg_ttl");
-        c.allowAtomic = in.bool("allow_atomic");
-        c.allowMsgCounter = in.bool("allow_msg_counter");
-        c.allowMsgSchedules = in.bool("allow_msg_schedules");
-        c.allowBatched = in.bool("allow_batched");
+    private static void readBooleans(JsonObject in, StreamConfigBuilder c) {
+        c.allowDirect(in.bool("allow_direct"));
+        c.mirrorDirect(in.bool("mirror_direct"));
+        c.discardNewPerSubject(in.bool("discard_new_per_subject"));
+        c.sealed(in.bool("sealed"));
+        c.denyDelete(in.bool("deny_delete"));
+        c.denyPurge(in.bool("deny_purge"));
+        c.allowRollup(in.bool("allow_rollup_hdrs"));
+        c.allowMsgTtl(in.bool("allow_msg_ttl"));
+        c.allowAtomic(in.bool("allow_atomic"));
+        c.allowMsgCounter(in.bool("allow_msg_counter"));
+        c.allowMsgSchedules(in.bool("allow_msg_schedules"));
+        c.allowBatched(in.bool("allow_batched"));
     }
 
     /**

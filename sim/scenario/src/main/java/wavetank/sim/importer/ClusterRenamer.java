@@ -6,8 +6,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.Placement;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.stream.Republish;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTransform;
 import wavetank.sim.importer.CapturedCluster.LinkLatency;
@@ -80,18 +82,19 @@ final class ClusterRenamer {
     }
 
     private StreamConfig config(String account, StreamConfig config) {
-        StreamConfig.Builder builder = config.toBuilder();
-        builder.name = names.stream(account, config.name());
-        builder.subjects = renameAll(config.subjects(), names::subject);
-        builder.placement = placement(config.placement());
-        builder.mirror = source(account, config.mirror());
-        builder.sources =
-                config.sources().stream().map(source -> rename(account, source)).toList();
-        builder.subjectTransform = transform(config.subjectTransform());
-        builder.republish = republish(config.republish());
+        StreamConfigBuilder builder = config.toBuilder()
+                .name(names.stream(account, config.name()))
+                .subjects(renameAll(config.subjects(), names::subject))
+                .placement(placement(config.placement()))
+                .mirror(source(account, config.mirror()))
+                .sources(config.sources().stream()
+                        .map(source -> rename(account, source))
+                        .toList())
+                .subjectTransform(transform(config.subjectTransform()))
+                .republish(republish(config.republish()));
         if (!names.keepsFreeText()) {
-            builder.description = "";
-            builder.metadata = Collections.emptySortedMap();
+            builder.description("");
+            builder.metadata(Collections.emptySortedMap());
         }
         return builder.build();
     }
@@ -140,11 +143,10 @@ final class ClusterRenamer {
 
     private CapturedCluster.Consumer consumer(CapturedCluster.Consumer consumer) {
         ConsumerConfig config = consumer.config();
-        ConsumerConfig.Builder builder = config.toBuilder();
-        builder.name = names.consumer(config.name());
-        builder.durableName = config.isDurable() ? builder.name : "";
-        builder.filterSubject = subject(config.filterSubject());
-        builder.filterSubjects = renameAll(config.filterSubjects(), names::subject);
+        ConsumerConfigBuilder builder = config.toBuilder().name(names.consumer(config.name()));
+        builder.durableName(config.isDurable() ? builder.name() : "");
+        builder.filterSubject(subject(config.filterSubject()));
+        builder.filterSubjects(renameAll(config.filterSubjects(), names::subject));
         return new CapturedCluster.Consumer(
                 builder.build(), consumer.leader().map(names::server), consumer.active(), consumer.unprocessed());
     }

@@ -3,6 +3,7 @@ package wavetank.sim.importer;
 import java.util.List;
 import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.sim.json.capture.ConfigDiff;
 
 /** Reduces a real consumer configuration to the settings that a scenario supports. */
@@ -21,19 +22,22 @@ final class ConsumerConverter {
 
     ConsumerConverter(ConsumerConfig real) {
         this.real = real;
-        ConsumerConfig.Builder builder = ConsumerConfig.builder();
-        builder.name = real.name();
-        builder.durableName = real.name();
-        builder.ackPolicy = real.ackPolicy();
-        builder.numReplicas = real.numReplicas();
-        builder.deliverSubject = real.isPull() ? "" : "deliver." + real.name();
-        builder.filterSubject = real.filterSubject();
-        builder.filterSubjects = real.filterSubjects();
-        builder.ackWaitNanos =
-                real.ackWaitNanos() == ACK_WAIT_NANOS || !real.backoffNanos().isEmpty() ? 0 : real.ackWaitNanos();
-        builder.backoffNanos = real.backoffNanos();
-        builder.maxDeliver = real.maxDeliver();
-        builder.maxAckPending = real.maxAckPending() == MAX_ACK_PENDING ? 0 : real.maxAckPending();
+        ConsumerConfigBuilder builder = ConsumerConfig.builder()
+                .name(real.name())
+                .durableName(real.name())
+                .ackPolicy(real.ackPolicy())
+                .numReplicas(real.numReplicas())
+                .deliverSubject(real.isPull() ? "" : "deliver." + real.name())
+                .filterSubject(real.filterSubject())
+                .filterSubjects(real.filterSubjects())
+                .ackWaitNanos(
+                        real.ackWaitNanos() == ACK_WAIT_NANOS
+                                        || !real.backoffNanos().isEmpty()
+                                ? 0
+                                : real.ackWaitNanos())
+                .backoffNanos(real.backoffNanos())
+                .maxDeliver(real.maxDeliver())
+                .maxAckPending(real.maxAckPending() == MAX_ACK_PENDING ? 0 : real.maxAckPending());
         this.config = builder.build();
     }
 
@@ -43,11 +47,11 @@ final class ConsumerConverter {
 
     /** Returns the JSON names of the real consumer's settings that the scenario omits. */
     List<String> omittedSettings() {
-        ConsumerConfig.Builder withDefaults = config.toBuilder();
-        withDefaults.ackWaitNanos = real.ackWaitNanos();
-        withDefaults.maxAckPending = real.maxAckPending();
-        withDefaults.maxWaiting = real.isPull() ? MAX_WAITING : 0;
-        withDefaults.pauseUntil = ApiTime.ZERO;
+        ConsumerConfigBuilder withDefaults = config.toBuilder()
+                .ackWaitNanos(real.ackWaitNanos())
+                .maxAckPending(real.maxAckPending())
+                .maxWaiting(real.isPull() ? MAX_WAITING : 0)
+                .pauseUntil(ApiTime.ZERO);
         return ConfigDiff.differingSettings(real, withDefaults.build()).stream()
                 .filter(setting -> !IRRELEVANT_SETTINGS.contains(setting))
                 .toList();

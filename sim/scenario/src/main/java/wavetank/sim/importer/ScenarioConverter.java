@@ -14,6 +14,7 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.importer.CapturedCluster.ConfigOrigin;
 import wavetank.sim.importer.CapturedCluster.Server;
 import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioBuilder;
 import wavetank.sim.scenario.StreamSpec;
 import wavetank.sim.scenario.phrase.TopologySpecParser;
 import wavetank.sim.scenario.topology.AccountSpec;
@@ -56,21 +57,24 @@ final class ScenarioConverter {
         noteEstimatedServers();
         ServerConfig common = commonConfig();
         List<StreamSpec> streams = new StreamConverter(live, notes).streams();
-        Scenario.Builder builder = Scenario.builder(title, topology(common, new StorageLimitScaler(streams, notes)));
-        TopologySpecParser.checkSize(builder.topology).ifPresent(problem -> {
+        ScenarioBuilder builder = Scenario.builder(title, topology(common, new StorageLimitScaler(streams, notes)));
+        TopologySpecParser.checkSize(builder.topology()).ifPresent(problem -> {
             throw new CaptureException(problem + " can be simulated");
         });
-        builder.profile = profile();
-        builder.metaLeader = live.metaLeader().filter(leader -> live.servers().stream()
-                .anyMatch(server -> server.name().equals(leader)));
-        builder.accounts = live.accounts().isEmpty()
-                ? builder.accounts
-                : live.accounts().stream().map(account -> account(account)).toList();
-        builder.user = AccountSpec.defaultUser(builder.accounts);
-        builder.config = common.difference(DEFAULT_CONFIG);
-        builder.network = new NetworkConverter(live, notes).network();
-        builder.streams = streams;
-        builder.workloads = new WorkloadConverter(live, streams, notes).workloads();
+        builder.profile(profile());
+        builder.metaLeader(live.metaLeader().filter(leader -> live.servers().stream()
+                .anyMatch(server -> server.name().equals(leader))));
+        builder.accounts(
+                live.accounts().isEmpty()
+                        ? builder.accounts()
+                        : live.accounts().stream()
+                                .map(account -> account(account))
+                                .toList());
+        builder.user(AccountSpec.defaultUser(builder.accounts()));
+        builder.config(common.difference(DEFAULT_CONFIG));
+        builder.network(new NetworkConverter(live, notes).network());
+        builder.streams(streams);
+        builder.workloads(new WorkloadConverter(live, streams, notes).workloads());
         return builder.build();
     }
 

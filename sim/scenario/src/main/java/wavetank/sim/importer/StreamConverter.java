@@ -12,6 +12,7 @@ import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.common.Placement;
 import wavetank.core.api.stream.Retention;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.Subjects;
 import wavetank.sim.scenario.ConsumerSpec;
@@ -64,24 +65,24 @@ final class StreamConverter {
 
     private StreamConfig config(CapturedCluster.Stream stream) {
         StreamConfig real = stream.config();
-        StreamConfig.Builder builder = real.toBuilder();
-        builder.numReplicas = Math.max(1, real.numReplicas());
-        builder.mirror = convertSource(real.name(), real.mirror());
-        builder.sources = real.sources().stream()
-                .map(source -> convertSource(real.name(), source))
-                .filter(Objects::nonNull)
-                .toList();
-        builder.placement = placement(stream);
+        StreamConfigBuilder builder = real.toBuilder()
+                .numReplicas(Math.max(1, real.numReplicas()))
+                .mirror(convertSource(real.name(), real.mirror()))
+                .sources(real.sources().stream()
+                        .map(source -> convertSource(real.name(), source))
+                        .filter(Objects::nonNull)
+                        .toList())
+                .placement(placement(stream));
         if (real.maxMsgSize() > MAX_MESSAGE_BYTES) {
             noteOmitted(real.name(), "max_msg_size");
-            builder.maxMsgSize = -1;
+            builder.maxMsgSize(-1);
         }
         if (real.sealed()) {
             noteOmitted(real.name(), "sealed");
-            builder.sealed = false;
+            builder.sealed(false);
         }
-        builder.metadata = new TreeMap<>(real.metadata());
-        builder.metadata.keySet().removeIf(key -> key.startsWith(SERVER_METADATA_PREFIX));
+        builder.metadata(new TreeMap<>(real.metadata()));
+        builder.metadata().keySet().removeIf(key -> key.startsWith(SERVER_METADATA_PREFIX));
         return builder.build();
     }
 

@@ -15,6 +15,7 @@ import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.common.ClusterInfo;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.api.monitor.AccountDetail;
 import wavetank.core.api.monitor.StreamDetail;
@@ -175,8 +176,7 @@ final class StreamReconstructor {
     /** Converts a consumer. Only the leader reports the backlog; followers report 0. */
     private static CapturedCluster.Consumer consumer(ConsumerInfo info, boolean fromLeader) {
         ClusterInfo group = info.cluster();
-        ConsumerConfig.Builder config = info.config().toBuilder();
-        config.name = info.name();
+        ConsumerConfigBuilder config = info.config().toBuilder().name(info.name());
         return new CapturedCluster.Consumer(
                 config.build(),
                 group == null || group.leader().isEmpty() ? Optional.empty() : Optional.of(group.leader()),

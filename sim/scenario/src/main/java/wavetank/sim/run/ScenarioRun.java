@@ -402,11 +402,9 @@ public final class ScenarioRun {
 
     /** Returns the scenario with the interactive entries appended to its timeline. */
     private Scenario scenarioWithManualEntries() {
-        Scenario.Builder builder = scenario.toBuilder();
         List<TimelineEntry> entries = new ArrayList<>(scenario.timeline());
         entries.addAll(manualEntries);
-        builder.timeline = entries;
-        return builder.build();
+        return scenario.toBuilder().timeline(entries).build();
     }
 
     /** Executes an entry now, as if it were the next entry of the timeline. */

@@ -1,5 +1,6 @@
 package wavetank.sim.scenario;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -33,6 +34,7 @@ import wavetank.sim.scenario.topology.Topology;
  * @param show commands whose output is printed at the end of {@code run for}
  * @param warnings one-line warnings, with locations, about the nats-server configuration files that the scenario uses
  */
+@RecordBuilder
 public record Scenario(
         String file,
         String title,
@@ -77,17 +79,44 @@ public record Scenario(
     }
 
     /** Returns a builder initialized with the defaults of the scenario format. */
-    public static Builder builder(String title, Topology topology) {
-        return new Builder(title, topology);
+    public static ScenarioBuilder builder(String title, Topology topology) {
+        return ScenarioBuilder.builder()
+                .title(title)
+                .topology(topology)
+                .file("scenario")
+                .description("")
+                .profile(ServerProfile.V2_14_5)
+                .timing(TimingProfile.PRODUCTION)
+                .seeds(Seeds.ONE)
+                .epoch(DEFAULT_EPOCH)
+                .zone(ZoneOffset.UTC)
+                .metaLeader(Optional.empty())
+                .accounts(List.of(AccountSpec.named(AccountSpec.APP)))
+                .user(AccountSpec.APP_USER)
+                .config(ServerConfig.NONE)
+                .network(NetworkSpec.DEFAULT)
+                .disk(DiskSpec.DEFAULT)
+                .streams(List.of())
+                .workloads(List.of())
+                .timeline(List.of())
+                .faults(List.of())
+                .nemesis(Optional.empty())
+                .runForMicros(OptionalLong.empty())
+                .settle(SettleSpec.DEFAULT)
+                .checks(CheckSettings.DEFAULT)
+                .allow(List.of())
+                .expect(List.of())
+                .show(List.of())
+                .warnings(List.of());
     }
 
     /** Creates a scenario that has only servers and accounts. */
     public static Scenario of(String title, ClusterDefinition definition) {
-        Builder builder = builder(title, definition.topology());
-        builder.accounts = definition.accounts();
-        builder.user = definition.user();
-        builder.warnings = definition.warnings();
-        return builder.build();
+        return builder(title, definition.topology())
+                .accounts(definition.accounts())
+                .user(definition.user())
+                .warnings(definition.warnings())
+                .build();
     }
 
     /** Returns {@link #user} together with its password. */
@@ -100,111 +129,12 @@ public record Scenario(
     }
 
     /** Returns a builder initialized from this scenario. */
-    public Builder toBuilder() {
-        return new Builder(this);
+    public ScenarioBuilder toBuilder() {
+        return ScenarioBuilder.builder(this);
     }
 
     /** Returns a copy with different seeds. */
     public Scenario withSeeds(Seeds newSeeds) {
-        Builder builder = toBuilder();
-        builder.seeds = newSeeds;
-        return builder.build();
-    }
-
-    /** A mutable builder for {@link Scenario}. */
-    public static final class Builder {
-        public String file = "scenario";
-        public String title;
-        public String description = "";
-        public ServerProfile profile = ServerProfile.V2_14_5;
-        public TimingProfile timing = TimingProfile.PRODUCTION;
-        public Seeds seeds = Seeds.ONE;
-        public Instant epoch = DEFAULT_EPOCH;
-        public ZoneId zone = ZoneOffset.UTC;
-        public Topology topology;
-        public Optional<String> metaLeader = Optional.empty();
-        public List<AccountSpec> accounts = List.of(AccountSpec.named(AccountSpec.APP));
-        public String user = AccountSpec.APP_USER;
-        public ServerConfig config = ServerConfig.NONE;
-        public NetworkSpec network = NetworkSpec.DEFAULT;
-        public DiskSpec disk = DiskSpec.DEFAULT;
-        public List<StreamSpec> streams = List.of();
-        public List<WorkloadSpec> workloads = List.of();
-        public List<TimelineEntry> timeline = List.of();
-        public List<TimelineEntry> faults = List.of();
-        public Optional<NemesisSpec> nemesis = Optional.empty();
-        public OptionalLong runForMicros = OptionalLong.empty();
-        public SettleSpec settle = SettleSpec.DEFAULT;
-        public CheckSettings checks = CheckSettings.DEFAULT;
-        public List<AllowedAnomaly> allow = List.of();
-        public List<DeclaredExpectation> expect = List.of();
-        public List<NatsCommandLine> show = List.of();
-        public List<String> warnings = List.of();
-
-        private Builder(String title, Topology topology) {
-            this.title = title;
-            this.topology = topology;
-        }
-
-        private Builder(Scenario s) {
-            file = s.file;
-            title = s.title;
-            description = s.description;
-            profile = s.profile;
-            timing = s.timing;
-            seeds = s.seeds;
-            epoch = s.epoch;
-            zone = s.zone;
-            topology = s.topology;
-            metaLeader = s.metaLeader;
-            accounts = s.accounts;
-            user = s.user;
-            config = s.config;
-            network = s.network;
-            disk = s.disk;
-            streams = s.streams;
-            workloads = s.workloads;
-            timeline = s.timeline;
-            faults = s.faults;
-            nemesis = s.nemesis;
-            runForMicros = s.runForMicros;
-            settle = s.settle;
-            checks = s.checks;
-            allow = s.allow;
-            expect = s.expect;
-            show = s.show;
-            warnings = s.warnings;
-        }
-
-        public Scenario build() {
-            return new Scenario(
-                    file,
-                    title,
-                    description,
-                    profile,
-                    timing,
-                    seeds,
-                    epoch,
-                    zone,
-                    topology,
-                    metaLeader,
-                    accounts,
-                    user,
-                    config,
-                    network,
-                    disk,
-                    streams,
-                    workloads,
-                    timeline,
-                    faults,
-                    nemesis,
-                    runForMicros,
-                    settle,
-                    checks,
-                    allow,
-                    expect,
-                    show,
-                    warnings);
-        }
+        return toBuilder().seeds(newSeeds).build();
     }
 }

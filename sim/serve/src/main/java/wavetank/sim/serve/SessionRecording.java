@@ -13,6 +13,7 @@ import wavetank.core.kernel.Micros;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioBuilder;
 import wavetank.sim.scenario.file.ScenarioReader;
 import wavetank.sim.scenario.phrase.TopologySpecParser;
 import wavetank.sim.wire.ClientOperation;
@@ -62,10 +63,10 @@ public final class SessionRecording {
 
         /** Returns the scenario that this source defines. */
         public Scenario scenario() {
-            Scenario.Builder builder = formatFields.isEmpty()
+            ScenarioBuilder builder = formatFields.isEmpty()
                     ? Scenario.builder(name, TopologySpecParser.parse(name))
                     : ScenarioReader.read(name, formatFields).toBuilder();
-            builder.epoch = epoch.orElse(builder.epoch);
+            builder.epoch(epoch.orElse(builder.epoch()));
             return builder.build();
         }
     }

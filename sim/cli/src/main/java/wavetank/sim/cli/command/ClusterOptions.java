@@ -11,6 +11,7 @@ import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.run.ScenarioRun;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioBuilder;
 import wavetank.sim.scenario.file.TopologyWriter;
 import wavetank.sim.scenario.topology.ClusterDefinition;
 
@@ -41,12 +42,12 @@ final class ClusterOptions {
             return ScenarioFiles.load(file, definition, console);
         }
         String title = topology.isEmpty() ? DEFAULT_TOPOLOGY : topology;
-        Scenario.Builder builder = definition
+        ScenarioBuilder builder = definition
                 .map(cluster -> Scenario.of("configured servers", cluster))
                 .orElseGet(() -> Scenario.builder(title, OptionValues.parseTopology(title))
                         .build())
                 .toBuilder();
-        builder.file = builder.title;
+        builder.file(builder.title());
         return builder.build();
     }
 

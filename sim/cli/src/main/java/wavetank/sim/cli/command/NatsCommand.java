@@ -115,10 +115,10 @@ public final class NatsCommand implements Callable<Integer> {
      * {@code run for}.
      */
     private static Scenario withoutSettling(Scenario scenario) {
-        Scenario.Builder builder = scenario.toBuilder();
-        builder.settle = new SettleSpec(
-                false, scenario.settle().core(), scenario.settle().leaveDown());
-        builder.expect = List.of();
-        return builder.build();
+        return scenario.toBuilder()
+                .settle(new SettleSpec(
+                        false, scenario.settle().core(), scenario.settle().leaveDown()))
+                .expect(List.of())
+                .build();
     }
 }

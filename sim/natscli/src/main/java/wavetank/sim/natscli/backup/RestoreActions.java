@@ -7,6 +7,7 @@ import java.util.List;
 import wavetank.core.api.common.Placement;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.json.natscli.BackupMetadata;
 import wavetank.sim.natscli.args.ParsedArgs;
@@ -85,12 +86,12 @@ final class RestoreActions {
         if (!base.name().equals(original.name())) {
             throw CommandException.of("stream names may not be changed during restore");
         }
-        StreamConfig.Builder config = base.toBuilder();
+        StreamConfigBuilder config = base.toBuilder();
         if (!args.string("cluster").isEmpty() || !args.strings("tag").isEmpty()) {
-            config.placement = new Placement(args.string("cluster"), args.strings("tag"), "");
+            config.placement(new Placement(args.string("cluster"), args.strings("tag"), ""));
         }
         if (args.number("replicas") > 0) {
-            config.numReplicas = (int) args.number("replicas");
+            config.numReplicas((int) args.number("replicas"));
         }
         return config.build();
     }
@@ -107,8 +108,7 @@ final class RestoreActions {
 
     /** Prints the stream information with an empty name, as the real CLI does. */
     private static void show(CliSession session, StreamInfo stream) {
-        StreamConfig.Builder nameless = stream.config().toBuilder();
-        nameless.name = "";
+        StreamConfigBuilder nameless = stream.config().toBuilder().name("");
         session.print(StreamInfoReport.renderBlock(stream.with(nameless.build()), false, session.reportContext()));
     }
 

@@ -3,6 +3,7 @@ package wavetank.sim.natscli.client;
 import java.util.function.Consumer;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.DeliverPolicy;
 import wavetank.core.kernel.Micros;
 import wavetank.sim.json.RequestWriter;
@@ -60,14 +61,14 @@ public final class OrderedPullConsumer {
     }
 
     private ConsumerConfig config() {
-        ConsumerConfig.Builder config = ConsumerConfig.builder();
-        config.name = name();
-        config.inactiveThresholdNanos = INACTIVE_THRESHOLD_NANOS;
-        config.numReplicas = 1;
-        config.memStorage = true;
+        ConsumerConfigBuilder config = ConsumerConfig.builder()
+                .name(name())
+                .inactiveThresholdNanos(INACTIVE_THRESHOLD_NANOS)
+                .numReplicas(1)
+                .memStorage(true);
         if (lastStreamSeq > 0) {
-            config.deliverPolicy = DeliverPolicy.BY_START_SEQUENCE;
-            config.optStartSeq = lastStreamSeq + 1;
+            config.deliverPolicy(DeliverPolicy.BY_START_SEQUENCE);
+            config.optStartSeq(lastStreamSeq + 1);
         }
         return config.build();
     }

@@ -123,20 +123,20 @@ public final class OrderedPushConsumer {
     }
 
     private ConsumerConfig config(WatchOptions watchOptions) {
-        ConsumerConfig.Builder config = ConsumerConfig.builder();
-        config.deliverPolicy = watchOptions.deliverPolicy();
-        config.optStartSeq = watchOptions.sequence();
-        config.ackPolicy = AckPolicy.NONE;
-        config.ackWaitNanos = ACK_WAIT_MICROS * Micros.NANOS_PER_MICRO;
-        config.maxDeliver = 1;
-        config.filterSubject = watchOptions.subject();
-        config.flowControl = true;
-        config.idleHeartbeatNanos = HEARTBEAT_MICROS * Micros.NANOS_PER_MICRO;
-        config.headersOnly = watchOptions.headersOnly();
-        config.deliverSubject = inbox;
-        config.numReplicas = 1;
-        config.memStorage = true;
-        return config.build();
+        return ConsumerConfig.builder()
+                .deliverPolicy(watchOptions.deliverPolicy())
+                .optStartSeq(watchOptions.sequence())
+                .ackPolicy(AckPolicy.NONE)
+                .ackWaitNanos(ACK_WAIT_MICROS * Micros.NANOS_PER_MICRO)
+                .maxDeliver(1)
+                .filterSubject(watchOptions.subject())
+                .flowControl(true)
+                .idleHeartbeatNanos(HEARTBEAT_MICROS * Micros.NANOS_PER_MICRO)
+                .headersOnly(watchOptions.headersOnly())
+                .deliverSubject(inbox)
+                .numReplicas(1)
+                .memStorage(true)
+                .build();
     }
 
     private void onMessage(CliConnection.Message message) {

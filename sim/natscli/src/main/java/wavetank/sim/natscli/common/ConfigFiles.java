@@ -45,9 +45,7 @@ public final class ConfigFiles {
         if (name.isEmpty()) {
             return config;
         }
-        StreamConfig.Builder renamed = config.toBuilder();
-        renamed.name = name;
-        return renamed.build();
+        return config.toBuilder().name(name).build();
     }
 
     static StreamConfig parseStreamConfig(String text) throws CommandException {

@@ -3,6 +3,7 @@ package wavetank.sim.natscli.consumer;
 import java.io.IOException;
 import java.time.Instant;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliSession;
@@ -49,14 +50,14 @@ final class ConsumerAddAction {
 
     private static ConsumerConfig fromFile(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
-        ConsumerConfig.Builder config = ConfigFiles.readConsumerConfig(session).toBuilder();
-        if (!config.durableName.isEmpty() && !args.argument("consumer").isEmpty()) {
-            config.durableName = args.argument("consumer");
+        ConsumerConfigBuilder config = ConfigFiles.readConsumerConfig(session).toBuilder();
+        if (!config.durableName().isEmpty() && !args.argument("consumer").isEmpty()) {
+            config.durableName(args.argument("consumer"));
         }
-        if (!config.deliverSubject.isEmpty() && !args.string("target").isEmpty()) {
-            config.deliverSubject = args.string("target");
+        if (!config.deliverSubject().isEmpty() && !args.string("target").isEmpty()) {
+            config.deliverSubject(args.string("target"));
         }
-        config.metadata = MetadataFlags.withoutReservedKeys(config.metadata);
+        config.metadata(MetadataFlags.withoutReservedKeys(config.metadata()));
         return config.build();
     }
 
@@ -91,12 +92,12 @@ final class ConsumerAddAction {
      * runs deterministic.
      */
     private static ConsumerConfig withName(CliSession session, ConsumerConfig config) throws CommandException {
-        ConsumerConfig.Builder builder = config.toBuilder();
+        ConsumerConfigBuilder builder = config.toBuilder();
         if (!config.durableName().isEmpty()) {
-            builder.name = config.durableName();
+            builder.name(config.durableName());
         }
-        if (builder.name.isEmpty()) {
-            builder.name = generateName(session);
+        if (builder.name().isEmpty()) {
+            builder.name(generateName(session));
         }
         return builder.build();
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.DeliverPolicy;
 import wavetank.core.api.consumer.ReplayPolicy;
 import wavetank.sim.gocompat.GoStrconv;
@@ -38,7 +39,7 @@ final class ConsumerConfigWizard {
     private final boolean defaults;
     private final boolean classicStyle;
     private final boolean legacyWording;
-    private final ConsumerConfig.Builder config = ConsumerConfig.builder();
+    private final ConsumerConfigBuilder config = ConsumerConfig.builder();
     private int maxDeliver;
     private int maxAckPending;
     private String heartbeat;
@@ -63,7 +64,7 @@ final class ConsumerConfigWizard {
     }
 
     private void promptAll() throws CommandException {
-        config.description = args.string("description");
+        config.description(args.string("description"));
         promptName();
         promptTarget();
         applyDefaults();
@@ -80,7 +81,7 @@ final class ConsumerConfigWizard {
     }
 
     private boolean isPush() {
-        return !config.deliverSubject.isEmpty();
+        return !config.deliverSubject().isEmpty();
     }
 
     private void promptName() throws CommandException {
@@ -91,21 +92,21 @@ final class ConsumerConfigWizard {
                     "could not request durable name", new Prompter.Input("Consumer name", PromptHelp.NAME, "", true));
         }
         if (ephemeral) {
-            config.name = name;
+            config.name(name);
         } else {
-            config.durableName = name;
+            config.durableName(name);
         }
-        if (config.durableName.chars().anyMatch(c -> ".*>".indexOf(c) >= 0)) {
+        if (config.durableName().chars().anyMatch(c -> ".*>".indexOf(c) >= 0)) {
             throw CommandException.fatal("durable name can not contain '.', '*', '>'");
         }
     }
 
     private void promptTarget() throws CommandException {
-        config.deliverSubject = args.string("target");
-        if (!args.isTrue("pull") && config.deliverSubject.isEmpty()) {
-            config.deliverSubject = prompt(
+        config.deliverSubject(args.string("target"));
+        if (!args.isTrue("pull") && config.deliverSubject().isEmpty()) {
+            config.deliverSubject(prompt(
                     "could not request delivery target",
-                    new Prompter.Input("Delivery target (empty for Pull Consumers)", PromptHelp.TARGET, "", false));
+                    new Prompter.Input("Delivery target (empty for Pull Consumers)", PromptHelp.TARGET, "", false)));
         }
     }
 
@@ -128,7 +129,7 @@ final class ConsumerConfigWizard {
                             new Prompter.Input("Delivery Queue Group", PromptHelp.GROUP, "", false))
                     : "";
         }
-        config.deliverGroup = group;
+        config.deliverGroup(group);
     }
 
     private void promptStartPolicy() throws CommandException {
@@ -158,7 +159,7 @@ final class ConsumerConfigWizard {
                             new Prompter.Select(
                                     question, List.of("explicit", "all", "none"), defaultValue, PromptHelp.ACK));
         }
-        config.ackPolicy = parseAckPolicy(ack);
+        config.ackPolicy(parseAckPolicy(ack));
         String replay = args.string("replay");
         if (replay.isEmpty()) {
             replay = defaults
@@ -168,12 +169,12 @@ final class ConsumerConfigWizard {
                             new Prompter.Select(
                                     "Replay policy", List.of("instant", "original"), "instant", PromptHelp.REPLAY));
         }
-        config.replayPolicy = parseReplayPolicy(replay);
-        if (config.ackPolicy == AckPolicy.NONE) {
-            config.maxDeliver = -1;
+        config.replayPolicy(parseReplayPolicy(replay));
+        if (config.ackPolicy() == AckPolicy.NONE) {
+            config.maxDeliver(-1);
         }
-        config.ackWaitNanos = Math.max(args.durationNanos("wait"), 0);
-        config.sampleFrequency = sampleFrequency(args);
+        config.ackWaitNanos(Math.max(args.durationNanos("wait"), 0));
+        config.sampleFrequency(sampleFrequency(args));
     }
 
     static AckPolicy parseAckPolicy(String name) {
@@ -208,16 +209,16 @@ final class ConsumerConfigWizard {
                     "could not ask for filtering subject", new Prompter.Input(question, PromptHelp.FILTER, "", false)));
         }
         if (filters.size() == 1) {
-            config.filterSubject = filters.get(0);
+            config.filterSubject(filters.get(0));
         } else if (filters.size() > 1) {
-            config.filterSubjects = filters;
-        } else if (config.deliverPolicy == DeliverPolicy.LAST_PER_SUBJECT) {
-            config.filterSubject = ">";
+            config.filterSubjects(filters);
+        } else if (config.deliverPolicy() == DeliverPolicy.LAST_PER_SUBJECT) {
+            config.filterSubject(">");
         }
     }
 
     private void promptDeliveryLimits() throws CommandException {
-        if (config.ackPolicy == AckPolicy.NONE) {
+        if (config.ackPolicy() == AckPolicy.NONE) {
             return;
         }
         if (maxDeliver == 0) {
@@ -239,18 +240,20 @@ final class ConsumerConfigWizard {
                     "could not ask for idle heartbeat",
                     new Prompter.Input("Idle Heartbeat", PromptHelp.HEARTBEAT, "0s", false));
         }
-        config.idleHeartbeatNanos = heartbeat.equals("-1") ? 0 : parseDuration(heartbeat, "invalid heartbeat duration");
+        config.idleHeartbeatNanos(heartbeat.equals("-1") ? 0 : parseDuration(heartbeat, "invalid heartbeat duration"));
         boolean shouldPrompt = !args.isExplicit("flow-control") && !defaults;
-        config.flowControl = shouldPrompt
-                ? confirm("could not ask flow control", "Enable Flow Control, ie --flow-control")
-                : args.isTrue("flow-control");
+        config.flowControl(
+                shouldPrompt
+                        ? confirm("could not ask flow control", "Enable Flow Control, ie --flow-control")
+                        : args.isTrue("flow-control"));
     }
 
     private void promptHeadersOnly() throws CommandException {
         boolean shouldPrompt = !args.isExplicit("headers-only") && !defaults && !classicStyle;
-        config.headersOnly = shouldPrompt
-                ? confirm("could not ask headers only", "Deliver headers only without bodies")
-                : args.isTrue("headers-only");
+        config.headersOnly(
+                shouldPrompt
+                        ? confirm("could not ask headers only", "Deliver headers only without bodies")
+                        : args.isTrue("headers-only"));
     }
 
     private void promptBackoff() throws CommandException {
@@ -258,7 +261,7 @@ final class ConsumerConfigWizard {
         long min = args.durationNanos("backoff-min");
         long max = args.durationNanos("backoff-max");
         long steps = args.number("backoff-steps");
-        boolean shouldPrompt = config.ackPolicy != AckPolicy.NONE && !defaults && mode.isEmpty() && !classicStyle;
+        boolean shouldPrompt = config.ackPolicy() != AckPolicy.NONE && !defaults && mode.isEmpty() && !classicStyle;
         if (shouldPrompt && session.confirm("Add a Retry Backoff Policy", false)) {
             mode = session.prompt(
                     new Prompter.Select("Backoff policy", List.of("linear", "none"), "none", PromptHelp.BACKOFF));
@@ -275,20 +278,20 @@ final class ConsumerConfigWizard {
             }
         }
         if (mode.equals("linear")) {
-            config.backoffNanos = BackoffFlags.linear(min, max, steps);
-            maxDeliver = maxDeliver == -1 ? config.backoffNanos.size() + 1 : maxDeliver;
+            config.backoffNanos(BackoffFlags.linear(min, max, steps));
+            maxDeliver = maxDeliver == -1 ? config.backoffNanos().size() + 1 : maxDeliver;
         }
     }
 
     private void applyFlags() throws CommandException {
-        config.maxAckPending = Math.max(maxAckPending, 0);
-        config.inactiveThresholdNanos = args.durationNanos("inactive-threshold");
-        config.maxRequestBatch = (int) Math.max(args.number("max-pull-batch"), 0);
-        config.maxRequestExpiresNanos = Math.max(args.durationNanos("max-pull-expire"), 0);
-        config.maxRequestMaxBytes = (int) Math.max(args.number("max-pull-bytes"), 0);
-        config.maxWaiting = isPush() ? 0 : (int) args.number("max-waiting");
-        if (maxDeliver != 0 && config.ackPolicy != AckPolicy.NONE) {
-            config.maxDeliver = maxDeliver;
+        config.maxAckPending(Math.max(maxAckPending, 0));
+        config.inactiveThresholdNanos(args.durationNanos("inactive-threshold"));
+        config.maxRequestBatch((int) Math.max(args.number("max-pull-batch"), 0));
+        config.maxRequestExpiresNanos(Math.max(args.durationNanos("max-pull-expire"), 0));
+        config.maxRequestMaxBytes((int) Math.max(args.number("max-pull-bytes"), 0));
+        config.maxWaiting(isPush() ? 0 : (int) args.number("max-waiting"));
+        if (maxDeliver != 0 && config.ackPolicy() != AckPolicy.NONE) {
+            config.maxDeliver(maxDeliver);
         }
         if (args.number("bps") > 0 && !isPush()) {
             throw CommandException.of("rate limits are only possible on Push consumers");
@@ -296,12 +299,12 @@ final class ConsumerConfigWizard {
         if (!isPush() && !heartbeat.isEmpty() && !heartbeat.equals("-1")) {
             throw CommandException.of("pull subscribers does not support idle heartbeats");
         }
-        config.rateLimitBps = args.number("bps");
-        config.numReplicas = (int) args.number("replicas");
-        config.memStorage = args.isTrue("memory");
-        config.metadata = MetadataFlags.parse(args.strings("metadata"));
+        config.rateLimitBps(args.number("bps"));
+        config.numReplicas((int) args.number("replicas"));
+        config.memStorage(args.isTrue("memory"));
+        config.metadata(MetadataFlags.parse(args.strings("metadata")));
         String pause = args.string("pause");
-        config.pauseUntil = pause.isEmpty() ? null : parsePauseDeadline(session, pause);
+        config.pauseUntil(pause.isEmpty() ? null : parsePauseDeadline(session, pause));
         applyPriorityFlags();
     }
 
@@ -330,15 +333,15 @@ final class ConsumerConfigWizard {
             throw CommandException.of("setting both overflow and pinned groups are not supported");
         }
         if (!pinned.isEmpty()) {
-            config.priorityPolicy = "pinned_client";
-            config.priorityGroups = pinned;
-            config.priorityTimeoutNanos = args.durationNanos("pinned-ttl");
+            config.priorityPolicy("pinned_client");
+            config.priorityGroups(pinned);
+            config.priorityTimeoutNanos(args.durationNanos("pinned-ttl"));
         } else if (!overflow.isEmpty()) {
-            config.priorityPolicy = "overflow";
-            config.priorityGroups = overflow;
+            config.priorityPolicy("overflow");
+            config.priorityGroups(overflow);
         } else if (!prioritized.isEmpty()) {
-            config.priorityPolicy = "prioritized";
-            config.priorityGroups = prioritized;
+            config.priorityPolicy("prioritized");
+            config.priorityGroups(prioritized);
         }
     }
 

@@ -2,6 +2,7 @@ package wavetank.sim.natscli.consumer;
 
 import java.util.List;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliSession;
@@ -47,43 +48,43 @@ final class ConsumerCopyAction {
 
     private static ConsumerConfig applyFlags(CliSession session, ConsumerConfig old) throws CommandException {
         ParsedArgs args = session.args();
-        ConsumerConfig.Builder config = old.toBuilder();
+        ConsumerConfigBuilder config = old.toBuilder();
         if (args.isTrue("ephemeral")) {
-            config.durableName = "";
+            config.durableName("");
         } else {
-            config.durableName = args.argument("destination");
-            config.name = config.durableName;
+            config.durableName(args.argument("destination"));
+            config.name(config.durableName());
         }
         if (!args.string("deliver").isEmpty()) {
             DeliverPolicyFlag.apply(session, config, args.string("deliver"));
         }
         if (!args.string("ack").isEmpty()) {
-            config.ackPolicy = ConsumerConfigWizard.parseAckPolicy(args.string("ack"));
+            config.ackPolicy(ConsumerConfigWizard.parseAckPolicy(args.string("ack")));
         }
         if (!args.string("replay").isEmpty()) {
-            config.replayPolicy = ConsumerConfigWizard.parseReplayPolicy(args.string("replay"));
+            config.replayPolicy(ConsumerConfigWizard.parseReplayPolicy(args.string("replay")));
         }
         List<String> filters = args.strings("filter");
         if (filters.size() == 1) {
-            config.filterSubject = filters.get(0);
+            config.filterSubject(filters.get(0));
         } else if (!filters.isEmpty()) {
-            config.filterSubjects = filters;
+            config.filterSubjects(filters);
         }
         ConsumerEditAction.applyLimitFlags(config, args);
         applyDeliveryFlags(config, args);
         return config.build();
     }
 
-    private static void applyDeliveryFlags(ConsumerConfig.Builder config, ParsedArgs args) throws CommandException {
-        config.deliverSubject = args.isTrue("pull") ? "" : config.deliverSubject;
+    private static void applyDeliveryFlags(ConsumerConfigBuilder config, ParsedArgs args) throws CommandException {
+        config.deliverSubject(args.isTrue("pull") ? "" : config.deliverSubject());
         if (args.number("bps") > 0) {
-            config.rateLimitBps = args.number("bps");
+            config.rateLimitBps(args.number("bps"));
         }
-        if (!config.deliverSubject.isEmpty()) {
+        if (!config.deliverSubject().isEmpty()) {
             if (!args.string("heartbeat").isEmpty()) {
-                config.idleHeartbeatNanos = FilterFlags.parseDuration(args, "heartbeat");
+                config.idleHeartbeatNanos(FilterFlags.parseDuration(args, "heartbeat"));
             }
-            config.flowControl = args.isExplicit("flow-control") ? args.isTrue("flow-control") : config.flowControl;
+            config.flowControl(args.isExplicit("flow-control") ? args.isTrue("flow-control") : config.flowControl());
         }
     }
 }

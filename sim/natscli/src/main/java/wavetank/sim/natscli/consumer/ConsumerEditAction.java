@@ -2,6 +2,7 @@ package wavetank.sim.natscli.consumer;
 
 import java.util.List;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.sim.gocompat.GoText;
 import wavetank.sim.natscli.args.ParsedArgs;
@@ -52,8 +53,8 @@ final class ConsumerEditAction {
         if (info.config().durableName().isEmpty()) {
             throw CommandException.of("only durable consumers can be edited");
         }
-        ConsumerConfig.Builder builder = info.config().toBuilder();
-        builder.metadata = MetadataFlags.withoutReservedKeys(info.config().metadata());
+        ConsumerConfigBuilder builder = info.config().toBuilder()
+                .metadata(MetadataFlags.withoutReservedKeys(info.config().metadata()));
         ConsumerConfig old = builder.build();
         ConsumerConfig changed;
         try {
@@ -99,35 +100,35 @@ final class ConsumerEditAction {
         if (!args.string("config").isEmpty()) {
             return ConfigFiles.readConsumerConfig(session);
         }
-        ConsumerConfig.Builder config = old.toBuilder();
+        ConsumerConfigBuilder config = old.toBuilder();
         applyLimitFlags(config, args);
-        config.numReplicas = intOrDefault(args, "replicas", config.numReplicas);
+        config.numReplicas(intOrDefault(args, "replicas", config.numReplicas()));
         List<String> filters = args.strings("filter");
         if (!filters.isEmpty()) {
-            config.filterSubject = filters.size() == 1 ? filters.get(0) : "";
-            config.filterSubjects = filters.size() == 1 ? List.of() : filters;
+            config.filterSubject(filters.size() == 1 ? filters.get(0) : "");
+            config.filterSubjects(filters.size() == 1 ? List.of() : filters);
         }
         if (args.isExplicit("metadata")) {
-            config.metadata = MetadataFlags.parse(args.strings("metadata"));
+            config.metadata(MetadataFlags.parse(args.strings("metadata")));
         }
         return config.build();
     }
 
     /** Applies the explicitly set flags that {@code consumer edit} and {@code consumer copy} share. */
-    static void applyLimitFlags(ConsumerConfig.Builder config, ParsedArgs args) throws CommandException {
-        config.description = args.isExplicit("description") ? args.string("description") : config.description;
-        config.deliverSubject = args.isExplicit("target") ? args.string("target") : config.deliverSubject;
-        config.headersOnly = args.isExplicit("headers-only") ? args.isTrue("headers-only") : config.headersOnly;
-        config.sampleFrequency =
-                args.isExplicit("sample") ? ConsumerConfigWizard.sampleFrequency(args) : config.sampleFrequency;
-        config.maxDeliver = intOrDefault(args, "max-deliver", config.maxDeliver);
-        config.maxAckPending = intOrDefault(args, "max-pending", config.maxAckPending);
-        config.maxRequestBatch = intOrDefault(args, "max-pull-batch", config.maxRequestBatch);
-        config.maxRequestMaxBytes = intOrDefault(args, "max-pull-bytes", config.maxRequestMaxBytes);
-        config.ackWaitNanos = durationOrDefault(args, "wait", config.ackWaitNanos);
-        config.maxRequestExpiresNanos = durationOrDefault(args, "max-pull-expire", config.maxRequestExpiresNanos);
-        config.inactiveThresholdNanos = durationOrDefault(args, "inactive-threshold", config.inactiveThresholdNanos);
-        config.backoffNanos = args.isExplicit("backoff") ? BackoffFlags.parse(args) : config.backoffNanos;
+    static void applyLimitFlags(ConsumerConfigBuilder config, ParsedArgs args) throws CommandException {
+        config.description(args.isExplicit("description") ? args.string("description") : config.description());
+        config.deliverSubject(args.isExplicit("target") ? args.string("target") : config.deliverSubject());
+        config.headersOnly(args.isExplicit("headers-only") ? args.isTrue("headers-only") : config.headersOnly());
+        config.sampleFrequency(
+                args.isExplicit("sample") ? ConsumerConfigWizard.sampleFrequency(args) : config.sampleFrequency());
+        config.maxDeliver(intOrDefault(args, "max-deliver", config.maxDeliver()));
+        config.maxAckPending(intOrDefault(args, "max-pending", config.maxAckPending()));
+        config.maxRequestBatch(intOrDefault(args, "max-pull-batch", config.maxRequestBatch()));
+        config.maxRequestMaxBytes(intOrDefault(args, "max-pull-bytes", config.maxRequestMaxBytes()));
+        config.ackWaitNanos(durationOrDefault(args, "wait", config.ackWaitNanos()));
+        config.maxRequestExpiresNanos(durationOrDefault(args, "max-pull-expire", config.maxRequestExpiresNanos()));
+        config.inactiveThresholdNanos(durationOrDefault(args, "inactive-threshold", config.inactiveThresholdNanos()));
+        config.backoffNanos(args.isExplicit("backoff") ? BackoffFlags.parse(args) : config.backoffNanos());
     }
 
     private static int intOrDefault(ParsedArgs args, String flag, int old) {

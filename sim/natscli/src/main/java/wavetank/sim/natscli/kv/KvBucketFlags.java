@@ -9,6 +9,7 @@ import wavetank.core.api.stream.ExternalStream;
 import wavetank.core.api.stream.Republish;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTransform;
 import wavetank.core.kernel.Micros;
@@ -73,82 +74,82 @@ final class KvBucketFlags {
     }
 
     StreamConfig toNewConfig(String bucket) {
-        StreamConfig.Builder config = StreamConfig.builder();
-        config.name = KvBucket.streamName(bucket);
-        config.maxConsumers = -1;
-        config.maxMsgs = -1;
-        config.discard = Discard.NEW;
-        config.denyDelete = true;
-        config.allowRollup = true;
-        config.allowDirect = true;
-        config.storage = args.string("storage").startsWith("m") ? Storage.MEMORY : Storage.FILE;
-        config.maxMsgsPerSubject = history;
-        config.maxMsgSize = maxValueSize;
-        config.maxBytes = maxBucketSize;
-        config.numReplicas = (int) Math.max(1, args.number("replicas"));
-        config.compression = "none";
+        StreamConfigBuilder config = StreamConfig.builder()
+                .name(KvBucket.streamName(bucket))
+                .maxConsumers(-1)
+                .maxMsgs(-1)
+                .discard(Discard.NEW)
+                .denyDelete(true)
+                .allowRollup(true)
+                .allowDirect(true)
+                .storage(args.string("storage").startsWith("m") ? Storage.MEMORY : Storage.FILE)
+                .maxMsgsPerSubject(history)
+                .maxMsgSize(maxValueSize)
+                .maxBytes(maxBucketSize)
+                .numReplicas((int) Math.max(1, args.number("replicas")))
+                .compression("none");
         if (!args.string("mirror").isEmpty()) {
-            config.mirror = toStreamSource(args.string("mirror"), args.string("mirror-domain"), List.of());
+            config.mirror(toStreamSource(args.string("mirror"), args.string("mirror-domain"), List.of()));
         } else {
-            config.sources = sources(bucket);
+            config.sources(sources(bucket));
         }
         applyFlags(config);
         return deriveAndBuild(config, bucket);
     }
 
     StreamConfig toEditedConfig(StreamConfig before, String bucket) {
-        StreamConfig.Builder config = before.toBuilder();
-        config.maxMsgsPerSubject = args.isExplicit("history") ? history : before.maxMsgsPerSubject();
-        config.maxMsgSize = args.isExplicit("max-value-size") ? maxValueSize : before.maxMsgSize();
-        config.maxBytes = args.isExplicit("max-bucket-size") ? maxBucketSize : before.maxBytes();
-        config.numReplicas = args.isExplicit("replicas") ? (int) args.number("replicas") : before.numReplicas();
-        config.mirror = args.isTrue("no-mirror") ? null : before.mirror();
+        StreamConfigBuilder config = before.toBuilder()
+                .maxMsgsPerSubject(args.isExplicit("history") ? history : before.maxMsgsPerSubject())
+                .maxMsgSize(args.isExplicit("max-value-size") ? maxValueSize : before.maxMsgSize())
+                .maxBytes(args.isExplicit("max-bucket-size") ? maxBucketSize : before.maxBytes())
+                .numReplicas(args.isExplicit("replicas") ? (int) args.number("replicas") : before.numReplicas())
+                .mirror(args.isTrue("no-mirror") ? null : before.mirror());
         List<StreamSource> sources = new ArrayList<>(before.sources());
         sources.addAll(sources(bucket));
-        config.sources = sources;
+        config.sources(sources);
         applyFlags(config);
         return deriveAndBuild(config, bucket);
     }
 
     /** Applies the flags that {@code kv add} and {@code kv edit} share. */
-    private void applyFlags(StreamConfig.Builder config) {
+    private void applyFlags(StreamConfigBuilder config) {
         String cluster = args.string("cluster");
         List<String> tags = args.strings("tags");
         if (args.isExplicit("description")) {
-            config.description = args.string("description");
+            config.description(args.string("description"));
         }
         if (args.isExplicit("ttl")) {
-            config.maxAgeNanos = args.durationNanos("ttl");
+            config.maxAgeNanos(args.durationNanos("ttl"));
         }
         if (args.isExplicit("marker-ttl")) {
-            config.subjectDeleteMarkerTtlNanos = args.durationNanos("marker-ttl");
+            config.subjectDeleteMarkerTtlNanos(args.durationNanos("marker-ttl"));
         }
         if (!cluster.isEmpty() || !tags.isEmpty()) {
-            config.placement = new Placement(cluster, tags, "");
+            config.placement(new Placement(cluster, tags, ""));
         }
         if (args.isExplicit("compress")) {
-            config.compression = args.isTrue("compress") ? "s2" : "none";
+            config.compression(args.isTrue("compress") ? "s2" : "none");
         }
         if (args.isExplicit("metadata")) {
-            config.metadata = MetadataFlags.parse(args.strings("metadata"));
+            config.metadata(MetadataFlags.parse(args.strings("metadata")));
         }
         if (!args.string("republish-source").isEmpty()
                 && !args.string("republish-destination").isEmpty()) {
-            config.republish = new Republish(
+            config.republish(new Republish(
                     args.string("republish-source"),
                     args.string("republish-destination"),
-                    args.isTrue("republish-headers"));
+                    args.isTrue("republish-headers")));
         }
     }
 
     /** Sets the fields that are derived from other fields, then builds the configuration. */
-    private static StreamConfig deriveAndBuild(StreamConfig.Builder config, String bucket) {
-        boolean isMirror = config.mirror != null;
-        config.subjects = isMirror ? List.of() : List.of(subjects(bucket));
-        config.mirrorDirect = isMirror;
-        config.allowMsgTtl = config.subjectDeleteMarkerTtlNanos > 0;
-        config.duplicateWindowNanos =
-                config.maxAgeNanos > 0 ? Math.min(DUPLICATE_WINDOW, config.maxAgeNanos) : DUPLICATE_WINDOW;
+    private static StreamConfig deriveAndBuild(StreamConfigBuilder config, String bucket) {
+        boolean isMirror = config.mirror() != null;
+        config.subjects(isMirror ? List.of() : List.of(subjects(bucket)));
+        config.mirrorDirect(isMirror);
+        config.allowMsgTtl(config.subjectDeleteMarkerTtlNanos() > 0);
+        config.duplicateWindowNanos(
+                config.maxAgeNanos() > 0 ? Math.min(DUPLICATE_WINDOW, config.maxAgeNanos()) : DUPLICATE_WINDOW);
         return config.build();
     }
 

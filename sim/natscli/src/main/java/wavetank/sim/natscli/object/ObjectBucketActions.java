@@ -7,6 +7,7 @@ import wavetank.core.api.common.Placement;
 import wavetank.core.api.stream.Discard;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliSession;
@@ -31,11 +32,11 @@ final class ObjectBucketActions {
         session.connection();
         ObjectBucket.checkName(name);
         NatsGoClient library = new NatsGoClient(session, new JsmClient(session));
-        StreamConfig.Builder config = baseConfig(name);
-        config.maxBytes = maxBytes;
-        config.storage = args.string("storage").startsWith("m") ? Storage.MEMORY : Storage.FILE;
-        config.numReplicas = (int) args.number("replicas");
-        config.placement = Placement.NONE;
+        StreamConfigBuilder config = baseConfig(name)
+                .maxBytes(maxBytes)
+                .storage(args.string("storage").startsWith("m") ? Storage.MEMORY : Storage.FILE)
+                .numReplicas((int) args.number("replicas"))
+                .placement(Placement.NONE);
         applyFlags(config, args);
         Optional<ApiError> error = library.createStream(config.build());
         if (error.isPresent()) {
@@ -49,15 +50,15 @@ final class ObjectBucketActions {
         long maxBytes = maxBytes(args);
         ObjectBucket store = ObjectBucket.open(session, args.argument("bucket"));
         StreamConfig before = store.streamInfo().config();
-        StreamConfig.Builder config = baseConfig(store.name());
-        config.description = before.description();
-        config.maxAgeNanos = before.maxAgeNanos();
-        config.storage = before.storage();
-        config.compression = before.compression();
-        config.metadata = before.metadata();
-        config.placement = before.placement();
-        config.maxBytes = args.isExplicit("max-bucket-size") ? maxBytes : before.maxBytes();
-        config.numReplicas = args.isExplicit("replicas") ? (int) args.number("replicas") : before.numReplicas();
+        StreamConfigBuilder config = baseConfig(store.name())
+                .description(before.description())
+                .maxAgeNanos(before.maxAgeNanos())
+                .storage(before.storage())
+                .compression(before.compression())
+                .metadata(before.metadata())
+                .placement(before.placement())
+                .maxBytes(args.isExplicit("max-bucket-size") ? maxBytes : before.maxBytes())
+                .numReplicas(args.isExplicit("replicas") ? (int) args.number("replicas") : before.numReplicas());
         applyFlags(config, args);
         store.library().updateStream(config.build());
         return show(session, store.streamInfo());
@@ -68,33 +69,33 @@ final class ObjectBucketActions {
     }
 
     /** Returns the stream settings common to all object stores. The server supplies defaults for the rest. */
-    private static StreamConfig.Builder baseConfig(String name) {
-        StreamConfig.Builder config = StreamConfig.builder();
-        config.name = ObjectBucket.streamName(name);
-        config.subjects = ObjectBucket.subjects(name);
-        config.discard = Discard.NEW;
-        config.allowRollup = true;
-        config.allowDirect = true;
-        config.compression = "none";
+    private static StreamConfigBuilder baseConfig(String name) {
+        StreamConfigBuilder config = StreamConfig.builder()
+                .name(ObjectBucket.streamName(name))
+                .subjects(ObjectBucket.subjects(name))
+                .discard(Discard.NEW)
+                .allowRollup(true)
+                .allowDirect(true)
+                .compression("none");
         return config;
     }
 
     /** Applies the explicitly set flags. */
-    private static void applyFlags(StreamConfig.Builder config, ParsedArgs args) {
+    private static void applyFlags(StreamConfigBuilder config, ParsedArgs args) {
         if (args.isExplicit("description")) {
-            config.description = args.string("description");
+            config.description(args.string("description"));
         }
         if (args.isExplicit("ttl")) {
-            config.maxAgeNanos = args.durationNanos("ttl");
+            config.maxAgeNanos(args.durationNanos("ttl"));
         }
         if (args.isExplicit("metadata")) {
-            config.metadata = MetadataFlags.parse(args.strings("metadata"));
+            config.metadata(MetadataFlags.parse(args.strings("metadata")));
         }
         if (args.isExplicit("compress")) {
-            config.compression = args.isTrue("compress") ? "s2" : "none";
+            config.compression(args.isTrue("compress") ? "s2" : "none");
         }
         if (!args.string("cluster").isEmpty() || !args.strings("tags").isEmpty()) {
-            config.placement = new Placement(args.string("cluster"), args.strings("tags"), "");
+            config.placement(new Placement(args.string("cluster"), args.strings("tags"), ""));
         }
     }
 
@@ -153,8 +154,7 @@ final class ObjectBucketActions {
             return 0;
         }
         ObjectBucket store = ObjectBucket.open(session, name);
-        StreamConfig.Builder config = store.streamInfo().config().toBuilder();
-        config.sealed = true;
+        StreamConfigBuilder config = store.streamInfo().config().toBuilder().sealed(true);
         store.library().updateStream(config.build());
         session.printLine(name + " has been sealed");
         return show(session, store.streamInfo());

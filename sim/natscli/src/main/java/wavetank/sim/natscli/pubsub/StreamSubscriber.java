@@ -6,6 +6,7 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.api.consumer.DeliverPolicy;
 import wavetank.core.api.stream.StreamInfo;
@@ -97,8 +98,7 @@ final class StreamSubscriber {
     private ConsumerInfo findOrCreateDurable(String durable, ConsumerConfig config) throws CommandException {
         Optional<ConsumerInfo> existing = library.findConsumer(name, durable);
         if (existing.isEmpty()) {
-            ConsumerConfig.Builder builder = config.toBuilder();
-            builder.name = durable;
+            ConsumerConfigBuilder builder = config.toBuilder().name(durable);
             try {
                 library.createConsumer(name, durable, builder.build(), "create");
             } catch (CommandException e) {
@@ -165,29 +165,29 @@ final class StreamSubscriber {
     // ---- start position
 
     private ConsumerConfig consumerConfig() throws CommandException {
-        ConsumerConfig.Builder config = ConsumerConfig.builder();
-        config.filterSubject = options.filter().isEmpty() ? ">" : options.filter();
-        config.headersOnly = args.isTrue("headers-only") || args.isTrue("subjects-only");
-        String prefix = "Subscribing to subject " + config.filterSubject + " ";
+        ConsumerConfigBuilder config = ConsumerConfig.builder()
+                .filterSubject(options.filter().isEmpty() ? ">" : options.filter())
+                .headersOnly(args.isTrue("headers-only") || args.isTrue("subjects-only"));
+        String prefix = "Subscribing to subject " + config.filterSubject() + " ";
         if (args.number("start-sequence") > 0) {
-            config.optStartSeq = args.number("start-sequence");
-            config.deliverPolicy = DeliverPolicy.BY_START_SEQUENCE;
-            logStart(prefix + "starting at sequence " + config.optStartSeq);
+            config.optStartSeq(args.number("start-sequence"));
+            config.deliverPolicy(DeliverPolicy.BY_START_SEQUENCE);
+            logStart(prefix + "starting at sequence " + config.optStartSeq());
         } else if (args.isTrue("last")) {
-            config.deliverPolicy = DeliverPolicy.LAST;
+            config.deliverPolicy(DeliverPolicy.LAST);
             logStart(prefix + "from last received message");
         } else if (args.isTrue("all")) {
             logStart(prefix + "from first received message");
         } else if (args.isTrue("new")) {
-            config.deliverPolicy = DeliverPolicy.NEW;
+            config.deliverPolicy(DeliverPolicy.NEW);
             logStart(prefix + "for new messages");
         } else if (!args.string("since").isEmpty()) {
             long since = FilterFlags.parseDuration(args, "since");
-            config.optStartTime = session.now().minusNanos(since);
-            config.deliverPolicy = DeliverPolicy.BY_START_TIME;
+            config.optStartTime(session.now().minusNanos(since));
+            config.deliverPolicy(DeliverPolicy.BY_START_TIME);
             logStart(prefix + "since " + Humanize.duration(session.style(), since));
         } else if (args.isTrue("last-per-subject")) {
-            config.deliverPolicy = DeliverPolicy.LAST_PER_SUBJECT;
+            config.deliverPolicy(DeliverPolicy.LAST_PER_SUBJECT);
             logStart(prefix + "for last message per subject");
         }
         return config.build();

@@ -10,6 +10,7 @@ import wavetank.core.api.stream.Republish;
 import wavetank.core.api.stream.Retention;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.subject.SubjectTransform;
 import wavetank.sim.natscli.args.FiskDurations;
 import wavetank.sim.natscli.args.ParsedArgs;
@@ -36,7 +37,7 @@ public final class StreamConfigWizard {
     private final ParsedArgs args;
     private final boolean defaults;
     private final boolean maxBytesRequired;
-    private final StreamConfig.Builder config = StreamConfig.builder();
+    private final StreamConfigBuilder config = StreamConfig.builder();
 
     private StreamConfigWizard(CliSession session, boolean maxBytesRequired) {
         this.session = session;
@@ -72,11 +73,11 @@ public final class StreamConfigWizard {
         promptReplicas("Replication");
         promptRetention();
         promptDiscard();
-        config.maxMsgs = promptLimit("max-msgs", "Stream Messages Limit", PromptHelp.MAX_MSGS);
+        config.maxMsgs(promptLimit("max-msgs", "Stream Messages Limit", PromptHelp.MAX_MSGS));
         promptPerSubjectLimit();
-        config.maxBytes = promptMaxBytes(limits.maxBytes(), "Total Stream Size", PromptHelp.MAX_BYTES);
-        config.maxAgeNanos = promptMaxAge("Message TTL");
-        config.maxMsgSize = promptMaxMessageSize(limits.maxMsgSize(), "Max Message Size");
+        config.maxBytes(promptMaxBytes(limits.maxBytes(), "Total Stream Size", PromptHelp.MAX_BYTES));
+        config.maxAgeNanos(promptMaxAge("Message TTL"));
+        config.maxMsgSize(promptMaxMessageSize(limits.maxMsgSize(), "Max Message Size"));
         promptDuplicateWindow(goDuration(defaultDuplicateWindow()));
         promptPermissions();
     }
@@ -86,22 +87,22 @@ public final class StreamConfigWizard {
         promptStorage("Storage backend");
         promptRetention();
         promptDiscard();
-        config.maxMsgs = promptLimit("max-msgs", "Stream Messages Limit", PromptHelp.MAX_MSGS);
-        config.maxMsgsPerSubject = args.number("max-msgs-per-subject") == 0 ? -1 : args.number("max-msgs-per-subject");
-        config.maxBytes = promptMaxBytes(limits.maxBytes(), "Message size limit", PromptHelp.MAX_BYTES);
-        config.maxAgeNanos = promptMaxAge("Maximum message age limit");
-        config.maxMsgSize = promptMaxMessageSize(limits.maxMsgSize(), "Maximum individual message size");
+        config.maxMsgs(promptLimit("max-msgs", "Stream Messages Limit", PromptHelp.MAX_MSGS));
+        config.maxMsgsPerSubject(args.number("max-msgs-per-subject") == 0 ? -1 : args.number("max-msgs-per-subject"));
+        config.maxBytes(promptMaxBytes(limits.maxBytes(), "Message size limit", PromptHelp.MAX_BYTES));
+        config.maxAgeNanos(promptMaxAge("Maximum message age limit"));
+        config.maxMsgSize(promptMaxMessageSize(limits.maxMsgSize(), "Maximum individual message size"));
         promptDuplicateWindow("2m");
         promptReplicas("Replicas");
-        config.allowRollup = args.isTrue("allow-rollup");
-        config.denyDelete = args.isTrue("deny-delete");
-        config.denyPurge = args.isTrue("deny-purge");
+        config.allowRollup(args.isTrue("allow-rollup"));
+        config.denyDelete(args.isTrue("deny-delete"));
+        config.denyPurge(args.isTrue("deny-purge"));
     }
 
     private void promptNameAndSubjects(String question) throws CommandException {
-        config.name = args.argument("stream");
-        if (config.name.isEmpty()) {
-            config.name = session.prompt(new Prompter.Input("Stream Name", "", "", true));
+        config.name(args.argument("stream"));
+        if (config.name().isEmpty()) {
+            config.name(session.prompt(new Prompter.Input("Stream Name", "", "", true)));
         }
         boolean hasUpstream =
                 !args.string("mirror").isEmpty() || !args.strings("source").isEmpty();
@@ -116,7 +117,7 @@ public final class StreamConfigWizard {
         if (!args.string("mirror").isEmpty() && !subjects.isEmpty()) {
             throw CommandException.fatal("mirrors cannot listen for messages on subjects");
         }
-        config.subjects = subjects;
+        config.subjects(subjects);
     }
 
     private void promptStorage(String question) throws CommandException {
@@ -124,7 +125,7 @@ public final class StreamConfigWizard {
         if (choice.isEmpty()) {
             choice = session.prompt(new Prompter.Select(question, List.of("file", "memory"), "", PromptHelp.STORAGE));
         }
-        config.storage = choice.startsWith("m") ? Storage.MEMORY : Storage.FILE;
+        config.storage(choice.startsWith("m") ? Storage.MEMORY : Storage.FILE);
     }
 
     private void promptReplicas(String question) throws CommandException {
@@ -135,7 +136,7 @@ public final class StreamConfigWizard {
         if (replicas <= 0) {
             throw CommandException.fatal("replicas should be >= 1");
         }
-        config.numReplicas = (int) replicas;
+        config.numReplicas((int) replicas);
     }
 
     private void promptRetention() throws CommandException {
@@ -144,7 +145,7 @@ public final class StreamConfigWizard {
             choice = session.prompt(new Prompter.Select(
                     "Retention Policy", List.of("Limits", "Interest", "Work Queue"), "Limits", PromptHelp.RETENTION));
         }
-        config.retention = parseRetention(choice);
+        config.retention(parseRetention(choice));
     }
 
     static Retention parseRetention(String choice) {
@@ -161,7 +162,7 @@ public final class StreamConfigWizard {
             choice = session.prompt(
                     new Prompter.Select("Discard Policy", List.of("New", "Old"), "Old", PromptHelp.DISCARD));
         }
-        config.discard = parseDiscard(choice);
+        config.discard(parseDiscard(choice));
     }
 
     static Discard parseDiscard(String choice) {
@@ -184,11 +185,13 @@ public final class StreamConfigWizard {
 
     /** Prompts for the per-subject limit, unless the stream is a mirror or has only sources. */
     private void promptPerSubjectLimit() throws CommandException {
-        config.maxMsgsPerSubject = config.subjects.isEmpty()
-                ? args.number("max-msgs-per-subject")
-                : promptLimit("max-msgs-per-subject", "Per Subject Messages Limit", PromptHelp.MAX_PER_SUBJECT);
-        if (config.subjects.isEmpty() && defaults && config.maxMsgsPerSubject == 0) {
-            config.maxMsgsPerSubject = -1;
+        config.maxMsgsPerSubject(
+                config.subjects().isEmpty()
+                        ? args.number("max-msgs-per-subject")
+                        : promptLimit(
+                                "max-msgs-per-subject", "Per Subject Messages Limit", PromptHelp.MAX_PER_SUBJECT));
+        if (config.subjects().isEmpty() && defaults && config.maxMsgsPerSubject() == 0) {
+            config.maxMsgsPerSubject(-1);
         }
     }
 
@@ -226,8 +229,8 @@ public final class StreamConfigWizard {
     }
 
     private long defaultDuplicateWindow() {
-        return config.maxAgeNanos > 0 && config.maxAgeNanos < TWO_MINUTES_NANOS
-                ? config.maxAgeNanos
+        return config.maxAgeNanos() > 0 && config.maxAgeNanos() < TWO_MINUTES_NANOS
+                ? config.maxAgeNanos()
                 : TWO_MINUTES_NANOS;
     }
 
@@ -243,24 +246,24 @@ public final class StreamConfigWizard {
                     : session.prompt(new Prompter.Input(
                             "Duplicate tracking time window", PromptHelp.DUPE_WINDOW, defaultValue, false));
         }
-        config.duplicateWindowNanos = window.isEmpty() ? 0 : parseDuration(window, "invalid duplicate window format");
+        config.duplicateWindowNanos(window.isEmpty() ? 0 : parseDuration(window, "invalid duplicate window format"));
     }
 
     private void promptPermissions() throws CommandException {
-        config.allowRollup = args.isTrue("allow-rollup");
-        config.denyDelete = args.isTrue("deny-delete");
-        config.denyPurge = args.isTrue("deny-purge");
+        config.allowRollup(args.isTrue("allow-rollup"));
+        config.denyDelete(args.isTrue("deny-delete"));
+        config.denyPurge(args.isTrue("deny-purge"));
         if (defaults) {
             return;
         }
         if (!args.isExplicit("allow-rollup")) {
-            config.allowRollup = session.confirm("Allow message Roll-ups", false);
+            config.allowRollup(session.confirm("Allow message Roll-ups", false));
         }
         if (!args.isExplicit("deny-delete")) {
-            config.denyDelete = !session.confirm("Allow message deletion", true);
+            config.denyDelete(!session.confirm("Allow message deletion", true));
         }
         if (!args.isExplicit("deny-purge")) {
-            config.denyPurge = !session.confirm("Allow purging subjects or the entire stream", true);
+            config.denyPurge(!session.confirm("Allow purging subjects or the entire stream", true));
         }
     }
 
@@ -274,36 +277,36 @@ public final class StreamConfigWizard {
 
     /** Applies the flags that have no prompt, then prompts for mirror and source details. */
     private void applyFlags() throws CommandException {
-        config.description = args.string("description");
-        config.compression = args.string("compression").equals("s2") ? "s2" : "";
-        config.firstSeq = args.number("first-sequence");
-        config.noAck = !args.isTrue("ack");
-        config.maxConsumers = (int) args.number("max-consumers");
-        config.allowDirect = args.isTrue("allow-direct");
-        config.allowMsgTtl = args.isTrue("allow-msg-ttl");
-        config.allowAtomic = args.isTrue("allow-batch");
-        config.allowBatched = args.isTrue("allow-fast");
-        config.allowMsgCounter = args.isTrue("allow-counter");
-        config.allowMsgSchedules = args.isTrue("allow-schedules");
-        config.subjectDeleteMarkerTtlNanos = args.durationNanos("subject-del-markers-ttl");
-        config.mirrorDirect = args.isTrue("allow-mirror-direct");
-        config.discardNewPerSubject = args.isTrue("discard-per-subject");
-        config.consumerLimits = new ConsumerLimits(
-                args.durationNanos("limit-consumer-inactive"), (int) args.number("limit-consumer-max-pending"));
-        config.metadata = MetadataFlags.parse(args.strings("metadata"));
-        config.persistMode = args.string("persist-mode").equals("async") ? "async" : "";
+        config.description(args.string("description"));
+        config.compression(args.string("compression").equals("s2") ? "s2" : "");
+        config.firstSeq(args.number("first-sequence"));
+        config.noAck(!args.isTrue("ack"));
+        config.maxConsumers((int) args.number("max-consumers"));
+        config.allowDirect(args.isTrue("allow-direct"));
+        config.allowMsgTtl(args.isTrue("allow-msg-ttl"));
+        config.allowAtomic(args.isTrue("allow-batch"));
+        config.allowBatched(args.isTrue("allow-fast"));
+        config.allowMsgCounter(args.isTrue("allow-counter"));
+        config.allowMsgSchedules(args.isTrue("allow-schedules"));
+        config.subjectDeleteMarkerTtlNanos(args.durationNanos("subject-del-markers-ttl"));
+        config.mirrorDirect(args.isTrue("allow-mirror-direct"));
+        config.discardNewPerSubject(args.isTrue("discard-per-subject"));
+        config.consumerLimits(new ConsumerLimits(
+                args.durationNanos("limit-consumer-inactive"), (int) args.number("limit-consumer-max-pending")));
+        config.metadata(MetadataFlags.parse(args.strings("metadata")));
+        config.persistMode(args.string("persist-mode").equals("async") ? "async" : "");
         applyPlacementFlags();
-        config.mirror = StreamSourceWizard.promptMirror(session);
-        config.sources = StreamSourceWizard.promptSources(session);
+        config.mirror(StreamSourceWizard.promptMirror(session));
+        config.sources(StreamSourceWizard.promptSources(session));
         SubjectMappings mappings = SubjectMappings.parse(args);
-        config.republish = mappings.republish();
-        config.subjectTransform = mappings.transform();
+        config.republish(mappings.republish());
+        config.subjectTransform(mappings.transform());
     }
 
     private void applyPlacementFlags() {
         String cluster = args.string("cluster");
         List<String> tags = placementTags(args);
-        config.placement = cluster.isEmpty() && tags.isEmpty() ? null : new Placement(cluster, tags, "");
+        config.placement(cluster.isEmpty() && tags.isEmpty() ? null : new Placement(cluster, tags, ""));
     }
 
     /** Returns the values of {@code --tag}, or of its old name {@code --tags}. */

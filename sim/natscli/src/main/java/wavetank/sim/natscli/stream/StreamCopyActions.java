@@ -1,6 +1,6 @@
 package wavetank.sim.natscli.stream;
 
-import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.CliSession;
@@ -26,13 +26,13 @@ final class StreamCopyActions {
         AssetSelector.SelectedStream selected = new AssetSelector(session, api, false).selectStream(source);
         StreamInfo old =
                 StreamInfoActions.loadInfo(api, selected, "could not request Stream " + source + " configuration");
-        StreamConfig.Builder config;
+        StreamConfigBuilder config;
         try {
             config = StreamEditAction.override(session, old.config(), limits).toBuilder();
         } catch (CommandException e) {
             throw e.isFatal() ? e : e.withContext("could not copy Stream " + source);
         }
-        config.name = target;
+        config.name(target);
         StreamInfo created;
         try {
             created = api.createStream(config.build());
@@ -50,8 +50,7 @@ final class StreamCopyActions {
      * Returns the information with another stream name, because the real CLI prints the source's name in the heading.
      */
     private static StreamInfo withName(StreamInfo info, String name) {
-        StreamConfig.Builder config = info.config().toBuilder();
-        config.name = name;
+        StreamConfigBuilder config = info.config().toBuilder().name(name);
         return new StreamInfo(
                 config.build(),
                 info.created(),
@@ -75,9 +74,9 @@ final class StreamCopyActions {
                         session, "Really seal Stream " + name + ", sealed streams can not be unsealed or modified")) {
             return 0;
         }
-        StreamConfig.Builder config =
-                StreamInfoActions.loadInfo(api, selected, "could not seal Stream").config().toBuilder();
-        config.sealed = true;
+        StreamConfigBuilder config =
+                StreamInfoActions.loadInfo(api, selected, "could not seal Stream").config().toBuilder()
+                        .sealed(true);
         api.updateStream(config.build());
         StreamInfoActions.printInfo(session, api.streamInfo(name), false);
         return 0;

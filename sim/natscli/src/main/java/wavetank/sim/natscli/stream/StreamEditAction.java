@@ -3,6 +3,7 @@ package wavetank.sim.natscli.stream;
 import java.util.List;
 import wavetank.core.api.common.Placement;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.natscli.args.FiskDurations;
 import wavetank.sim.natscli.args.ParsedArgs;
@@ -76,9 +77,9 @@ final class StreamEditAction {
     }
 
     private static StreamConfig withUserMetadataOnly(StreamConfig config) {
-        StreamConfig.Builder builder = config.toBuilder();
-        builder.metadata = MetadataFlags.withoutReservedKeys(config.metadata());
-        return builder.build();
+        return config.toBuilder()
+                .metadata(MetadataFlags.withoutReservedKeys(config.metadata()))
+                .build();
     }
 
     /** Returns the configuration with the explicitly set flags applied (natscli {@code copyAndEditStream}). */
@@ -91,7 +92,7 @@ final class StreamEditAction {
             return ConfigFiles.readStreamConfig(session);
         }
         StreamConfigWizard.SubjectMappings mappings = StreamConfigWizard.SubjectMappings.parse(args);
-        StreamConfig.Builder config = old.toBuilder();
+        StreamConfigBuilder config = old.toBuilder();
         applyLimitFlags(config, args, limits);
         applyPlacementFlags(config, args);
         if (!args.strings("source").isEmpty() || !args.string("mirror").isEmpty()) {
@@ -99,41 +100,41 @@ final class StreamEditAction {
         }
         applyOptionFlags(config, args);
         if (mappings.republish() != null && !args.isTrue("no-republish")) {
-            config.republish = mappings.republish();
+            config.republish(mappings.republish());
         }
         if (args.isTrue("no-transform")) {
-            config.subjectTransform = null;
+            config.subjectTransform(null);
         } else if (mappings.transform() != null) {
-            config.subjectTransform = mappings.transform();
+            config.subjectTransform(mappings.transform());
         }
         if (args.isTrue("no-mirror")) {
-            config.mirror = null;
+            config.mirror(null);
         }
         return config.build();
     }
 
-    private static void applyLimitFlags(StreamConfig.Builder config, ParsedArgs args, StreamSizeFlags limits)
+    private static void applyLimitFlags(StreamConfigBuilder config, ParsedArgs args, StreamSizeFlags limits)
             throws CommandException {
-        config.noAck = !args.isTrue("ack");
+        config.noAck(!args.isTrue("ack"));
         if (!args.string("discard").isEmpty()) {
-            config.discard = StreamConfigWizard.parseDiscard(args.string("discard"));
+            config.discard(StreamConfigWizard.parseDiscard(args.string("discard")));
         }
         if (!args.strings("subjects").isEmpty()) {
-            config.subjects = SubjectLists.splitAll(args.strings("subjects"));
+            config.subjects(SubjectLists.splitAll(args.strings("subjects")));
         }
         if (!args.string("retention").isEmpty()) {
-            config.retention = StreamConfigWizard.parseRetention(args.string("retention"));
+            config.retention(StreamConfigWizard.parseRetention(args.string("retention")));
         }
-        config.maxBytes = limits.maxBytes() == 0 ? config.maxBytes : limits.maxBytes();
-        config.maxMsgs = override(args.number("max-msgs"), 0, config.maxMsgs);
-        config.maxMsgsPerSubject = override(args.number("max-msgs-per-subject"), 0, config.maxMsgsPerSubject);
-        config.maxMsgSize = limits.maxMsgSize() == 0 ? config.maxMsgSize : (int) limits.maxMsgSize();
-        config.maxConsumers = (int) override(args.number("max-consumers"), -1, config.maxConsumers);
-        config.numReplicas = (int) override(args.number("replicas"), 0, config.numReplicas);
-        config.maxAgeNanos =
-                durationOrDefault(args.string("max-age"), "invalid maximum age limit format", config.maxAgeNanos);
-        config.duplicateWindowNanos =
-                durationOrDefault(args.string("dupe-window"), "invalid duplicate window", config.duplicateWindowNanos);
+        config.maxBytes(limits.maxBytes() == 0 ? config.maxBytes() : limits.maxBytes());
+        config.maxMsgs(override(args.number("max-msgs"), 0, config.maxMsgs()));
+        config.maxMsgsPerSubject(override(args.number("max-msgs-per-subject"), 0, config.maxMsgsPerSubject()));
+        config.maxMsgSize(limits.maxMsgSize() == 0 ? config.maxMsgSize() : (int) limits.maxMsgSize());
+        config.maxConsumers((int) override(args.number("max-consumers"), -1, config.maxConsumers()));
+        config.numReplicas((int) override(args.number("replicas"), 0, config.numReplicas()));
+        config.maxAgeNanos(
+                durationOrDefault(args.string("max-age"), "invalid maximum age limit format", config.maxAgeNanos()));
+        config.duplicateWindowNanos(durationOrDefault(
+                args.string("dupe-window"), "invalid duplicate window", config.duplicateWindowNanos()));
     }
 
     private static long override(long flagValue, long unset, long old) {
@@ -152,40 +153,40 @@ final class StreamEditAction {
     }
 
     /** Applies the placement flags. An empty cluster or tag removes that constraint. */
-    private static void applyPlacementFlags(StreamConfig.Builder config, ParsedArgs args) {
-        Placement old = config.placement == null ? Placement.NONE : config.placement;
+    private static void applyPlacementFlags(StreamConfigBuilder config, ParsedArgs args) {
+        Placement old = config.placement() == null ? Placement.NONE : config.placement();
         String cluster = args.isExplicit("cluster") ? args.string("cluster") : old.cluster();
         List<String> tags = old.tags();
         if (args.isExplicit("tag") || args.isExplicit("tags")) {
             List<String> flagValue = StreamConfigWizard.placementTags(args);
             tags = flagValue.equals(List.of("")) ? List.of() : flagValue;
         }
-        config.placement = cluster.isEmpty() && tags.isEmpty() ? null : new Placement(cluster, tags, "");
+        config.placement(cluster.isEmpty() && tags.isEmpty() ? null : new Placement(cluster, tags, ""));
     }
 
-    private static void applyOptionFlags(StreamConfig.Builder config, ParsedArgs args) {
+    private static void applyOptionFlags(StreamConfigBuilder config, ParsedArgs args) {
         if (!args.string("description").isEmpty()) {
-            config.description = args.string("description");
+            config.description(args.string("description"));
         }
-        config.allowRollup = override(args, "allow-rollup", config.allowRollup);
-        config.denyPurge = override(args, "deny-purge", config.denyPurge);
-        config.denyDelete = override(args, "deny-delete", config.denyDelete);
-        config.allowDirect = override(args, "allow-direct", config.allowDirect);
-        config.mirrorDirect = override(args, "allow-mirror-direct", config.mirrorDirect);
-        config.allowMsgSchedules = override(args, "allow-schedules", config.allowMsgSchedules);
-        config.allowMsgTtl = config.allowMsgTtl || args.isTrue("allow-msg-ttl");
-        config.allowAtomic = override(args, "allow-batch", config.allowAtomic);
-        config.allowBatched = override(args, "allow-fast", config.allowBatched);
-        config.allowMsgCounter = override(args, "allow-counter", config.allowMsgCounter);
-        config.discardNewPerSubject = override(args, "discard-per-subject", config.discardNewPerSubject);
+        config.allowRollup(override(args, "allow-rollup", config.allowRollup()));
+        config.denyPurge(override(args, "deny-purge", config.denyPurge()));
+        config.denyDelete(override(args, "deny-delete", config.denyDelete()));
+        config.allowDirect(override(args, "allow-direct", config.allowDirect()));
+        config.mirrorDirect(override(args, "allow-mirror-direct", config.mirrorDirect()));
+        config.allowMsgSchedules(override(args, "allow-schedules", config.allowMsgSchedules()));
+        config.allowMsgTtl(config.allowMsgTtl() || args.isTrue("allow-msg-ttl"));
+        config.allowAtomic(override(args, "allow-batch", config.allowAtomic()));
+        config.allowBatched(override(args, "allow-fast", config.allowBatched()));
+        config.allowMsgCounter(override(args, "allow-counter", config.allowMsgCounter()));
+        config.discardNewPerSubject(override(args, "discard-per-subject", config.discardNewPerSubject()));
         if (args.isExplicit("metadata")) {
-            config.metadata = MetadataFlags.parse(args.strings("metadata"));
+            config.metadata(MetadataFlags.parse(args.strings("metadata")));
         }
         if (args.isExplicit("compression")) {
-            config.compression = args.string("compression");
+            config.compression(args.string("compression"));
         }
         if (args.isExplicit("subject-del-markers-ttl")) {
-            config.subjectDeleteMarkerTtlNanos = args.durationNanos("subject-del-markers-ttl");
+            config.subjectDeleteMarkerTtlNanos(args.durationNanos("subject-del-markers-ttl"));
         }
     }
 

@@ -7,6 +7,7 @@ import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.core.api.consumer.DeliverPolicy;
 import wavetank.core.api.consumer.ReplayPolicy;
 import wavetank.core.api.stream.Retention;
@@ -92,23 +93,23 @@ final class StreamPager {
 
     private ConsumerConfig consumerConfig() throws CommandException {
         Instant now = session.now();
-        ConsumerConfig.Builder config = ConsumerConfig.builder();
-        config.description = "JSM Stream Pager";
-        config.name = "stream_pager_" + now.getEpochSecond() + now.getNano();
-        config.durableName = config.name;
-        config.ackPolicy = AckPolicy.EXPLICIT;
-        config.ackWaitNanos = 30 * NANOS_PER_SECOND;
-        config.replayPolicy = ReplayPolicy.INSTANT;
-        config.filterSubject = args.string("subject").isEmpty() ? ">" : args.string("subject");
-        config.inactiveThresholdNanos = 3_600 * NANOS_PER_SECOND;
-        config.numReplicas = 1;
-        config.memStorage = true;
+        ConsumerConfigBuilder config = ConsumerConfig.builder()
+                .description("JSM Stream Pager")
+                .name("stream_pager_" + now.getEpochSecond() + now.getNano());
+        config.durableName(config.name());
+        config.ackPolicy(AckPolicy.EXPLICIT);
+        config.ackWaitNanos(30 * NANOS_PER_SECOND);
+        config.replayPolicy(ReplayPolicy.INSTANT);
+        config.filterSubject(args.string("subject").isEmpty() ? ">" : args.string("subject"));
+        config.inactiveThresholdNanos(3_600 * NANOS_PER_SECOND);
+        config.numReplicas(1);
+        config.memStorage(true);
         if (args.durationNanos("since") > 0) {
-            config.deliverPolicy = DeliverPolicy.BY_START_TIME;
-            config.optStartTime = now.minusNanos(args.durationNanos("since"));
+            config.deliverPolicy(DeliverPolicy.BY_START_TIME);
+            config.optStartTime(now.minusNanos(args.durationNanos("since")));
         } else if (args.number("id") > 0) {
-            config.deliverPolicy = DeliverPolicy.BY_START_SEQUENCE;
-            config.optStartSeq = args.number("id");
+            config.deliverPolicy(DeliverPolicy.BY_START_SEQUENCE);
+            config.optStartSeq(args.number("id"));
         }
         return config.build();
     }

@@ -19,6 +19,7 @@ import wavetank.core.api.monitor.JetStreamUsage;
 import wavetank.core.api.monitor.MetaClusterInfo;
 import wavetank.core.api.monitor.ServerInfo;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.stream.StreamState;
 
@@ -50,16 +51,16 @@ public final class ReportFixtures {
         return new ClusterInfo(name, "", leader, ApiTime.ZERO, false, "", replicas);
     }
 
-    public static StreamConfig.Builder config(String name) {
-        StreamConfig.Builder config = StreamConfig.builder();
-        config.name = name;
-        config.maxMsgs = -1;
-        config.maxBytes = -1;
-        config.maxMsgSize = -1;
-        config.maxConsumers = -1;
-        config.maxMsgsPerSubject = -1;
-        config.numReplicas = 3;
-        config.duplicateWindowNanos = Duration.ofMinutes(2).toNanos();
+    public static StreamConfigBuilder config(String name) {
+        StreamConfigBuilder config = StreamConfig.builder()
+                .name(name)
+                .maxMsgs(-1)
+                .maxBytes(-1)
+                .maxMsgSize(-1)
+                .maxConsumers(-1)
+                .maxMsgsPerSubject(-1)
+                .numReplicas(3)
+                .duplicateWindowNanos(Duration.ofMinutes(2).toNanos());
         return config;
     }
 

@@ -5,27 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import wavetank.core.api.ApiResponse;
-import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.sim.natscli.format.ReportFixtures;
 
 /** Compares the graph of {@code stream report --dot} with that of natscli v0.4.0. */
 class ReplicationGraphTest {
-    private static StreamInfo stream(StreamConfig.Builder config) {
+    private static StreamInfo stream(StreamConfigBuilder config) {
         return ReportFixtures.stream(
                 config.build(), ReportFixtures.state(0, 0, 0, 0), ReportFixtures.cluster("c1", "n1-c1"));
     }
 
-    private static StreamConfig.Builder mirror(String name, String origin) {
-        StreamConfig.Builder config = ReportFixtures.config(name);
-        config.mirror = StreamSource.of(origin);
+    private static StreamConfigBuilder mirror(String name, String origin) {
+        StreamConfigBuilder config = ReportFixtures.config(name).mirror(StreamSource.of(origin));
         return config;
     }
 
-    private static StreamConfig.Builder sourcing(String name, String... origins) {
-        StreamConfig.Builder config = ReportFixtures.config(name);
-        config.sources = List.of(origins).stream().map(StreamSource::of).toList();
+    private static StreamConfigBuilder sourcing(String name, String... origins) {
+        StreamConfigBuilder config = ReportFixtures.config(name)
+                .sources(List.of(origins).stream().map(StreamSource::of).toList());
         return config;
     }
 

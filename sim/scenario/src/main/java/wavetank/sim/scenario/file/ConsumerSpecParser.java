@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import wavetank.core.api.consumer.AckPolicy;
 import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.api.consumer.ConsumerConfigBuilder;
 import wavetank.sim.scenario.ConsumerSpec;
 import wavetank.sim.scenario.phrase.NameParser;
 import wavetank.sim.scenario.yaml.Key;
@@ -76,19 +77,20 @@ final class ConsumerSpecParser {
             throw f.node().error("'name' is missing");
         }
         List<String> filters = f.get(FILTER, List.of());
-        ConsumerConfig.Builder builder = ConsumerConfig.builder();
-        builder.name = name.get();
-        builder.durableName = ephemeral ? "" : name.get();
-        builder.ackPolicy = f.get(ACK, AckPolicy.EXPLICIT);
-        builder.numReplicas = f.get(REPLICAS, 0);
-        builder.deliverSubject = f.get(PUSH, false) ? "deliver." + name.get() : "";
-        builder.filterSubject = filters.size() == 1 ? filters.get(0) : "";
-        builder.filterSubjects = filters.size() == 1 ? List.of() : filters;
-        builder.ackWaitNanos = CommonParsers.toNanos(f.get(ACK_WAIT, 0L));
-        builder.backoffNanos =
-                f.get(BACKOFF, List.of()).stream().map(CommonParsers::toNanos).toList();
-        builder.maxDeliver = f.get(MAX_DELIVER, 0);
-        builder.maxAckPending = f.get(MAX_ACK_PENDING, 0);
+        ConsumerConfigBuilder builder = ConsumerConfig.builder()
+                .name(name.get())
+                .durableName(ephemeral ? "" : name.get())
+                .ackPolicy(f.get(ACK, AckPolicy.EXPLICIT))
+                .numReplicas(f.get(REPLICAS, 0))
+                .deliverSubject(f.get(PUSH, false) ? "deliver." + name.get() : "")
+                .filterSubject(filters.size() == 1 ? filters.get(0) : "")
+                .filterSubjects(filters.size() == 1 ? List.of() : filters)
+                .ackWaitNanos(CommonParsers.toNanos(f.get(ACK_WAIT, 0L)))
+                .backoffNanos(f.get(BACKOFF, List.of()).stream()
+                        .map(CommonParsers::toNanos)
+                        .toList())
+                .maxDeliver(f.get(MAX_DELIVER, 0))
+                .maxAckPending(f.get(MAX_ACK_PENDING, 0));
         return new ConsumerSpec(f.node().location(), name.get(), builder.build(), f.find(LEADER), f.find(UNPROCESSED));
     }
 }

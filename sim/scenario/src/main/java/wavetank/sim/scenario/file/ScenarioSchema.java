@@ -11,6 +11,7 @@ import wavetank.sim.scenario.DeclaredExpectation;
 import wavetank.sim.scenario.NatsCommandLine;
 import wavetank.sim.scenario.NemesisSpec;
 import wavetank.sim.scenario.Scenario;
+import wavetank.sim.scenario.ScenarioBuilder;
 import wavetank.sim.scenario.Seeds;
 import wavetank.sim.scenario.SettleSpec;
 import wavetank.sim.scenario.StreamSpec;
@@ -144,33 +145,33 @@ final class ScenarioSchema {
         TopologySpecParser.checkSize(topology).ifPresent(problem -> {
             throw f.error(f.has(CLUSTERS) ? CLUSTERS : SERVERS, problem);
         });
-        Scenario.Builder builder = Scenario.builder(f.get(TITLE), topology);
-        builder.file = f.context().file();
-        builder.description = f.get(ABOUT, builder.description);
-        builder.profile = f.get(SERVER, builder.profile);
-        builder.timing = f.get(TIMING, builder.timing);
-        builder.seeds = f.get(SEED, builder.seeds);
-        builder.epoch = f.get(EPOCH, builder.epoch);
-        builder.zone = f.get(ZONE, builder.zone);
-        builder.metaLeader = f.find(META_LEADER);
-        builder.accounts = accounts(f);
-        builder.user = user(f, builder.accounts);
-        builder.warnings =
-                f.context().clusterDefinition().map(ClusterDefinition::warnings).orElse(List.of());
-        builder.config = f.get(CONFIG, builder.config);
-        builder.network = f.get(NETWORK, builder.network);
-        builder.disk = f.get(DISK, builder.disk);
-        builder.streams = f.get(STREAMS, builder.streams);
-        builder.workloads = f.get(WORKLOAD, builder.workloads);
-        builder.timeline = f.get(TIMELINE, builder.timeline);
-        builder.faults = f.get(FAULTS, builder.faults);
-        builder.nemesis = f.find(NEMESIS);
-        builder.runForMicros = TopologyParser.optionalLong(f, RUN_FOR);
-        builder.settle = f.get(SETTLE, builder.settle);
-        builder.checks = f.get(CHECKS, builder.checks);
-        builder.allow = f.get(ALLOW, builder.allow);
-        builder.expect = f.get(EXPECT, builder.expect);
-        builder.show = f.get(SHOW, builder.show);
+        ScenarioBuilder builder =
+                Scenario.builder(f.get(TITLE), topology).file(f.context().file());
+        builder.description(f.get(ABOUT, builder.description()));
+        builder.profile(f.get(SERVER, builder.profile()));
+        builder.timing(f.get(TIMING, builder.timing()));
+        builder.seeds(f.get(SEED, builder.seeds()));
+        builder.epoch(f.get(EPOCH, builder.epoch()));
+        builder.zone(f.get(ZONE, builder.zone()));
+        builder.metaLeader(f.find(META_LEADER));
+        builder.accounts(accounts(f));
+        builder.user(user(f, builder.accounts()));
+        builder.warnings(
+                f.context().clusterDefinition().map(ClusterDefinition::warnings).orElse(List.of()));
+        builder.config(f.get(CONFIG, builder.config()));
+        builder.network(f.get(NETWORK, builder.network()));
+        builder.disk(f.get(DISK, builder.disk()));
+        builder.streams(f.get(STREAMS, builder.streams()));
+        builder.workloads(f.get(WORKLOAD, builder.workloads()));
+        builder.timeline(f.get(TIMELINE, builder.timeline()));
+        builder.faults(f.get(FAULTS, builder.faults()));
+        builder.nemesis(f.find(NEMESIS));
+        builder.runForMicros(TopologyParser.optionalLong(f, RUN_FOR));
+        builder.settle(f.get(SETTLE, builder.settle()));
+        builder.checks(f.get(CHECKS, builder.checks()));
+        builder.allow(f.get(ALLOW, builder.allow()));
+        builder.expect(f.get(EXPECT, builder.expect()));
+        builder.show(f.get(SHOW, builder.show()));
         return builder.build();
     }
 

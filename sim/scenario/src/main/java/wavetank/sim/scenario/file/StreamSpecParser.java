@@ -16,6 +16,7 @@ import wavetank.core.api.stream.Republish;
 import wavetank.core.api.stream.Retention;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTransform;
 import wavetank.sim.scenario.ConsumerSpec;
@@ -40,8 +41,8 @@ import wavetank.sim.scenario.yaml.YamlNode;
  */
 final class StreamSpecParser {
     /** A stream configuration key and the setter for its value. */
-    private record Setting<T>(Key<T> key, BiConsumer<StreamConfig.Builder, T> setter) {
-        void apply(ParsedFields f, StreamConfig.Builder builder) {
+    private record Setting<T>(Key<T> key, BiConsumer<StreamConfigBuilder, T> setter) {
+        void apply(ParsedFields f, StreamConfigBuilder builder) {
             f.find(key).ifPresent(value -> setter.accept(builder, value));
         }
     }
@@ -111,14 +112,14 @@ final class StreamSpecParser {
                     "subjects",
                     NodeParsers.oneOrMore(CommonParsers.SUBJECT_PATTERN),
                     "What it captures.",
-                    (c, v) -> c.subjects = v),
-            new Setting<>(REPLICAS, (c, v) -> c.numReplicas = v),
+                    (c, v) -> c.subjects(v)),
+            new Setting<>(REPLICAS, (c, v) -> c.numReplicas(v)),
             setting(
                     "storage",
                     CommonParsers.keywords(
                             "storage", Map.entry("file", Storage.FILE), Map.entry("memory", Storage.MEMORY)),
                     "Default file.",
-                    (c, v) -> c.storage = v),
+                    (c, v) -> c.storage(v)),
             setting(
                     "retention",
                     CommonParsers.keywords(
@@ -127,64 +128,60 @@ final class StreamSpecParser {
                             Map.entry("interest", Retention.INTEREST),
                             Map.entry("workqueue", Retention.WORK_QUEUE)),
                     "Default limits.",
-                    (c, v) -> c.retention = v),
+                    (c, v) -> c.retention(v)),
             setting(
                     "discard",
                     CommonParsers.keywords("discard", Map.entry("old", Discard.OLD), Map.entry("new", Discard.NEW)),
                     "What a full stream refuses; default old.",
-                    (c, v) -> c.discard = v),
-            setting("max_msgs", MAX_LONG, "Messages it keeps.", (c, v) -> c.maxMsgs = v),
-            setting("max_bytes", MAX_SIZE, "Bytes it keeps.", (c, v) -> c.maxBytes = v),
-            setting("max_age", NANOS, "How long it keeps them.", (c, v) -> c.maxAgeNanos = v),
-            setting("max_msgs_per_subject", MAX_LONG, "Messages per subject.", (c, v) -> c.maxMsgsPerSubject = v),
-            setting("max_msg_size", CommonParsers.MESSAGE_SIZE, "Largest message.", (c, v) -> c.maxMsgSize = v),
-            setting("max_consumers", CommonParsers.MAX_INT, "Consumers it may have.", (c, v) -> c.maxConsumers = v),
-            setting("duplicate_window", NANOS, "How long ids are kept.", (c, v) -> c.duplicateWindowNanos = v),
-            setting("description", NodeParsers.text(), "Words about it.", (c, v) -> c.description = v),
-            setting("mirror", STREAM_SOURCE, "The stream it mirrors.", (c, v) -> c.mirror = v),
+                    (c, v) -> c.discard(v)),
+            setting("max_msgs", MAX_LONG, "Messages it keeps.", (c, v) -> c.maxMsgs(v)),
+            setting("max_bytes", MAX_SIZE, "Bytes it keeps.", (c, v) -> c.maxBytes(v)),
+            setting("max_age", NANOS, "How long it keeps them.", (c, v) -> c.maxAgeNanos(v)),
+            setting("max_msgs_per_subject", MAX_LONG, "Messages per subject.", (c, v) -> c.maxMsgsPerSubject(v)),
+            setting("max_msg_size", CommonParsers.MESSAGE_SIZE, "Largest message.", (c, v) -> c.maxMsgSize(v)),
+            setting("max_consumers", CommonParsers.MAX_INT, "Consumers it may have.", (c, v) -> c.maxConsumers(v)),
+            setting("duplicate_window", NANOS, "How long ids are kept.", (c, v) -> c.duplicateWindowNanos(v)),
+            setting("description", NodeParsers.text(), "Words about it.", (c, v) -> c.description(v)),
+            setting("mirror", STREAM_SOURCE, "The stream it mirrors.", (c, v) -> c.mirror(v)),
             setting(
                     "sources",
                     NodeParsers.oneOrMore(STREAM_SOURCE),
                     "The streams it copies from.",
-                    (c, v) -> c.sources = v),
-            new Setting<>(PLACEMENT_KEY, (c, v) -> c.placement = v),
+                    (c, v) -> c.sources(v)),
+            new Setting<>(PLACEMENT_KEY, (c, v) -> c.placement(v)),
             setting(
                     "compression",
                     CommonParsers.keywords("compression", Map.entry("none", "none"), Map.entry("s2", "s2")),
                     "Of message blocks.",
-                    (c, v) -> c.compression = v),
-            setting("first_seq", NodeParsers.longRange(0, Long.MAX_VALUE), "First sequence.", (c, v) -> c.firstSeq = v),
-            setting("subject_transform", TRANSFORM, "New subjects.", (c, v) -> c.subjectTransform = v),
-            setting("republish", REPUBLISH, "Published again.", (c, v) -> c.republish = v),
-            flag("no_ack", "No publish acknowledgements.", (c, v) -> c.noAck = v),
-            flag("allow_direct", "Gets from any replica.", (c, v) -> c.allowDirect = v),
-            flag("mirror_direct", "Gets from the mirror.", (c, v) -> c.mirrorDirect = v),
-            flag("discard_new_per_subject", "Refuse per subject.", (c, v) -> c.discardNewPerSubject = v),
-            flag("deny_delete", "No deletions.", (c, v) -> c.denyDelete = v),
-            flag("deny_purge", "No purges.", (c, v) -> c.denyPurge = v),
-            flag("allow_rollup_hdrs", "Roll-ups.", (c, v) -> c.allowRollup = v),
-            flag("allow_msg_ttl", "Time to live per message.", (c, v) -> c.allowMsgTtl = v),
-            flag("allow_atomic", "Atomic batches.", (c, v) -> c.allowAtomic = v),
-            flag("allow_msg_counter", "Counters.", (c, v) -> c.allowMsgCounter = v),
-            flag("allow_msg_schedules", "Scheduled messages.", (c, v) -> c.allowMsgSchedules = v),
-            flag("allow_batched", "Fast batches.", (c, v) -> c.allowBatched = v),
-            setting(
-                    "subject_delete_marker_ttl",
-                    NANOS,
-                    "Life of markers.",
-                    (c, v) -> c.subjectDeleteMarkerTtlNanos = v),
+                    (c, v) -> c.compression(v)),
+            setting("first_seq", NodeParsers.longRange(0, Long.MAX_VALUE), "First sequence.", (c, v) -> c.firstSeq(v)),
+            setting("subject_transform", TRANSFORM, "New subjects.", (c, v) -> c.subjectTransform(v)),
+            setting("republish", REPUBLISH, "Published again.", (c, v) -> c.republish(v)),
+            flag("no_ack", "No publish acknowledgements.", (c, v) -> c.noAck(v)),
+            flag("allow_direct", "Gets from any replica.", (c, v) -> c.allowDirect(v)),
+            flag("mirror_direct", "Gets from the mirror.", (c, v) -> c.mirrorDirect(v)),
+            flag("discard_new_per_subject", "Refuse per subject.", (c, v) -> c.discardNewPerSubject(v)),
+            flag("deny_delete", "No deletions.", (c, v) -> c.denyDelete(v)),
+            flag("deny_purge", "No purges.", (c, v) -> c.denyPurge(v)),
+            flag("allow_rollup_hdrs", "Roll-ups.", (c, v) -> c.allowRollup(v)),
+            flag("allow_msg_ttl", "Time to live per message.", (c, v) -> c.allowMsgTtl(v)),
+            flag("allow_atomic", "Atomic batches.", (c, v) -> c.allowAtomic(v)),
+            flag("allow_msg_counter", "Counters.", (c, v) -> c.allowMsgCounter(v)),
+            flag("allow_msg_schedules", "Scheduled messages.", (c, v) -> c.allowMsgSchedules(v)),
+            flag("allow_batched", "Fast batches.", (c, v) -> c.allowBatched(v)),
+            setting("subject_delete_marker_ttl", NANOS, "Life of markers.", (c, v) -> c.subjectDeleteMarkerTtlNanos(v)),
             setting(
                     "persist_mode",
                     CommonParsers.keywords(
                             "persist_mode", Map.entry("default", "default"), Map.entry("async", "async")),
                     "async ignores sync_interval: always.",
-                    (c, v) -> c.persistMode = v),
-            setting("consumer_limits", LIMITS, "Limits of its consumers.", (c, v) -> c.consumerLimits = v),
+                    (c, v) -> c.persistMode(v)),
+            setting("consumer_limits", LIMITS, "Limits of its consumers.", (c, v) -> c.consumerLimits(v)),
             setting(
                     "metadata",
                     NodeParsers.of(StreamSpecParser::metadata, new NodeSchema.Any()),
                     "Keys and texts.",
-                    (c, v) -> c.metadata = v));
+                    (c, v) -> c.metadata(v)));
 
     private static final Key<String> ACCOUNT =
             Key.optional("account", CommonParsers.nameReference(NameKind.ACCOUNT), "Default the first account.");
@@ -220,12 +217,12 @@ final class StreamSpecParser {
     }
 
     private static <T> Setting<T> setting(
-            String name, NodeParser<T> parser, String description, BiConsumer<StreamConfig.Builder, T> setter) {
+            String name, NodeParser<T> parser, String description, BiConsumer<StreamConfigBuilder, T> setter) {
         return new Setting<>(Key.optional(name, parser, description), setter);
     }
 
     private static Setting<Boolean> flag(
-            String name, String description, BiConsumer<StreamConfig.Builder, Boolean> setter) {
+            String name, String description, BiConsumer<StreamConfigBuilder, Boolean> setter) {
         return setting(name, NodeParsers.yesNo(), description, setter);
     }
 
@@ -247,9 +244,7 @@ final class StreamSpecParser {
     }
 
     private static StreamSpec stream(ParsedFields f) {
-        StreamConfig.Builder builder = StreamConfig.builder();
-        builder.name = f.get(NAME);
-        builder.numReplicas = 1;
+        StreamConfigBuilder builder = StreamConfig.builder().name(f.get(NAME)).numReplicas(1);
         SETTINGS.forEach(setting -> setting.apply(f, builder));
         StreamSpec stream = new StreamSpec(
                 f.node().location(),
