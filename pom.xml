@@ -433,7 +433,8 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=wavetank -XepOpt:NullAway:AssertsEnabled=true -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:StringSplitter:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*</arg>
+                  <!-- record-builder drops @Nullable from the builders it generates, so NullAway treats them as unannotated. -->
+                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=wavetank -XepOpt:NullAway:UnannotatedClasses=wavetank.core.api.stream.StreamConfigBuilder,wavetank.core.api.consumer.ConsumerConfigBuilder,wavetank.sim.scenario.ScenarioBuilder -XepOpt:NullAway:AssertsEnabled=true -Xep:OperatorPrecedence:OFF -Xep:BadImport:OFF -Xep:StringSplitter:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
