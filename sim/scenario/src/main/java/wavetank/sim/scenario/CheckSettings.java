@@ -2,6 +2,7 @@ package wavetank.sim.scenario;
 
 import java.util.List;
 import java.util.OptionalLong;
+import wavetank.sim.check.Invariant;
 
 /**
  * Settings of the invariant checker.
@@ -10,7 +11,7 @@ import java.util.OptionalLong;
  * @param every the expensive invariants are checked once per this many events
  * @param minAcked acknowledged publishes required for a conclusive run; if empty, 1 when there is a publish workload
  */
-public record CheckSettings(List<CheckId> skip, int every, OptionalLong minAcked) {
+public record CheckSettings(List<Invariant> skip, int every, OptionalLong minAcked) {
     public static final CheckSettings DEFAULT = new CheckSettings(List.of(), 1, OptionalLong.empty());
 
     public CheckSettings {

@@ -92,8 +92,7 @@ final class RunFindings extends NoOpOutput {
     public void onAnomaly(Anomaly anomaly) {
         if (!anomaly.allowed()) {
             SourceLocation location = scenario.allow().stream()
-                    .filter(allow ->
-                            allow.id().name().equals(anomaly.invariant().name()))
+                    .filter(allow -> allow.id() == anomaly.invariant())
                     .map(AllowedAnomaly::location)
                     .findFirst()
                     .orElse(SourceLocation.UNKNOWN);

@@ -16,7 +16,6 @@ import wavetank.sim.run.context.RunContext;
 import wavetank.sim.run.fault.FaultInjector;
 import wavetank.sim.run.output.Anomaly;
 import wavetank.sim.scenario.AllowedAnomaly;
-import wavetank.sim.scenario.CheckId;
 import wavetank.sim.scenario.DeclaredExpectation;
 import wavetank.sim.scenario.Expectation;
 import wavetank.sim.scenario.Scenario;
@@ -65,11 +64,7 @@ public final class ViolationPolicy {
 
     private static Set<Invariant> skippedInvariants(Scenario scenario) {
         EnumSet<Invariant> skipped = EnumSet.noneOf(Invariant.class);
-        for (Invariant invariant : Invariant.values()) {
-            if (scenario.checks().skip().contains(CheckId.valueOf(invariant.name()))) {
-                skipped.add(invariant);
-            }
-        }
+        skipped.addAll(scenario.checks().skip());
         return skipped;
     }
 
@@ -121,7 +116,7 @@ public final class ViolationPolicy {
 
     private boolean isAllowed(Invariant invariant, long count) {
         for (AllowedAnomaly allow : context.scenario().allow()) {
-            if (allow.id().name().equals(invariant.name())) {
+            if (allow.id() == invariant) {
                 return allow.count().map(bound -> bound.test(count)).orElse(true);
             }
         }

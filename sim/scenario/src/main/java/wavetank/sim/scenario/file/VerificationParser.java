@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import wavetank.sim.check.Invariant;
 import wavetank.sim.scenario.AllowedAnomaly;
-import wavetank.sim.scenario.CheckId;
 import wavetank.sim.scenario.CheckSettings;
 import wavetank.sim.scenario.DeclaredExpectation;
 import wavetank.sim.scenario.Expectation;
@@ -70,8 +70,10 @@ final class VerificationParser {
             NodeParsers.map(
                     NodeParsers.yesNo(), enabled -> new SettleSpec(enabled, Optional.empty(), Optional.empty())));
 
-    private static final NodeParser<CheckId> CHECK = NodeParsers.of(VerificationParser::parseCheckId, checkIdSchema());
-    private static final Key<List<CheckId>> SKIP = Key.optional("skip", NodeParsers.oneOrMore(CHECK), "Switched off.");
+    private static final NodeParser<Invariant> CHECK =
+            NodeParsers.of(VerificationParser::parseInvariant, invariantSchema());
+    private static final Key<List<Invariant>> SKIP =
+            Key.optional("skip", NodeParsers.oneOrMore(CHECK), "Switched off.");
     private static final Key<Integer> CHECK_EVERY = Key.optional(
             "every", NodeParsers.intRange(1, Integer.MAX_VALUE), "Costly checks at every so manieth event.");
     private static final Key<Long> MINIMUM =
@@ -144,15 +146,15 @@ final class VerificationParser {
         return new NemesisSpec.Until(true, DurationFormat.parse(before.group(1)));
     }
 
-    private static NodeSchema checkIdSchema() {
+    private static NodeSchema invariantSchema() {
         return new NodeSchema.Text(
-                Arrays.stream(CheckId.values()).map(CheckId::keyword).toList(), List.of());
+                Arrays.stream(Invariant.values()).map(Invariant::name).toList(), List.of());
     }
 
-    private static CheckId parseCheckId(YamlNode value) {
+    private static Invariant parseInvariant(YamlNode value) {
         String text = value.text();
-        for (CheckId id : CheckId.values()) {
-            if (id.keyword().equals(text)) {
+        for (Invariant id : Invariant.values()) {
+            if (id.name().equals(text)) {
                 return id;
             }
         }
@@ -162,13 +164,13 @@ final class VerificationParser {
     private static List<AllowedAnomaly> parseAllow(YamlNode value) {
         if (!value.isMap()) {
             return NodeParsers.oneOrMore(NodeParsers.of(
-                            id -> new AllowedAnomaly(id.location(), parseCheckId(id), Optional.empty()),
-                            checkIdSchema()))
+                            id -> new AllowedAnomaly(id.location(), parseInvariant(id), Optional.empty()),
+                            invariantSchema()))
                     .parse(value);
         }
         List<AllowedAnomaly> allowed = new ArrayList<>();
         for (YamlNode.Pair pair : value.pairs()) {
-            CheckId id = parseCheckId(pair.key());
+            Invariant id = parseInvariant(pair.key());
             allowed.add(new AllowedAnomaly(
                     pair.key().location(),
                     id,
