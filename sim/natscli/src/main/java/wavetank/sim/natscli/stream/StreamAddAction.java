@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.api.common.Placement;
 import wavetank.core.api.stream.StreamConfig;
+import wavetank.core.api.stream.StreamConfigBuilder;
 import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.natscli.args.ParsedArgs;
 import wavetank.sim.natscli.client.AssetNames;
@@ -113,27 +114,27 @@ final class StreamAddAction {
      */
     private static StreamConfig fromFile(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
-        StreamConfig.Builder config;
+        StreamConfigBuilder config;
         try {
             config = ConfigFiles.readStreamConfig(session).toBuilder();
         } catch (CommandException e) {
             throw e.withContext("invalid input");
         }
-        config.metadata = MetadataFlags.withoutReservedKeys(config.metadata);
+        config.metadata(MetadataFlags.withoutReservedKeys(config.metadata()));
         if (!args.strings("subjects").isEmpty()) {
-            config.subjects = args.strings("subjects");
+            config.subjects(args.strings("subjects"));
         }
-        Placement placement = config.placement == null ? Placement.NONE : config.placement;
+        Placement placement = config.placement() == null ? Placement.NONE : config.placement();
         String cluster = args.string("cluster").isEmpty() ? placement.cluster() : args.string("cluster");
         var tags = StreamConfigWizard.placementTags(args).isEmpty()
                 ? placement.tags()
                 : StreamConfigWizard.placementTags(args);
-        config.placement = cluster.isEmpty() && tags.isEmpty() ? null : new Placement(cluster, tags, "");
+        config.placement(cluster.isEmpty() && tags.isEmpty() ? null : new Placement(cluster, tags, ""));
         if (!args.string("description").isEmpty()) {
-            config.description = args.string("description");
+            config.description(args.string("description"));
         }
         if (args.number("replicas") > 0) {
-            config.numReplicas = (int) args.number("replicas");
+            config.numReplicas((int) args.number("replicas"));
         }
         return config.build();
     }
