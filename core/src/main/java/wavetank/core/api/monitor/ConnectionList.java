@@ -32,8 +32,10 @@ public record ConnectionList(
             long uptimeNanos,
             long idleNanos,
             int pendingBytes,
-            DataStats in,
-            DataStats out,
+            long inMsgs,
+            long outMsgs,
+            long inBytes,
+            long outBytes,
             int subscriptions,
             String name,
             String lang,
@@ -42,7 +44,17 @@ public record ConnectionList(
             String account,
             List<String> subscriptionList,
             List<Subscription> details,
-            String nameTag) {}
+            String nameTag) {
+        /** Returns the traffic received on this connection. */
+        public DataStats in() {
+            return new DataStats(inMsgs, inBytes);
+        }
+
+        /** Returns the traffic sent on this connection. */
+        public DataStats out() {
+            return new DataStats(outMsgs, outBytes);
+        }
+    }
 
     /**
      * One subscription. A {@code max} of 0 means no auto-unsubscribe limit. The account is set only in SUBSZ and for

@@ -25,11 +25,23 @@ public record RouteList(String serverId, String serverName, Instant now, List<Ro
             long uptimeNanos,
             long idleNanos,
             int pending,
-            DataStats in,
-            DataStats out,
+            long inMsgs,
+            long outMsgs,
+            long inBytes,
+            long outBytes,
             int subscriptions,
             List<String> subscriptionList,
             List<ConnectionList.Subscription> details,
             String account,
-            String compression) {}
+            String compression) {
+        /** Returns the traffic received on this connection. */
+        public DataStats in() {
+            return new DataStats(inMsgs, inBytes);
+        }
+
+        /** Returns the traffic sent on this connection. */
+        public DataStats out() {
+            return new DataStats(outMsgs, outBytes);
+        }
+    }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import wavetank.core.api.monitor.ConnectionList;
-import wavetank.core.api.monitor.DataStats;
 import wavetank.core.api.monitor.GatewayList;
 import wavetank.core.api.monitor.MonitorOptions;
 import wavetank.core.api.monitor.RouteList;
@@ -84,8 +83,10 @@ final class RouteGatewayHandler {
                 (api.env.now() - peer.since()) * NANOS_PER_MICRO,
                 0,
                 0,
-                DataStats.NONE,
-                DataStats.NONE,
+                0,
+                0,
+                0,
+                0,
                 subscriptions,
                 List.of(),
                 List.of(),
@@ -149,8 +150,10 @@ final class RouteGatewayHandler {
                 (api.env.now() - peer.since()) * NANOS_PER_MICRO,
                 0,
                 0,
-                DataStats.NONE,
-                DataStats.NONE,
+                0,
+                0,
+                0,
+                0,
                 0,
                 peer.id(),
                 "",

@@ -54,6 +54,10 @@ public final class GoJsonWriter {
         return bytes.toByteArray();
     }
 
+    JsonGenerator generator() {
+        return generator;
+    }
+
     private void writeObject(Consumer<GoJsonWriter> body) {
         generator.writeStartObject();
         body.accept(this);
@@ -93,9 +97,12 @@ public final class GoJsonWriter {
 
     /** Writes a float64, without a decimal point if the value is integral. */
     public void decimal(String name, double value) {
-        BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         generator.writeName(name);
-        generator.writeRawValue(exact.toPlainString());
+        generator.writeRawValue(formatFloat(value));
+    }
+
+    static String formatFloat(double value) {
+        return new BigDecimal(Double.toString(value)).stripTrailingZeros().toPlainString();
     }
 
     public void bool(String name, boolean value) {

@@ -1,5 +1,6 @@
 package wavetank.sim.gocompat;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +30,13 @@ import wavetank.core.api.common.ApiTime;
 public final class JsonObject {
     /** JSON {@code null}. */
     public enum JsonNull {
-        NULL
+        NULL;
+
+        @JsonValue
+        @Nullable
+        Object value() {
+            return null;
+        }
     }
 
     /** A number, kept as its source literal. */
@@ -52,6 +59,15 @@ public final class JsonObject {
             } catch (NumberFormatException e) {
                 return (long) toDouble();
             }
+        }
+
+        /** Returns the value that {@link GoJsonMapper} binds: a long for an integer literal, otherwise a double. */
+        @JsonValue
+        Number value() {
+            if (literal.chars().allMatch(c -> c == '-' || Character.isDigit(c))) {
+                return toLong();
+            }
+            return toDouble();
         }
 
         public double toDouble() {
@@ -113,10 +129,10 @@ public final class JsonObject {
             return values;
         } catch (JacksonException e) {
             TokenStreamLocation location = e.getLocation();
-            String where = location == null
+            String prefix = location == null
                     ? ""
                     : "line " + location.getLineNr() + ", column " + location.getColumnNr() + ": ";
-            throw new JsonException(where + JsonException.reason(e));
+            throw new JsonException(prefix + JsonException.reason(e));
         }
     }
 
@@ -126,7 +142,7 @@ public final class JsonObject {
             throw new JsonException("unexpected end of JSON input");
         }
         return switch (token) {
-            case START_OBJECT -> object(parser);
+            case START_OBJECT -> readObject(parser);
             case START_ARRAY -> readArray(parser);
             case VALUE_STRING -> parser.getString();
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new JsonNumber(parser.getString());
@@ -137,7 +153,7 @@ public final class JsonObject {
         };
     }
 
-    private static JsonObject object(JsonParser parser) {
+    private static JsonObject readObject(JsonParser parser) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
@@ -155,6 +171,7 @@ public final class JsonObject {
     }
 
     /** Returns the fields in document order. */
+    @JsonValue
     public Map<String, Object> fields() {
         return Collections.unmodifiableMap(fields);
     }

@@ -46,7 +46,7 @@ public final class AdvisoryJson {
             out.string("reason", disconnect.reason());
         } else if (advisory instanceof Advisory.AccountConnections connections) {
             out.object("server", nested -> MonitorJson.writeServer(nested, connections.server()));
-            AccountzJson.writeStat(out, connections.stat());
+            MonitorBinding.MAPPER.writeFields(out, connections.stat());
         } else if (advisory instanceof Advisory.DomainLeaderElected elected) {
             out.string("leader", elected.leader());
             writeReplicas(out, elected.replicas());

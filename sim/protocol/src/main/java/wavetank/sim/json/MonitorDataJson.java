@@ -1,8 +1,10 @@
 package wavetank.sim.json;
 
-import java.util.Map;
+import java.time.Instant;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import wavetank.core.api.monitor.AccountReport;
 import wavetank.core.api.monitor.ConnectionList;
 import wavetank.core.api.monitor.GatewayList;
@@ -19,111 +21,88 @@ import wavetank.sim.gocompat.JsonObject;
  * JSON mapping of the data of any monitoring endpoint. The reader infers the endpoint from the fields that are present.
  */
 public final class MonitorDataJson {
+    /** ROUTEZ as it is serialized, including the route count. */
+    private record Routez(String serverId, String serverName, Instant now, int numRoutes, List<?> routes) {}
+
+    /** LEAFZ as it is serialized. The simulator has no leaf nodes. */
+    private record Leafz(String serverId, Instant now, int leafnodes, List<?> leafs) {}
+
     private MonitorDataJson() {}
 
     static void write(GoJsonWriter out, MonitorData data) {
-        if (data instanceof HealthStatus health) {
-            RaftzJson.writeHealth(out, health);
-        } else if (data instanceof RaftGroups raft) {
-            RaftzJson.writeGroups(out, raft);
-        } else if (data instanceof ServerVariables variables) {
+        if (data instanceof ServerVariables variables) {
             VarzJson.write(out, variables);
-        } else if (data instanceof ConnectionList connections) {
-            ConnzJson.writeConnections(out, connections);
-        } else if (data instanceof RouteList routes) {
-            ConnzJson.writeRoutes(out, routes);
-        } else if (data instanceof GatewayList gateways) {
-            ConnzJson.writeGateways(out, gateways);
-        } else {
-            writeRemaining(out, data);
-        }
-    }
-
-    private static void writeRemaining(GoJsonWriter out, MonitorData data) {
-        if (data instanceof AccountReport accounts) {
-            AccountzJson.write(out, accounts);
-        } else if (data instanceof AccountReport.Detail detail) {
-            AccountzJson.writeDetail(out, detail);
-        } else if (data instanceof SubscriptionList subscriptions) {
-            AccountzJson.writeSubscriptions(out, subscriptions);
-        } else if (data instanceof MonitorData.AccountStats stats) {
-            AccountzJson.writeStats(out, stats);
         } else if (data instanceof MonitorData.JetStreamAccount account) {
             MonitorJson.writeAccountDetail(out, account.detail());
-        } else if (data instanceof MonitorData.LeafNodes leafs) {
-            out.string("server_id", leafs.serverId());
-            out.time("now", leafs.now());
-            out.number("leafnodes", 0);
-            out.strings("leafs", java.util.List.of());
-        } else if (data instanceof MonitorData.Queues queues) {
-            queues.queues()
-                    .forEach((name, queue) -> out.object(name, nested -> {
-                        nested.number("pending", queue.pending());
-                        nested.numberUnlessZero("in_progress", queue.inProgress());
-                    }));
         } else if (data instanceof MonitorData.Identity identity) {
             out.string("name", identity.name());
             out.string("host", identity.host());
             out.string("id", identity.id());
+        } else if (data instanceof RouteList list) {
+            List<RouteList.Route> routes = list.routes();
+            MonitorBinding.MAPPER.writeFields(
+                    out, new Routez(list.serverId(), list.serverName(), list.now(), routes.size(), routes));
+        } else if (data instanceof MonitorData.LeafNodes leafs) {
+            MonitorBinding.MAPPER.writeFields(out, new Leafz(leafs.serverId(), leafs.now(), 0, List.of()));
         } else {
-            assert data instanceof MonitorData.NoData : data;
+            MonitorBinding.MAPPER.writeFields(out, data);
         }
     }
 
     /**
-     * Parses the data of any endpoint. RAFTZ and IPQUEUESZ are maps with arbitrary keys and are distinguished by their
-     * values.
+     * Parses the data of any endpoint.
+     *
+     * @throws wavetank.sim.gocompat.JsonException if a field has an invalid value
      */
     public static MonitorData read(JsonObject in) {
         if (in.has("status")) {
-            return RaftzJson.readHealth(in);
+            return MonitorBinding.MAPPER.read(in, HealthStatus.class);
         }
         if (in.has("account_name")) {
-            return AccountzJson.readDetail(in);
+            return MonitorBinding.MAPPER.read(in, AccountReport.Detail.class);
         }
         if (in.has("ha_assets")) {
             return new MonitorData.JetStreamAccount(MonitorJson.readAccountDetail(in));
         }
         if (in.has("server_id")) {
-            return readWithServerId(in);
+            return in.has("version") ? VarzJson.read(in) : MonitorBinding.MAPPER.read(in, typeWithServerId(in));
         }
         return in.has("id")
                 ? new MonitorData.Identity(in.string("name"), in.string("host"), in.string("id"))
-                : readMap(in);
+                : readQueuesOrRaftGroups(in);
     }
 
-    private static MonitorData readWithServerId(JsonObject in) {
-        if (in.has("version")) {
-            return VarzJson.read(in);
-        }
+    private static Class<? extends MonitorData> typeWithServerId(JsonObject in) {
         if (in.has("num_connections")) {
-            return ConnzJson.readConnections(in);
+            return ConnectionList.class;
         }
         if (in.has("num_routes")) {
-            return ConnzJson.readRoutes(in);
+            return RouteList.class;
         }
         if (in.has("outbound_gateways")) {
-            return ConnzJson.readGateways(in);
+            return GatewayList.class;
         }
         if (in.has("num_subscriptions")) {
-            return AccountzJson.readSubscriptions(in);
+            return SubscriptionList.class;
         }
         if (in.has("account_statz")) {
-            return AccountzJson.readStatz(in);
+            return MonitorData.AccountStats.class;
         }
-        return in.has("leafs")
-                ? new MonitorData.LeafNodes(in.string("server_id"), in.time("now"))
-                : AccountzJson.read(in);
+        return in.has("leafs") ? MonitorData.LeafNodes.class : AccountReport.class;
     }
 
-    private static MonitorData readMap(JsonObject in) {
-        SortedMap<String, MonitorData.Queue> queues = new TreeMap<>();
-        for (Map.Entry<String, Object> field : in.fields().entrySet()) {
-            if (field.getValue() instanceof JsonObject queue && queue.has("pending")) {
-                queues.put(
-                        field.getKey(), new MonitorData.Queue(queue.integer("pending"), queue.integer("in_progress")));
-            }
+    /** IPQUEUESZ and RAFTZ are both maps with arbitrary keys, so only their values distinguish them. */
+    private static MonitorData readQueuesOrRaftGroups(JsonObject in) {
+        if (in.fields().keySet().stream().anyMatch(key -> in.objectOrEmpty(key).has("pending"))) {
+            return new MonitorData.Queues(readMap(in, queue -> MonitorBinding.MAPPER.read(queue, MonitorData.Queue.class)));
         }
-        return queues.isEmpty() ? RaftzJson.readGroups(in) : new MonitorData.Queues(queues);
+        return new RaftGroups(
+                readMap(in, account -> readMap(account, group -> MonitorBinding.MAPPER.read(group, RaftGroups.Group.class))));
+    }
+
+    private static <T> SortedMap<String, T> readMap(JsonObject in, Function<JsonObject, T> valueReader) {
+        SortedMap<String, T> map = new TreeMap<>();
+        in.fields().keySet().forEach(key -> map.put(key, valueReader.apply(in.objectOrEmpty(key))));
+        return map;
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.BiConsumer;
 import wavetank.core.api.monitor.ServerInfo;
 import wavetank.sim.gocompat.GoJsonWriter;
 import wavetank.sim.gocompat.GoText;
-import wavetank.sim.json.ConnzJson;
+import wavetank.sim.json.MonitorBinding;
 import wavetank.sim.json.MonitorJson;
 
 /**
@@ -83,7 +83,7 @@ public final class ReportJson {
     }
 
     private static void write(GoJsonWriter out, ServerConnection item) {
-        ConnzJson.writeEntry(out, item.connection());
+        MonitorBinding.MAPPER.writeFields(out, item.connection());
         out.object("server", nested -> MonitorJson.writeServer(nested, item.server()));
     }
 
