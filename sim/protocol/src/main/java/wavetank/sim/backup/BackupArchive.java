@@ -2,13 +2,20 @@ package wavetank.sim.backup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import org.apache.commons.compress.compressors.lz77support.Parameters;
+import org.apache.commons.compress.compressors.snappy.FramedSnappyCompressorOutputStream;
+import org.apache.commons.compress.compressors.snappy.SnappyCompressorInputStream;
+import org.apache.commons.compress.compressors.snappy.SnappyCompressorOutputStream;
 import wavetank.core.backup.BackupFormat;
 import wavetank.core.backup.StreamBackup;
 import wavetank.core.consumer.ConsumerStateFile;
@@ -23,8 +30,25 @@ public final class BackupArchive implements BackupFormat {
     @Override
     public Iterator<byte[]> write(StreamBackup backup, WallClock clock, long now) {
         List<Supplier<byte[]>> parts = new Writer(backup, clock, clock.at(now)).parts();
-        return Stream.concat(Stream.of(S2Writer.begin()), parts.stream().flatMap(part -> S2Writer.frames(part.get())))
-                .iterator();
+        return parts.stream().map(part -> compress(part.get())).iterator();
+    }
+
+    /**
+     * Compresses bytes as a framed Snappy stream. S2 is a superset of that format and allows streams to be
+     * concatenated, so each part of the archive is compressed only when it is needed.
+     */
+    static byte[] compress(byte[] bytes) {
+        Parameters parameters = SnappyCompressorOutputStream.createParameterBuilder(
+                        SnappyCompressorInputStream.DEFAULT_BLOCK_SIZE)
+                .tunedForSpeed()
+                .build();
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (OutputStream out = new FramedSnappyCompressorOutputStream(compressed, parameters)) {
+            out.write(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return compressed.toByteArray();
     }
 
     @Override

@@ -98,10 +98,7 @@ final class BackupArchiveTest {
         for (int bit : bits) {
             files[bit / Byte.SIZE % files.length] ^= (byte) (1 << bit % Byte.SIZE);
         }
-        ByteArrayOutputStream archive = new ByteArrayOutputStream();
-        archive.writeBytes(S2Writer.begin());
-        S2Writer.frames(files).forEach(archive::writeBytes);
-        assertThat(read(archive.toByteArray())).isNotNull();
+        assertThat(read(BackupArchive.compress(files))).isNotNull();
     }
 
     static Stream<Arguments> damaged() {

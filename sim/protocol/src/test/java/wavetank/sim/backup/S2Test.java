@@ -27,7 +27,7 @@ final class S2Test {
 
     private static String decode(String block) {
         byte[] text = S2Block.decode(Base64.getDecoder().decode(block));
-        return text == null ? "damaged" : new String(text, UTF_8);
+        return text == null ? "corrupt" : new String(text, UTF_8);
     }
 
     /** A smaller {@code alphabetSize} makes the data more compressible. */
@@ -43,8 +43,7 @@ final class S2Test {
             data[i] = (byte) random.nextInt(alphabetSize);
         }
         S2Reader reader = new S2Reader();
-        assertThat(reader.feed(S2Writer.begin())).isEmpty();
-        S2Writer.frames(data).forEach(frame -> assertThat(reader.feed(frame)).isEmpty());
+        assertThat(reader.feed(BackupArchive.compress(data))).isEmpty();
         assertThat(reader.finish()).isEmpty();
         assertThat(reader.content().readAllBytes()).isEqualTo(data);
     }
