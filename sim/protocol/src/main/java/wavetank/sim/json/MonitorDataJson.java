@@ -94,10 +94,11 @@ public final class MonitorDataJson {
     /** IPQUEUESZ and RAFTZ are both maps with arbitrary keys, so only their values distinguish them. */
     private static MonitorData readQueuesOrRaftGroups(JsonObject in) {
         if (in.fields().keySet().stream().anyMatch(key -> in.objectOrEmpty(key).has("pending"))) {
-            return new MonitorData.Queues(readMap(in, queue -> MonitorBinding.MAPPER.read(queue, MonitorData.Queue.class)));
+            return new MonitorData.Queues(
+                    readMap(in, queue -> MonitorBinding.MAPPER.read(queue, MonitorData.Queue.class)));
         }
-        return new RaftGroups(
-                readMap(in, account -> readMap(account, group -> MonitorBinding.MAPPER.read(group, RaftGroups.Group.class))));
+        return new RaftGroups(readMap(
+                in, account -> readMap(account, group -> MonitorBinding.MAPPER.read(group, RaftGroups.Group.class))));
     }
 
     private static <T> SortedMap<String, T> readMap(JsonObject in, Function<JsonObject, T> valueReader) {

@@ -29,7 +29,9 @@ final class MonitorBindingTest {
     }
 
     private static List<String> componentNames(Class<?> record) {
-        return Stream.of(record.getRecordComponents()).map(RecordComponent::getName).toList();
+        return Stream.of(record.getRecordComponents())
+                .map(RecordComponent::getName)
+                .toList();
     }
 
     @ParameterizedTest

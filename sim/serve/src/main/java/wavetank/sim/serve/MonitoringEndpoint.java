@@ -23,6 +23,7 @@ final class MonitoringEndpoint {
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final Response NOT_FOUND = new Response(404, TEXT, "404 page not found\n");
+    static final Response BAD_REQUEST = new Response(400, TEXT, "400 Bad Request");
 
     private MonitoringEndpoint() {}
 

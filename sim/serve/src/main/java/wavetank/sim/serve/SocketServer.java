@@ -12,9 +12,17 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetAddress;
@@ -286,7 +294,10 @@ final class SocketServer implements NetworkFrontend {
         Channel listener = bind(port, new ChannelInitializer<SocketChannel>() {
             @Override
             protected void initChannel(SocketChannel channel) {
-                channel.pipeline().addLast(new HttpHandler(server, lastConnectionId.incrementAndGet(), channel));
+                channel.pipeline()
+                        .addLast(
+                                new HttpServerCodec(),
+                                new HttpHandler(server, lastConnectionId.incrementAndGet(), channel));
             }
         });
         httpListeners.set(server, listener);
@@ -323,50 +334,45 @@ final class SocketServer implements NetworkFrontend {
     }
 
     /** Handler of one monitoring connection: reads a request, writes the response and closes. */
-    private final class HttpHandler extends ChannelInboundHandlerAdapter {
-        private static final int MAX_REQUEST = 8_192;
-        private static final int SECONDS = 10;
+    private final class HttpHandler extends SimpleChannelInboundHandler<HttpRequest> {
+        private static final int TIMEOUT_SECONDS = 10;
 
         private final int server;
-        private final long number;
+        private final long connectionId;
         private final Channel channel;
-        private final StringBuilder request = new StringBuilder();
-        private boolean requestComplete;
+        private boolean receivedRequest;
         private @Nullable ScheduledFuture<?> deadline;
 
-        HttpHandler(int server, long number, Channel channel) {
+        HttpHandler(int server, long connectionId, Channel channel) {
             this.server = server;
-            this.number = number;
+            this.connectionId = connectionId;
             this.channel = channel;
         }
 
         @Override
         public void channelActive(ChannelHandlerContext context) {
-            deadline = context.executor().schedule(() -> closeChannel(channel), SECONDS, TimeUnit.SECONDS);
+            deadline = context.executor().schedule(() -> closeChannel(channel), TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
 
         @Override
-        public void channelRead(ChannelHandlerContext context, Object message) {
-            ByteBuf buffer = (ByteBuf) message;
-            request.append(buffer.toString(StandardCharsets.ISO_8859_1));
-            buffer.release();
-            String[] tokens = request.toString().split("[ \r\n]", 3);
-            if (request.length() > MAX_REQUEST) {
-                closeChannel(channel);
-            } else if (!requestComplete && request.indexOf("\r\n\r\n") >= 0) {
-                requestComplete = true;
-                httpHandlers.put(number, this);
-                if (tokens.length == 3 && tokens[0].equals("GET")) {
-                    inputs.put(new ExternalInput.MonitoringRequest(number, server, tokens[1]));
-                } else {
-                    respond(new MonitoringEndpoint.Response(400, "text/plain; charset=utf-8", "400 Bad Request"));
-                }
+        protected void channelRead0(ChannelHandlerContext context, HttpRequest request) {
+            if (receivedRequest) {
+                return;
+            }
+            receivedRequest = true;
+            boolean isRead =
+                    request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
+            if (isRead && request.decoderResult().isSuccess()) {
+                httpHandlers.put(connectionId, this);
+                inputs.put(new ExternalInput.MonitoringRequest(connectionId, server, request.uri()));
+            } else {
+                respond(MonitoringEndpoint.BAD_REQUEST);
             }
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            httpHandlers.remove(number);
+            httpHandlers.remove(connectionId);
             cancel(deadline);
         }
 
@@ -375,22 +381,17 @@ final class SocketServer implements NetworkFrontend {
             closeChannel(context.channel());
         }
 
+        /** Sends the response and closes the connection. The codec omits the body if the request was HEAD. */
         void respond(MonitoringEndpoint.Response response) {
-            byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
-            String head = "HTTP/1.1 " + response.status() + " " + reason(response.status()) + "\r\nContent-Type: "
-                    + response.contentType() + "\r\nAccess-Control-Allow-Origin: *\r\nContent-Length: " + body.length
-                    + "\r\nConnection: close\r\n\r\n";
-            channel.writeAndFlush(Unpooled.wrappedBuffer(head.getBytes(StandardCharsets.US_ASCII), body))
-                    .addListener(ChannelFutureListener.CLOSE);
-        }
-
-        private static String reason(int status) {
-            return switch (status) {
-                case 200 -> "OK";
-                case 400 -> "Bad Request";
-                case 404 -> "Not Found";
-                default -> "Service Unavailable";
-            };
+            ByteBuf body = Unpooled.wrappedBuffer(response.body().getBytes(StandardCharsets.UTF_8));
+            FullHttpResponse http = new DefaultFullHttpResponse(
+                    HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()), body);
+            http.headers()
+                    .set("Content-Type", response.contentType())
+                    .set("Access-Control-Allow-Origin", "*")
+                    .setInt("Content-Length", body.readableBytes())
+                    .set("Connection", "close");
+            channel.writeAndFlush(http).addListener(ChannelFutureListener.CLOSE);
         }
     }
 
