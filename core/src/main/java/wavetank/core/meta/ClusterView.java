@@ -28,9 +28,6 @@ public interface ClusterView {
     /** Returns a server's cluster, or an empty string if the server is unknown. */
     String clusterOf(int peer);
 
-    /** Returns whether groups change their membership only through their own logs (see {@link ReplicaHandoff}). */
-    boolean usesLogReconfiguration();
-
     /** Returns whether the server is standalone, in which case every group has one member. */
     boolean isStandalone();
 

@@ -3,8 +3,6 @@ package wavetank.core.meta;
 import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.api.Inbox;
-import wavetank.core.api.common.Placement;
-import wavetank.core.placement.PlacementResult;
 import wavetank.core.raft.RaftView;
 
 /**
@@ -16,83 +14,17 @@ public final class PeerRemover {
     public record Remap(List<MetaEntry> entries, boolean replaced) {}
 
     private final ClusterView clusterView;
-    private final GroupFactory groups;
+    private final ReassignmentPolicy policy;
 
-    public PeerRemover(ClusterView clusterView) {
+    public PeerRemover(ClusterView clusterView, ReassignmentPolicy policy) {
         this.clusterView = clusterView;
-        this.groups = new GroupFactory(clusterView);
+        this.policy = policy;
     }
 
     /** Plans the removal of a peer. The result always contains a stream assignment, even if it is unchanged. */
     public Remap remove(StreamAssignment stream, int peer) {
-        if (clusterView.usesLogReconfiguration()) {
-            return removeWithHandoff(stream, peer);
-        }
-        GroupAssignment group = stream.group();
-        List<Integer> retained = new ArrayList<>(group.peers());
-        retained.remove((Integer) peer);
-        PlacementResult result =
-                groups.select(stream.config(), group.cluster(), group.peers().size(), retained, 0, List.of(peer));
-        boolean replaced = result instanceof PlacementResult.Placed;
-        GroupAssignment remapped = group;
-        if (result instanceof PlacementResult.Placed placed) {
-            remapped = group.withPeers(placed.peers()).withPreferred(RaftView.NO_PEER);
-        } else if (group.isReplicated() && clusterView.hostsRaftNode(stream.account(), stream.name())) {
-            remapped = group.withPeers(swapRemove(group.peers(), peer));
-        }
-        return new Remap(entries(stream, remapped.withScaleUp(false), peer), replaced);
-    }
-
-    /**
-     * Plans a removal that is safe during a move. An outgoing peer needs no replacement, and a target peer is replaced
-     * within the target cluster. Without a replacement the group shrinks, unless it is moving or would become empty.
-     */
-    private Remap removeWithHandoff(StreamAssignment stream, int peer) {
-        GroupAssignment group = stream.group();
-        int replicas = stream.config().numReplicas();
-        int targetStart = Math.max(0, group.peers().size() - replicas);
-        List<Integer> outgoing = new ArrayList<>(group.peers().subList(0, targetStart));
-        List<Integer> target =
-                new ArrayList<>(group.peers().subList(targetStart, group.peers().size()));
-        String cluster = targetCluster(stream, target.get(target.size() - 1));
-        boolean replaced = outgoing.remove((Integer) peer);
-        if (!replaced) {
-            target.remove((Integer) peer);
-            List<Integer> ignored = new ArrayList<>(outgoing);
-            ignored.add(peer);
-            PlacementResult result = groups.select(stream.config(), cluster, target.size() + 1, target, 0, ignored);
-            if (result instanceof PlacementResult.Placed placed) {
-                target = new ArrayList<>(placed.peers());
-                replaced = true;
-            } else if (targetStart > 0 || target.isEmpty()) {
-                return new Remap(entries(stream, group, peer), false);
-            }
-        }
-        List<Integer> peers = new ArrayList<>(outgoing);
-        peers.addAll(target);
-        GroupAssignment remapped = group.withPeers(peers)
-                .withPreferred(RaftView.NO_PEER)
-                .withCluster(outgoing.isEmpty() ? cluster : group.cluster());
-        return new Remap(entries(stream, remapped, peer), replaced);
-    }
-
-    /** Returns the cluster in the stream's placement, or else that of its last target peer. */
-    private String targetCluster(StreamAssignment stream, int last) {
-        Placement placement = stream.config().placement();
-        String cluster =
-                placement == null || placement.cluster().isEmpty() ? clusterView.clusterOf(last) : placement.cluster();
-        return cluster.isEmpty() ? stream.group().cluster() : cluster;
-    }
-
-    /** Removes a peer by moving the last peer into its position. */
-    private static List<Integer> swapRemove(List<Integer> peers, int peer) {
-        List<Integer> result = new ArrayList<>(peers);
-        int last = result.remove(result.size() - 1);
-        int at = result.indexOf(peer);
-        if (at >= 0) {
-            result.set(at, last);
-        }
-        return result;
+        ReassignmentPolicy.PeerRemoval removal = policy.removePeer(clusterView, stream, peer);
+        return new Remap(entries(stream, removal.group(), peer), removal.replaced());
     }
 
     private List<MetaEntry> entries(StreamAssignment stream, GroupAssignment group, int peer) {

@@ -12,11 +12,11 @@ import wavetank.core.raft.RaftView;
  * <p>A peer that is dropped from an assignment keeps its replica until the group leader reports, with
  * {@link MetaEntry.CompleteHandoff}, that the log has removed it. A new peer always joins an existing group.
  */
-public final class ReplicaHandoff {
+final class ReplicaHandoff {
     private ReplicaHandoff() {}
 
     /** Returns the entry to apply in place of a committed one, given the current state. */
-    public static MetaEntry resolve(MetaState state, MetaEntry entry) {
+    static MetaEntry resolve(MetaState state, MetaEntry entry) {
         if (entry instanceof MetaEntry.AssignStream op) {
             return new MetaEntry.AssignStream(withHandoff(state, op.assignment()));
         } else if (entry instanceof MetaEntry.UpdateStream op) {

@@ -28,10 +28,12 @@ public final class StreamPlanner {
     public static final String REQUIRED_LEVEL = "_nats.req.level";
 
     private final ClusterView clusterView;
+    private final ReassignmentPolicy policy;
     private final GroupFactory groups;
 
-    public StreamPlanner(ClusterView clusterView) {
+    public StreamPlanner(ClusterView clusterView, ReassignmentPolicy policy) {
         this.clusterView = clusterView;
+        this.policy = policy;
         this.groups = new GroupFactory(clusterView);
     }
 
@@ -217,7 +219,7 @@ public final class StreamPlanner {
         boolean scale = !clusterView.isStandalone() && current.config().numReplicas() != config.numReplicas();
         boolean move = !clusterView.isStandalone() && isMove(current.config().placement(), config.placement());
         int surplus = current.group().peers().size() - current.config().numReplicas();
-        if (move && surplus != 0 || scale && surplus > 0 && clusterView.usesLogReconfiguration()) {
+        if (move && surplus != 0 || scale && surplus > 0 && !policy.allowsScalingDuringMove()) {
             return ApiResult.failed(ApiErrors.moveInProgress(
                     "total peers: " + current.group().peers().size()));
         }

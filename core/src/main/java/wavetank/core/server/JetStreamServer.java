@@ -6,30 +6,28 @@ import wavetank.core.api.Advisory;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
-import wavetank.core.api.common.ApiError;
 import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.common.Payload;
 import wavetank.core.api.monitor.DataStats;
 import wavetank.core.api.monitor.ServerInfo;
-import wavetank.core.api.stream.Storage;
 import wavetank.core.consumer.Acknowledgment;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.kernel.WallClock;
-import wavetank.core.meta.ConsumerAssignment;
-import wavetank.core.meta.MetaState;
-import wavetank.core.meta.PeerRemover;
-import wavetank.core.meta.StreamAssignment;
+import wavetank.core.meta.NatsReassignmentPolicy;
+import wavetank.core.meta.ReassignmentPolicy;
+import wavetank.core.meta.TextbookReassignmentPolicy;
 import wavetank.core.server.env.AccountConfig;
 import wavetank.core.server.env.AdvisoryPublisher;
 import wavetank.core.server.env.ApiCall;
-import wavetank.core.server.env.ApiCounters;
+import wavetank.core.server.env.ApiResponder;
 import wavetank.core.server.env.ClusterInfoFactory;
 import wavetank.core.server.env.NodeRegistry;
 import wavetank.core.server.env.PlacementOverride;
 import wavetank.core.server.env.ServerDirectory;
 import wavetank.core.server.env.ServerDisk;
 import wavetank.core.server.env.ServerRuntime;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.server.env.ServerSockets;
 import wavetank.core.server.env.ServerSpec;
 import wavetank.core.server.env.StatszScheduler;
@@ -37,21 +35,22 @@ import wavetank.core.server.env.SystemMessage;
 import wavetank.core.server.env.TransferSubjects;
 import wavetank.core.server.handler.ApiContext;
 import wavetank.core.server.handler.ApiDispatcher;
-import wavetank.core.server.handler.BackupApi;
-import wavetank.core.server.handler.ConsumerApi;
 import wavetank.core.server.handler.InfoGatherer;
-import wavetank.core.server.handler.StreamApi;
-import wavetank.core.server.handler.SystemApi;
+import wavetank.core.server.meta.AssignmentFailureHandler;
 import wavetank.core.server.meta.LeaderClusterView;
 import wavetank.core.server.meta.MetaController;
+import wavetank.core.server.meta.MetaGroup;
+import wavetank.core.server.meta.MetaMembership;
 import wavetank.core.server.monitor.ConnectionEvents;
 import wavetank.core.server.monitor.GatewaySelector;
 import wavetank.core.server.monitor.MonitorService;
 import wavetank.core.server.monitor.ServerReporter;
+import wavetank.core.server.monitor.ServerStatus;
 import wavetank.core.server.replica.AccountUsageTracker;
 import wavetank.core.server.replica.AssetInfoFactory;
 import wavetank.core.server.replica.HostedConsumer;
-import wavetank.core.server.replica.RestoreManager;
+import wavetank.core.server.replica.HostedStream;
+import wavetank.core.server.replica.ReplicaRegistry;
 import wavetank.core.server.replica.StreamManager;
 import wavetank.core.source.SourceMessage;
 import wavetank.core.stream.PublishRequest;
@@ -60,30 +59,42 @@ import wavetank.core.stream.PublishRequest;
  * One simulated nats-server process. It wires the server's components together and routes incoming messages to them;
  * all output goes through its {@link ServerRuntime}. A restart creates a new instance over the same {@link ServerDisk}.
  */
-public final class JetStreamServer implements StreamManager.ReplicaHost {
+public final class JetStreamServer {
     private final ServerSpec spec;
     private final ServerRuntime runtime;
-    private final ServerDisk disk;
-    private final AdvisoryPublisher advisories;
     private final ServerContext env;
+    private final AdvisoryPublisher advisories;
     private final NodeRegistry nodes;
-    private final AssetInfoFactory infos;
+    private final TransferSubjects transferSubjects = new TransferSubjects();
+    private final StatszScheduler statsz;
+
+    private final ReplicaRegistry replicas;
+    private final AccountUsageTracker usage;
     private final StreamManager streamManager;
-    private final MetaController meta;
+
+    private final MetaGroup meta;
     private final LeaderClusterView clusterView;
-    private final ApiContext api;
-    private final ApiDispatcher dispatcher;
-    private final ConsumerApi consumers;
-    private final PeerRemover remover;
-    private final InfoGatherer gatherer;
+    private final MetaMembership membership;
+    private final AssignmentFailureHandler failures;
+    private final MetaController controller;
+
+    private final ServerStatus status;
     private final ServerReporter reporter;
     private final MonitorService monitor;
-    private final AccountUsageTracker usage;
     private final ConnectionEvents connections;
-    private final StatszScheduler statsz;
-    private final TransferSubjects transferSubjects = new TransferSubjects();
-    private final RestoreManager restores;
 
+    private final InfoGatherer gatherer;
+    private final ApiDispatcher dispatcher;
+    private final ServerInspector inspector;
+
+    /** Whether the server is shutting down or in lame-duck mode. */
+    private boolean stopping;
+
+    /**
+     * Creates a server process. Call {@link #start} in the same event.
+     *
+     * @param accounts the configured accounts, by name
+     */
     public JetStreamServer(
             ServerSpec spec,
             ServerDirectory directory,
@@ -94,47 +105,73 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
             ServerRuntime runtime) {
         this.spec = spec;
         this.runtime = runtime;
-        this.disk = disk;
         this.advisories = new AdvisoryPublisher(spec, runtime, clock, random);
         this.env = new ServerContext(spec.index(), runtime, clock, random, advisories.auditingOutbox());
         this.nodes = new NodeRegistry(directory);
-        MetaState state = new MetaState();
-        this.infos =
-                new AssetInfoFactory(spec.release(), env, state, new ClusterInfoFactory(spec, env, nodes, directory));
-        this.streamManager = new StreamManager(this);
-        this.meta = new MetaController(this, spec, directory, nodes, state, streamManager);
-        ApiCounters counters = new ApiCounters(spec.release().apiLevel, this::usageChanged);
-        this.usage = new AccountUsageTracker(env, runtime, streamManager, counters);
-        this.clusterView = new LeaderClusterView(spec, env, nodes, meta, streamManager);
-        this.api = new ApiContext(
-                spec, env, runtime, nodes, directory, accounts, streamManager, meta, clusterView, infos, counters);
-        this.reporter = new ServerReporter(api, usage);
-        this.monitor = new MonitorService(api, reporter);
-        this.connections = new ConnectionEvents(api, advisories, reporter);
-        this.gatherer = new InfoGatherer(api);
-        this.remover = new PeerRemover(clusterView);
-        StreamApi streams = new StreamApi(api, remover, gatherer);
-        this.consumers = new ConsumerApi(api, gatherer, streams);
-        this.restores = new RestoreManager(api, advisories, this, transferSubjects);
-        this.dispatcher = new ApiDispatcher(
-                api,
-                streams,
-                consumers,
-                new SystemApi(api, reporter, monitor),
-                connections,
-                new BackupApi(api, advisories, transferSubjects),
-                restores);
         this.statsz = new StatszScheduler(env, this::sendStatsz);
+        ApiResponder responder = new ApiResponder(env.outbox(), spec.release().apiLevel, this::onResponseCounted);
+        ServerServices server = new ServerServices(
+                spec, env, runtime, disk, directory, nodes, accounts, advisories, responder, transferSubjects);
+        ReassignmentPolicy policy = runtime.profile().changesPeersOnlyThroughLog()
+                ? new TextbookReassignmentPolicy()
+                : new NatsReassignmentPolicy();
+
+        // State that the layers above share.
+        this.meta = new MetaGroup(env, nodes, policy);
+        this.replicas = new ReplicaRegistry(this::onReservationChanged);
+        this.usage = new AccountUsageTracker(server, replicas, meta);
+        this.clusterView = new LeaderClusterView(spec, env, nodes, meta, replicas, this::isDraining);
+        ClusterInfoFactory clusterInfos = new ClusterInfoFactory(spec, env, nodes, directory);
+        AssetInfoFactory infos = new AssetInfoFactory(spec.release(), env, meta.state(), clusterInfos);
+
+        // The components that change that state.
+        this.failures = new AssignmentFailureHandler(server, meta);
+        this.membership = new MetaMembership(server, meta, policy, clusterView);
+        this.streamManager = new StreamManager(
+                server, replicas, meta, policy, clusterView, infos, usage, failures, this::onRaftNodeClosed);
+        this.controller =
+                new MetaController(server, meta, policy, membership, failures, replicas, streamManager, clusterInfos);
+
+        // Monitoring and request handling.
+        this.status = new ServerStatus(server, replicas, meta, controller.snapshots(), infos, () -> stopping);
+        this.reporter = new ServerReporter(status, usage);
+        this.monitor = new MonitorService(status, reporter);
+        this.connections = new ConnectionEvents(server, status, reporter);
+        ApiContext api = new ApiContext(server, replicas, meta, clusterView, infos);
+        this.gatherer = new InfoGatherer(api);
+        this.dispatcher = new ApiDispatcher(
+                api, policy, membership, streamManager.directGets(), gatherer, reporter, monitor, connections);
+        this.inspector = new ServerInspector(api, nodes, meta, clusterView, replicas, streamManager);
+    }
+
+    // ---- callbacks from components that are constructed before their recipient
+
+    private void onResponseCounted() {
+        usage.onChanged();
+    }
+
+    /** Sends a STATSZ report early, so that the meta leader sees the new reservation. */
+    private void onReservationChanged() {
+        if (spec.isClustered()) {
+            statsz.sendSoon();
+        }
+    }
+
+    private boolean isDraining(int peer) {
+        return membership.isDraining(peer);
+    }
+
+    private void onRaftNodeClosed(String stream) {
+        controller.onNodeClosed(stream);
     }
 
     // ---- lifecycle
 
     /** Starts the server: joins the meta group, recovering its state from disk, and starts sending STATSZ reports. */
     public void start() {
-        api.startedAt = env.now();
+
         nodes.updateSelf(spec, reporter.config(false), null, env.now());
-        streamManager.connect(meta, restores);
-        meta.start(remover);
+        controller.start();
         statsz.start();
         env.scheduler().schedule(NodeRegistry.SWEEP_PERIOD, this::sweep);
     }
@@ -185,15 +222,14 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
     }
 
     private void publishLeavingAdvisory(boolean lameDuck) {
-        if (runtime.hasInterest(
-                AdvisoryPublisher.SYSTEM_ACCOUNT, Advisory.ServerShutdown.subject(spec.id(), lameDuck))) {
+        if (runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, Advisory.ServerShutdown.subject(spec.id(), lameDuck))) {
             advisories.publish(
-                    AdvisoryPublisher.SYSTEM_ACCOUNT, new Advisory.ServerShutdown(reporter.serverInfo(), lameDuck));
+                    AccountConfig.SYSTEM_ACCOUNT, new Advisory.ServerShutdown(reporter.serverInfo(), lameDuck));
         }
     }
 
     private boolean transferLeaderships() {
-        api.stopping = true;
+        stopping = true;
         statsz.stop();
         boolean wasMetaLeader = meta.transferLeadership(clusterView.preferredLeader());
         boolean wasAssetLeader = streamManager.shutdown().transferLeaderships();
@@ -204,7 +240,7 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
     public void stopJetStream() {
         statsz.stop();
         streamManager.shutdown().stop();
-        meta.stop();
+        controller.stop();
     }
 
     // ---- incoming messages
@@ -219,16 +255,16 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         } else if (message instanceof SystemMessage.LameDuck notice) {
             nodes.onShutdown(from, notice.id());
         } else if (message instanceof SystemMessage.AssignmentFailed failed) {
-            onAssignmentFailed(failed);
+            failures.onReport(failed);
         } else if (message instanceof SystemMessage.InfoQuery query) {
             gatherer.respond(query, response -> runtime.send(from, response));
         } else if (message instanceof SystemMessage.InfoResponse response) {
             gatherer.onResponse(response);
-        } else if (message instanceof SystemMessage.Catchup sync) {
-            streamManager.onCatchupMessage(from, sync.account(), sync.stream(), sync.message());
+        } else if (message instanceof SystemMessage.Catchup catchup) {
+            onCatchup(from, catchup);
         } else if (message instanceof SystemMessage.Source source) {
             if (source.message() instanceof SourceMessage.CreateConsumer request) {
-                consumers.createSourcingConsumer(source.account(), source.stream(), request.durable());
+                dispatcher.onSourcingConsumerRequest(source.account(), source.stream(), request.durable());
             }
             streamManager.sources().onMessage(from, source);
         } else if (message instanceof SystemMessage.AccountUsage usageReport) {
@@ -238,17 +274,16 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         }
     }
 
-    private void onStatsz(int from, SystemMessage.Statsz report) {
-        if (nodes.onStatsz(from, report, env.now())) {
-            statsz.sendSoon();
+    private void onCatchup(int from, SystemMessage.Catchup catchup) {
+        HostedStream hosted = replicas.stream(catchup.account(), catchup.stream());
+        if (hosted != null) {
+            hosted.node().onSync(from, catchup.message());
         }
     }
 
-    private void onAssignmentFailed(SystemMessage.AssignmentFailed failed) {
-        if (meta.isLeader() && meta.onAssignmentRejected(failed)) {
-            String asset = failed.consumer().isEmpty() ? "stream" : "consumer";
-            String type = asset + (failed.update() ? "_update_response" : "_create_response");
-            api.respond(failed.account(), failed.reply(), new ApiResponse.Failed(type, failed.error(), null));
+    private void onStatsz(int from, SystemMessage.Statsz report) {
+        if (nodes.onStatsz(from, report, env.now())) {
+            statsz.sendSoon();
         }
     }
 
@@ -269,7 +304,7 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
 
     /** Handles a {@code $JS.API} or {@code $SYS.REQ} request. A stopping server ignores it. */
     public void onApiRequest(ApiCall call) {
-        if (!api.stopping) {
+        if (!stopping) {
             dispatcher.dispatch(call);
         }
     }
@@ -281,24 +316,24 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
 
     /** Returns whether a stream led by this server captures the subject. */
     public boolean hasInterest(String account, String subject) {
-        return streamManager.hasInterest(account, subject);
+        return replicas.findLeader(account, subject) != null;
     }
 
     /** Returns whether a stream led by this server has exactly this subject in its configuration. */
     public boolean hasLiteralInterest(String account, String subject) {
-        return streamManager.hasLiteralInterest(account, subject);
+        return replicas.hasLiteralInterest(account, subject);
     }
 
     /** Returns whether this server leads the consumer. Only the leader receives pull requests and acknowledgments. */
     public boolean leadsConsumer(String account, String stream, String consumer) {
-        HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
-        return hosted != null && hosted.node.isLeader();
+        HostedConsumer hosted = replicas.consumer(account, stream, consumer);
+        return hosted != null && hosted.node().isLeader();
     }
 
     /** Returns whether this server leads the consumer and subscribes to its acknowledgments. */
     public boolean acceptsAcks(String account, String stream, String consumer) {
-        HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
-        return hosted != null && hosted.node.acceptsAcks();
+        HostedConsumer hosted = replicas.consumer(account, stream, consumer);
+        return hosted != null && hosted.node().acceptsAcks();
     }
 
     /** Returns whether a replica on this server serves direct gets for the stream. */
@@ -312,7 +347,10 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
      * @param target the routing subject, which differs from the message's own subject for a consumer delivery
      */
     public void onPublish(String account, String target, PublishRequest publish) {
-        streamManager.publish(account, target, publish);
+        HostedStream hosted = replicas.findLeader(account, target);
+        if (hosted != null) {
+            hosted.node().onPublish(publish);
+        }
     }
 
     /** Returns whether a backup or restore on this server subscribes to the subject. */
@@ -321,25 +359,25 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
     }
 
     public void onTransfer(String account, String subject, Payload payload, Inbox reply) {
-        TransferSubjects.TransferHandler receiver = transferSubjects.find(account, subject);
-        if (receiver != null) {
-            receiver.onMessage(payload, reply);
+        TransferSubjects.TransferHandler handler = transferSubjects.find(account, subject);
+        if (handler != null) {
+            handler.onMessage(payload, reply);
         }
     }
 
     /** Passes a client's acknowledgment to the local consumer replica, if any. */
     public void onAck(String account, String stream, String consumer, Acknowledgment ack, Inbox reply) {
-        HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
+        HostedConsumer hosted = replicas.consumer(account, stream, consumer);
         if (hosted != null) {
-            hosted.node.onAck(ack, reply);
+            hosted.node().onAck(ack, reply);
         }
     }
 
     /** Passes a client's flow-control response, sent to {@code subject}, to the local consumer replica, if any. */
     public void onFlowControl(String account, String stream, String consumer, String subject, Headers headers) {
-        HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
+        HostedConsumer hosted = replicas.consumer(account, stream, consumer);
         if (hosted != null) {
-            hosted.node.onFlowControl(subject, headers);
+            hosted.node().onFlowControl(subject, headers);
         }
     }
 
@@ -355,9 +393,9 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         nodes.updateSelf(spec, reporter.config(false), reporter.usage(), env.now());
         runtime.broadcast(report);
         String subject = "$SYS.SERVER." + spec.id() + ".STATSZ";
-        if (runtime.hasInterest(AdvisoryPublisher.SYSTEM_ACCOUNT, subject)) {
+        if (runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, subject)) {
             runtime.publish(
-                    AdvisoryPublisher.SYSTEM_ACCOUNT,
+                    AccountConfig.SYSTEM_ACCOUNT,
                     subject,
                     new ApiResponse.Statsz(reporter.serverInfo(), reporter.stats()));
         }
@@ -368,116 +406,12 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
         clusterView.setOverride(override);
     }
 
-    // ---- services for its components
-
-    @Override
-    public ServerContext env() {
-        return env;
-    }
-
     public ServerSpec spec() {
         return spec;
     }
 
-    @Override
-    public ServerRuntime world() {
+    public ServerRuntime runtime() {
         return runtime;
-    }
-
-    @Override
-    public ServerDisk disk() {
-        return disk;
-    }
-
-    @Override
-    public AssetInfoFactory infos() {
-        return infos;
-    }
-
-    @Override
-    public AdvisoryPublisher advisories() {
-        return advisories;
-    }
-
-    @Override
-    public void respond(String account, Inbox to, ApiResponse response) {
-        if (!to.isNone()) {
-            api.respond(account, to, response);
-        }
-    }
-
-    @Override
-    public void countResponse(String account) {
-        api.counters.record(account, false);
-    }
-
-    @Override
-    public boolean isAccountFull(String account, Storage storage, long bytes) {
-        long limit = api.limits(account).max(storage);
-        return limit >= 0 && usage.accountBytes(account, storage) + bytes > limit;
-    }
-
-    @Override
-    public long limit(Storage storage) {
-        return storage == Storage.FILE ? spec.maxStorage() : spec.maxMemory();
-    }
-
-    @Override
-    public void yieldMetaLeadership() {
-        meta.yieldLeadership();
-    }
-
-    @Override
-    public boolean isClustered() {
-        return spec.isClustered();
-    }
-
-    @Override
-    public int maxHaAssets() {
-        return spec.maxHaAssets();
-    }
-
-    @Override
-    public void assignmentFailed(StreamAssignment assignment, ApiError error) {
-        reportToMetaLeader(new SystemMessage.AssignmentFailed(
-                assignment.account(), assignment.name(), "", error, false, assignment.reply()));
-    }
-
-    @Override
-    public void assignmentFailed(ConsumerAssignment assignment, ApiError error) {
-        reportToMetaLeader(new SystemMessage.AssignmentFailed(
-                assignment.account(), assignment.stream(), assignment.name(), error, false, assignment.reply()));
-    }
-
-    private void reportToMetaLeader(SystemMessage.AssignmentFailed failed) {
-        if (meta.isLeader()) {
-            env.scheduler().schedule(0, () -> onAssignmentFailed(failed));
-        } else {
-            runtime.broadcast(failed);
-        }
-    }
-
-    @Override
-    public void outOfSpace(String stream) {
-        env.scheduler().schedule(0, () -> meta.outOfSpace(stream));
-    }
-
-    @Override
-    public void usageChanged() {
-        usage.onChanged();
-    }
-
-    /** Sends a STATSZ report early, so that the meta leader sees the new reservation. */
-    @Override
-    public void reservationChanged() {
-        if (spec.isClustered()) {
-            statsz.sendSoon();
-        }
-    }
-
-    @Override
-    public long onlineServers() {
-        return nodes.online();
     }
 
     public MonitorService monitor() {
@@ -493,12 +427,12 @@ public final class JetStreamServer implements StreamManager.ReplicaHost {
 
     /** Returns the targets of this server's outbound gateway connections, one per remote cluster. */
     public List<Integer> gateways() {
-        return new GatewaySelector(api)
+        return new GatewaySelector(status)
                 .outbound().stream().map(ServerSockets.Peer::index).toList();
     }
 
     /** Returns a read-only view of this server's internal state. */
     public ServerInspector inspector() {
-        return new ServerInspector(api);
+        return inspector;
     }
 }

@@ -15,9 +15,10 @@ import wavetank.core.server.env.NodeInfo;
 import wavetank.core.server.env.NodeRegistry;
 import wavetank.core.server.handler.ApiContext;
 import wavetank.core.server.meta.LeaderClusterView;
-import wavetank.core.server.meta.MetaController;
+import wavetank.core.server.meta.MetaGroup;
 import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
+import wavetank.core.server.replica.ReplicaRegistry;
 import wavetank.core.server.replica.StreamManager;
 import wavetank.core.stream.StreamNode;
 
@@ -27,17 +28,25 @@ import wavetank.core.stream.StreamNode;
  */
 public final class ServerInspector {
     private final ApiContext api;
-    private final MetaController meta;
-    private final StreamManager streamManager;
     private final NodeRegistry nodes;
+    private final MetaGroup meta;
     private final LeaderClusterView clusterView;
+    private final ReplicaRegistry replicas;
+    private final StreamManager streamManager;
 
-    ServerInspector(ApiContext api) {
+    ServerInspector(
+            ApiContext api,
+            NodeRegistry nodes,
+            MetaGroup meta,
+            LeaderClusterView clusterView,
+            ReplicaRegistry replicas,
+            StreamManager streamManager) {
         this.api = api;
-        this.meta = api.meta;
-        this.streamManager = api.streamManager;
-        this.nodes = api.nodes;
-        this.clusterView = api.clusterView;
+        this.nodes = nodes;
+        this.meta = meta;
+        this.clusterView = clusterView;
+        this.replicas = replicas;
+        this.streamManager = streamManager;
     }
 
     /** Returns the meta group node, or null if JetStream is disabled. */
@@ -97,38 +106,38 @@ public final class ServerInspector {
 
     /** Returns whether the server has exceeded its limit for the storage type. */
     public boolean isFull(Storage storage) {
-        return streamManager.resources().budget(storage).isExceeded();
+        return streamManager.exceedsLimit(storage);
     }
 
     /** Returns the local replica of a stream, or null. */
     public @Nullable StreamNode stream(String account, String stream) {
-        HostedStream hosted = streamManager.stream(account, stream);
-        return hosted == null ? null : hosted.node;
+        HostedStream hosted = replicas.stream(account, stream);
+        return hosted == null ? null : hosted.node();
     }
 
     /** Returns the assignment of the local stream replica, or null. */
     public @Nullable StreamAssignment hostedAssignment(String account, String stream) {
-        HostedStream hosted = streamManager.stream(account, stream);
-        return hosted == null ? null : hosted.assignment;
+        HostedStream hosted = replicas.stream(account, stream);
+        return hosted == null ? null : hosted.assignment();
     }
 
     /** Returns the local replica of a consumer, or null. */
     public @Nullable ConsumerNode consumer(String account, String stream, String consumer) {
-        HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
-        return hosted == null ? null : hosted.node;
+        HostedConsumer hosted = replicas.consumer(account, stream, consumer);
+        return hosted == null ? null : hosted.node();
     }
 
     /** Returns the assignment of the local consumer replica, or null. */
     public @Nullable ConsumerAssignment hostedAssignment(String account, String stream, String consumer) {
-        HostedConsumer hosted = streamManager.consumer(account, stream, consumer);
-        return hosted == null ? null : hosted.assignment;
+        HostedConsumer hosted = replicas.consumer(account, stream, consumer);
+        return hosted == null ? null : hosted.assignment();
     }
 
     /** Returns all local stream replicas. */
     public List<StreamNode> streams() {
         List<StreamNode> all = new ArrayList<>();
-        for (HostedStream hosted : streamManager.streams()) {
-            all.add(hosted.node);
+        for (HostedStream hosted : replicas.streams()) {
+            all.add(hosted.node());
         }
         return all;
     }

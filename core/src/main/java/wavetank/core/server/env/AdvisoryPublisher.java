@@ -22,7 +22,6 @@ import wavetank.core.kernel.WallClock;
  * subscriber, and its id comes from a separate counter, so subscribing does not affect the rest of a run.
  */
 public final class AdvisoryPublisher {
-    public static final String SYSTEM_ACCOUNT = "$SYS";
 
     /** Key that separates advisory ids from the other ids drawn from the same random stream. */
     private static final int ID_DRAW_KEY = 7;
@@ -116,9 +115,9 @@ public final class AdvisoryPublisher {
     public void domainLeaderElected(String leader, Supplier<List<PeerInfo>> replicas) {
         Advisory.DomainLeaderElected subjectProbe =
                 new Advisory.DomainLeaderElected(leader, List.of(), spec.cluster(), spec.domain());
-        if (runtime.hasInterest(SYSTEM_ACCOUNT, subjectProbe.subject())) {
+        if (runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, subjectProbe.subject())) {
             publish(
-                    SYSTEM_ACCOUNT,
+                    AccountConfig.SYSTEM_ACCOUNT,
                     new Advisory.DomainLeaderElected(leader, replicas.get(), spec.cluster(), spec.domain()));
         }
     }
@@ -167,12 +166,14 @@ public final class AdvisoryPublisher {
     }
 
     public void serverRemoved() {
-        publish(SYSTEM_ACCOUNT, new Advisory.ServerRemoved(spec.name(), spec.id(), spec.cluster(), spec.domain()));
+        publish(
+                AccountConfig.SYSTEM_ACCOUNT,
+                new Advisory.ServerRemoved(spec.name(), spec.id(), spec.cluster(), spec.domain()));
     }
 
     public void outOfStorage(String stream) {
         publish(
-                SYSTEM_ACCOUNT,
+                AccountConfig.SYSTEM_ACCOUNT,
                 new Advisory.ServerOutOfSpace(spec.name(), spec.id(), stream, spec.cluster(), spec.domain()));
     }
 
@@ -197,7 +198,7 @@ public final class AdvisoryPublisher {
             Supplier<List<PeerInfo>> replicas,
             Function<String, Function<List<PeerInfo>, Advisory>> factory) {
         String subject = factory.apply("").apply(List.of()).subject();
-        boolean systemHasInterest = runtime.hasInterest(SYSTEM_ACCOUNT, subject);
+        boolean systemHasInterest = runtime.hasInterest(AccountConfig.SYSTEM_ACCOUNT, subject);
         boolean ownerHasInterest = runtime.hasInterest(account, subject);
         if (!systemHasInterest && !ownerHasInterest) {
             return;
@@ -205,7 +206,9 @@ public final class AdvisoryPublisher {
         String id = nextId();
         List<PeerInfo> peers = replicas.get();
         if (systemHasInterest) {
-            runtime.publish(SYSTEM_ACCOUNT, notice(id, factory.apply(account).apply(peers)));
+            runtime.publish(
+                    AccountConfig.SYSTEM_ACCOUNT,
+                    notice(id, factory.apply(account).apply(peers)));
         }
         if (ownerHasInterest) {
             runtime.publish(account, notice(id, factory.apply("").apply(peers)));

@@ -121,6 +121,11 @@ public final class NodeRegistry {
         return online;
     }
 
+    /** Returns whether every server in a bit set is offline or unknown. */
+    public boolean areAllOffline(long peers) {
+        return (peers & online()) == 0;
+    }
+
     /** Returns the number of known servers, including this one. */
     int size() {
         int size = 0;

@@ -9,12 +9,16 @@ import wavetank.core.backup.BackupFormat;
 import wavetank.core.kernel.Scheduler;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftHost;
+import wavetank.core.raft.RaftProfile;
 
 /**
  * The services that the simulator provides to one server: timers, client messaging, Raft nodes and messaging to other
  * servers.
  */
 public interface ServerRuntime extends Scheduler, Outbox, RaftHost {
+    /** Returns the profile of this process, which is also that of all its Raft nodes. */
+    RaftProfile profile();
+
     /** Sends a message to every other reachable server. */
     void broadcast(SystemMessage message);
 

@@ -2,6 +2,7 @@ package wavetank.core.server.env;
 
 import java.time.Instant;
 import java.util.List;
+import wavetank.core.api.stream.Storage;
 
 /**
  * Configuration of one server process.
@@ -39,5 +40,10 @@ public record ServerSpec(
         Instant started) {
     public boolean isClustered() {
         return !cluster.isEmpty();
+    }
+
+    /** Returns the JetStream limit for a storage type, in bytes. */
+    public long maxBytes(Storage storage) {
+        return storage == Storage.FILE ? maxStorage : maxMemory;
     }
 }

@@ -3,86 +3,76 @@ package wavetank.core.server.handler;
 import static wavetank.core.kernel.Micros.MILLISECOND;
 import static wavetank.core.kernel.Micros.SECOND;
 
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.AccountLimits;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.ApiResponse;
-import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
 import wavetank.core.api.common.ApiError;
 import wavetank.core.api.common.Page;
+import wavetank.core.meta.ClusterView;
 import wavetank.core.meta.GroupAssignment;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
 import wavetank.core.server.env.AccountConfig;
 import wavetank.core.server.env.ApiCall;
-import wavetank.core.server.env.ApiCounters;
 import wavetank.core.server.env.NodeRegistry;
 import wavetank.core.server.env.ServerDirectory;
 import wavetank.core.server.env.ServerRuntime;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.server.env.ServerSpec;
-import wavetank.core.server.meta.LeaderClusterView;
-import wavetank.core.server.meta.MetaController;
+import wavetank.core.server.meta.MetaGroup;
 import wavetank.core.server.replica.AssetInfoFactory;
-import wavetank.core.server.replica.StreamManager;
+import wavetank.core.server.replica.ReplicaRegistry;
 
 /** Dependencies and common checks shared by the request handlers of a server. */
 public final class ApiContext {
-    public static final String SYSTEM_ACCOUNT = "$SYS";
 
     /** Delay of an error response that a better informed server may pre-empt, in virtual µs. */
     static final long DELAYED_RESPONSE_WAIT = 500 * MILLISECOND;
 
-    public final ServerSpec spec;
-    public final ServerContext env;
-    public final ServerRuntime runtime;
-    public final NodeRegistry nodes;
-    public final ServerDirectory directory;
-    public final SortedMap<String, AccountConfig> accounts;
-    public final StreamManager streamManager;
-    public final MetaController meta;
-    public final LeaderClusterView clusterView;
-    public final AssetInfoFactory infos;
-    public final ApiCounters counters;
+    /** Time that a new Raft node has to find a leader before its group is reported as leaderless. */
+    private static final long LEADERLESS_GRACE = 10 * SECOND;
+
+    final ServerServices server;
+    final ServerSpec spec;
+    final ServerContext env;
+    final ServerRuntime runtime;
+    final NodeRegistry nodes;
+    final ServerDirectory directory;
+    final ReplicaRegistry replicas;
+    final MetaGroup meta;
+    final ClusterView clusterView;
+    final AssetInfoFactory infos;
+
+    /** Virtual time (µs) at which the server process started. */
+    private final long startedAt;
 
     public ApiContext(
-            ServerSpec spec,
-            ServerContext env,
-            ServerRuntime runtime,
-            NodeRegistry nodes,
-            ServerDirectory directory,
-            SortedMap<String, AccountConfig> accounts,
-            StreamManager streamManager,
-            MetaController meta,
-            LeaderClusterView clusterView,
-            AssetInfoFactory infos,
-            ApiCounters counters) {
-        this.spec = spec;
-        this.env = env;
-        this.runtime = runtime;
-        this.nodes = nodes;
-        this.directory = directory;
-        this.accounts = accounts;
-        this.streamManager = streamManager;
+            ServerServices server,
+            ReplicaRegistry replicas,
+            MetaGroup meta,
+            ClusterView clusterView,
+            AssetInfoFactory infos) {
+        this.server = server;
+        this.spec = server.spec();
+        this.env = server.env();
+        this.runtime = server.runtime();
+        this.nodes = server.nodes();
+        this.directory = server.directory();
+        this.replicas = replicas;
         this.meta = meta;
         this.clusterView = clusterView;
         this.infos = infos;
-        this.counters = counters;
+        this.startedAt = env.now();
     }
 
     void respond(ApiCall call, ApiResponse response) {
-        respond(call.client().account(), call.reply(), response);
+        server.responder().respond(call.client().account(), call.reply(), response);
     }
 
-    public void respond(String account, Inbox to, ApiResponse response) {
-        counters.record(account, response instanceof ApiResponse.Failed);
-        env.outbox().reply(to, response);
-    }
-
-    public void fail(ApiCall call, String type, ApiError error) {
+    void fail(ApiCall call, String type, ApiError error) {
         respond(call, new ApiResponse.Failed(type, error, null));
     }
 
@@ -109,7 +99,8 @@ public final class ApiContext {
     }
 
     /** Returns an error if the request body could not be parsed, otherwise null. */
-    public @Nullable ApiError malformedError(ApiCall call) {
+    @Nullable
+    ApiError malformedError(ApiCall call) {
         return call.request() instanceof ApiRequest.Malformed malformed
                 ? ApiErrors.invalidJson(malformed.error())
                 : null;
@@ -119,7 +110,8 @@ public final class ApiContext {
      * Returns an error if the request requires a higher API level, otherwise null (NATS
      * {@code errorOnRequiredApiLevel}).
      */
-    public @Nullable ApiError levelError(ApiCall call) {
+    @Nullable
+    ApiError levelError(ApiCall call) {
         String required = call.requiredLevel();
         if (required.isEmpty()) {
             return null;
@@ -166,14 +158,10 @@ public final class ApiContext {
         return spec.isClustered() ? page.withZeroTotalIfEmpty() : page;
     }
 
-    public AccountLimits limits(String account) {
-        AccountConfig found = accounts.get(account);
-        return found == null ? AccountLimits.UNLIMITED : found.limits();
-    }
-
-    public boolean isEnabled(String account) {
-        AccountConfig spec = accounts.get(account);
-        return spec != null && spec.jetStream();
+    /** Returns whether JetStream is enabled for an account. */
+    boolean isEnabled(String account) {
+        AccountConfig config = server.accounts().get(account);
+        return config != null && config.jetStream();
     }
 
     boolean isGroupLeaderless(@Nullable RaftMember group) {
@@ -188,10 +176,10 @@ public final class ApiContext {
         if (group.leader() != RaftView.NO_PEER) {
             return false;
         }
-        long grace = 10_000 * MILLISECOND;
+
         long now = env.now();
-        boolean old = now - group.startedAt() > grace;
-        return old || (group.hadLeader() && now - startedAt > grace);
+        boolean old = now - group.startedAt() > LEADERLESS_GRACE;
+        return old || (group.hadLeader() && now - startedAt > LEADERLESS_GRACE);
     }
 
     /**
@@ -202,12 +190,6 @@ public final class ApiContext {
         return member != null
                 && !member.view().hadLeader()
                 && group.preferred() == spec.index()
-                && env.now() - member.view().startedAt() < 10 * SECOND;
+                && env.now() - member.view().startedAt() < LEADERLESS_GRACE;
     }
-
-    /** Virtual time (µs) at which JetStream started on this server. */
-    public long startedAt;
-
-    /** Whether the server is shutting down or in lame-duck mode, and so accepts no more clients. */
-    public boolean stopping;
 }

@@ -3,39 +3,27 @@ package wavetank.core.server.handler;
 import static wavetank.core.kernel.Micros.MILLISECOND;
 
 import java.util.List;
+import wavetank.core.api.consumer.ConsumerConfig;
+import wavetank.core.meta.ReassignmentPolicy;
+import wavetank.core.meta.StreamPlanner;
 import wavetank.core.server.env.ApiCall;
+import wavetank.core.server.meta.MetaMembership;
 import wavetank.core.server.monitor.ConnectionEvents;
-import wavetank.core.server.replica.RestoreManager;
+import wavetank.core.server.monitor.MonitorService;
+import wavetank.core.server.monitor.ServerReporter;
+import wavetank.core.server.replica.DirectGetService;
 
 /** Routes each API request to its handler by subject. */
 public final class ApiDispatcher {
     private static final String API_PREFIX = "$JS.API.";
-    /** Delay before a request is dispatched again if it had to wait for the meta read barrier, in virtual µs. */
-    private static final long BARRIER_RETRY_DELAY = 5 * MILLISECOND;
-
-    public static final String SERVER_PREFIX = "$SYS.REQ.SERVER.";
+    /** Delay before a request that the meta leader had to defer is dispatched again, in virtual µs. */
+    private static final long DEFERRED_RETRY_DELAY = 5 * MILLISECOND;
 
     private static final String ACCOUNT_PREFIX = "$SYS.REQ.ACCOUNT.";
 
     private static final String CONNECTIONS = "CONNS";
     private static final List<String> ACCOUNT_SERVICES =
             List.of("SUBSZ", "CONNZ", "LEAFZ", "JSZ", "INFO", "STATZ", CONNECTIONS);
-    public static final List<String> SERVICES = List.of(
-            "IDZ",
-            "STATSZ",
-            "VARZ",
-            "SUBSZ",
-            "CONNZ",
-            "ROUTEZ",
-            "GATEWAYZ",
-            "LEAFZ",
-            "ACCOUNTZ",
-            "JSZ",
-            "HEALTHZ",
-            "PROFILEZ",
-            "EXPVARZ",
-            "IPQUEUESZ",
-            "RAFTZ");
 
     private final ApiContext api;
     private final StreamApi streams;
@@ -46,40 +34,50 @@ public final class ApiDispatcher {
     private final OperatorApi operators;
     private final StandaloneFilter standalone;
     private final BackupApi backups;
-    private final RestoreManager restores;
+    private final RestoreApi restores;
+    private final DirectGetService directGets;
 
+    /** Creates the dispatcher and all request handlers. */
     public ApiDispatcher(
             ApiContext api,
-            StreamApi streams,
-            ConsumerApi consumers,
-            SystemApi system,
-            ConnectionEvents connections,
-            BackupApi backups,
-            RestoreManager restores) {
+            ReassignmentPolicy policy,
+            MetaMembership membership,
+            DirectGetService directGets,
+            InfoGatherer gatherer,
+            ServerReporter reporter,
+            MonitorService monitor,
+            ConnectionEvents connections) {
+        StreamPlanner planner = new StreamPlanner(api.clusterView, policy);
         this.api = api;
-        this.streams = streams;
-        this.consumers = consumers;
+        this.streams = new StreamApi(api, planner, membership, gatherer);
+        this.consumers = new ConsumerApi(api, gatherer, streams);
         this.controls = new ConsumerControlApi(api);
-        this.system = system;
+        this.system = new SystemApi(api, membership, reporter, monitor);
         this.connections = connections;
-        this.operators = new OperatorApi(api);
+        this.operators = new OperatorApi(api, planner);
         this.standalone = new StandaloneFilter(api);
-        this.backups = backups;
-        this.restores = restores;
+        this.backups = new BackupApi(api);
+        this.restores = new RestoreApi(api, planner);
+        this.directGets = directGets;
+    }
+
+    /** Handles a mirror's or source's request for a durable consumer on its upstream {@code stream}. */
+    public void onSourcingConsumerRequest(String account, String stream, ConsumerConfig durable) {
+        consumers.createSourcingConsumer(account, stream, durable);
     }
 
     public void dispatch(ApiCall call) {
         String subject = call.subject();
-        if (subject.startsWith(SERVER_PREFIX)) {
+        if (subject.startsWith(MonitorService.SERVER_PREFIX)) {
             if (call.system()) {
-                onServer(call, subject.substring(SERVER_PREFIX.length()));
+                onServer(call, subject.substring(MonitorService.SERVER_PREFIX.length()));
             }
         } else if (subject.startsWith(ACCOUNT_PREFIX)) {
             if (call.system()) {
                 onAccount(call, subject.substring(ACCOUNT_PREFIX.length()));
             }
-        } else if (subject.startsWith(API_PREFIX) && api.meta.readBarrier().hasUnappliedHandoff()) {
-            api.env.scheduler().schedule(BARRIER_RETRY_DELAY, () -> dispatch(call));
+        } else if (subject.startsWith(API_PREFIX) && api.meta.mustDeferPlanning()) {
+            api.env.scheduler().schedule(DEFERRED_RETRY_DELAY, () -> dispatch(call));
         } else if (subject.startsWith(API_PREFIX) && api.meta.memberOrNull() != null) {
             onJetStream(call, subject.substring(API_PREFIX.length()));
         }
@@ -94,12 +92,15 @@ public final class ApiDispatcher {
         if (subject.startsWith(ACCOUNT_PREFIX)) {
             return dot > ACCOUNT_PREFIX.length() && ACCOUNT_SERVICES.contains(service);
         }
-        if (subject.equals(SERVER_PREFIX + "PING")) {
+        if (subject.equals(MonitorService.SERVER_PREFIX + "PING")) {
             return true;
         }
-        String target = dot > SERVER_PREFIX.length() ? subject.substring(SERVER_PREFIX.length(), dot) : "";
-        return target.equals("PING") && SERVICES.contains(service)
-                || target.equals(api.spec.id()) && (SERVICES.contains(service) || service.equals("KICK"));
+        String target = dot > MonitorService.SERVER_PREFIX.length()
+                ? subject.substring(MonitorService.SERVER_PREFIX.length(), dot)
+                : "";
+        return target.equals("PING") && MonitorService.SERVICES.contains(service)
+                || target.equals(api.spec.id())
+                        && (MonitorService.SERVICES.contains(service) || service.equals("KICK"));
     }
 
     private void onAccount(ApiCall call, String suffix) {
@@ -139,7 +140,7 @@ public final class ApiDispatcher {
             system.rejectForSystemAccount(call);
         } else if (suffix.startsWith("DIRECT.GET.")) {
             String[] names = stripPrefix(suffix, "DIRECT.GET.").split("\\.", 2);
-            api.streamManager.directGets().respond(call, names[0], names.length > 1 ? names[1] : "");
+            directGets.respond(call, names[0], names.length > 1 ? names[1] : "");
         } else if (suffix.startsWith("STREAM.")) {
             onStream(call, suffix.substring("STREAM.".length()));
         } else if (suffix.startsWith("CONSUMER.")) {

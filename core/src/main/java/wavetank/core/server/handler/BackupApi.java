@@ -19,30 +19,24 @@ import wavetank.core.api.subject.Subjects;
 import wavetank.core.backup.BackupSender;
 import wavetank.core.backup.StreamBackup;
 import wavetank.core.meta.ApiResult;
-import wavetank.core.server.env.AdvisoryPublisher;
 import wavetank.core.server.env.ApiCall;
 import wavetank.core.server.env.ServerDisk;
-import wavetank.core.server.env.TransferSubjects;
 import wavetank.core.server.replica.HostedStream;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
 /** Handler that sends clients a backup of a stream led by this server (NATS {@code jsStreamSnapshotRequest}). */
-public final class BackupApi {
+final class BackupApi {
     private static final String TYPE = "stream_snapshot_response";
     private static final String ACK_PREFIX = "$JS.SNAPSHOT.ACK.";
 
     private final ApiContext api;
-    private final AdvisoryPublisher advisories;
-    private final TransferSubjects transferSubjects;
 
     /** Keys ({@link ServerDisk#key}) of the streams being backed up. A stream allows one backup at a time. */
     private final SortedSet<String> inProgress = new TreeSet<>();
 
-    public BackupApi(ApiContext api, AdvisoryPublisher advisories, TransferSubjects transferSubjects) {
+    BackupApi(ApiContext api) {
         this.api = api;
-        this.advisories = advisories;
-        this.transferSubjects = transferSubjects;
     }
 
     /**
@@ -50,8 +44,8 @@ public final class BackupApi {
      * out.
      */
     void backUp(ApiCall call, String name) {
-        HostedStream hosted = api.streamManager.stream(call.client().account(), name);
-        boolean isLeader = hosted != null && hosted.node.isLeader();
+        HostedStream hosted = api.replicas.stream(call.client().account(), name);
+        boolean isLeader = hosted != null && hosted.node().isLeader();
         if (!isLeader && api.spec.isClustered()) {
             return;
         }
@@ -80,27 +74,29 @@ public final class BackupApi {
     }
 
     private @Nullable ApiError snapshotError(HostedStream hosted) {
-        if (hosted.assignment.config().storage() == Storage.MEMORY) {
+        if (hosted.assignment().config().storage() == Storage.MEMORY) {
             return ApiErrors.snapshotFailed("no impl");
         }
         return inProgress.contains(key(hosted)) ? ApiErrors.snapshotFailed("snapshot in progress") : null;
     }
 
     private static String key(HostedStream hosted) {
-        return ServerDisk.key(hosted.assignment.account(), hosted.assignment.name());
+        return ServerDisk.key(hosted.assignment().account(), hosted.assignment().name());
     }
 
     private void send(ApiCall call, HostedStream hosted, ApiRequest.StreamBackup request) {
-        String account = hosted.assignment.account();
-        String stream = hosted.assignment.name();
+        String account = hosted.assignment().account();
+        String stream = hosted.assignment().name();
         Instant start = now();
         StreamState state = api.infos.backupState(hosted);
         Iterator<byte[]> bytes = api.runtime
                 .backupFormat()
                 .write(buildBackup(hosted, !request.withoutConsumers()), api.env.clock(), api.env.now());
-        api.respond(call, new ApiResponse.Backup(hosted.assignment.config(), state));
-        advisories.publish(account, new Advisory.BackupStarted(stream, state, call.client(), api.spec.domain()));
-        String ackSubject = ACK_PREFIX + stream + "." + advisories.nextId();
+        api.respond(call, new ApiResponse.Backup(hosted.assignment().config(), state));
+        api.server
+                .advisories()
+                .publish(account, new Advisory.BackupStarted(stream, state, call.client(), api.spec.domain()));
+        String ackSubject = ACK_PREFIX + stream + "." + api.server.advisories().nextId();
         BackupSender sender = new BackupSender(
                 api.env,
                 new Outbox.Interest(account, request.deliverSubject(), ""),
@@ -108,13 +104,16 @@ public final class BackupApi {
                 new BackupSender.Window(request.chunkSize(), request.windowSize()),
                 bytes,
                 () -> {
-                    transferSubjects.unsubscribe(account, ackSubject);
+                    api.server.transferSubjects().unsubscribe(account, ackSubject);
                     inProgress.remove(key(hosted));
-                    advisories.publish(
-                            account,
-                            new Advisory.BackupCompleted(stream, start, now(), -1, call.client(), api.spec.domain()));
+                    api.server
+                            .advisories()
+                            .publish(
+                                    account,
+                                    new Advisory.BackupCompleted(
+                                            stream, start, now(), -1, call.client(), api.spec.domain()));
                 });
-        transferSubjects.subscribe(account, ackSubject, (payload, reply) -> sender.onAck());
+        api.server.transferSubjects().subscribe(account, ackSubject, (payload, reply) -> sender.onAck());
         inProgress.add(key(hosted));
         sender.start();
     }
@@ -124,7 +123,7 @@ public final class BackupApi {
     }
 
     private static StreamBackup buildBackup(HostedStream hosted, boolean withConsumers) {
-        StreamStore store = hosted.node.store();
+        StreamStore store = hosted.node().store();
         List<StoredMessage> messages = new ArrayList<>();
         for (StoredMessage message = store.next(store.firstSeq(), List.of());
                 message != null;
@@ -132,7 +131,7 @@ public final class BackupApi {
             messages.add(message);
         }
         return new StreamBackup(
-                hosted.assignment.config(),
+                hosted.assignment().config(),
                 hosted.created(),
                 store.lastSeq(),
                 store.lastTimeMicros(),
@@ -143,13 +142,13 @@ public final class BackupApi {
     /** Returns the file-based consumers. Memory-based consumers are not backed up. */
     private static List<StreamBackup.Consumer> consumers(HostedStream hosted) {
         List<StreamBackup.Consumer> consumers = new ArrayList<>();
-        hosted.consumers.forEach((name, consumer) -> {
-            if (!consumer.assignment.config().memStorage()) {
+        hosted.consumers().forEach((name, consumer) -> {
+            if (!consumer.assignment().config().memStorage()) {
                 consumers.add(new StreamBackup.Consumer(
                         name,
-                        consumer.assignment.config(),
-                        consumer.assignment.created(),
-                        consumer.node.state().snapshot()));
+                        consumer.assignment().config(),
+                        consumer.assignment().created(),
+                        consumer.node().state().snapshot()));
             }
         });
         return consumers;

@@ -25,18 +25,18 @@ import wavetank.core.server.env.ApiCall;
 import wavetank.core.server.replica.HostedConsumer;
 
 /** Handler for requests that create, delete, list and query consumers, and for pull and step-down requests. */
-public final class ConsumerApi {
+final class ConsumerApi {
     private static final int NAMES_PAGE = 1_024;
     private static final int LIST_PAGE = 256;
 
     private final ApiContext api;
-    private final ConsumerPlanner admin;
+    private final ConsumerPlanner planner;
     private final InfoGatherer gatherer;
     private final StreamApi streams;
 
-    public ConsumerApi(ApiContext api, InfoGatherer gatherer, StreamApi streams) {
+    ConsumerApi(ApiContext api, InfoGatherer gatherer, StreamApi streams) {
         this.api = api;
-        this.admin = new ConsumerPlanner(api.clusterView);
+        this.planner = new ConsumerPlanner(api.clusterView);
         this.gatherer = gatherer;
         this.streams = streams;
     }
@@ -67,17 +67,17 @@ public final class ConsumerApi {
      * Creates or redirects the durable consumer that a mirror or source needs on an interest or work-queue stream. Does
      * nothing unless this server is the meta leader.
      */
-    public void createSourcingConsumer(String account, String stream, ConsumerConfig durable) {
+    void createSourcingConsumer(String account, String stream, ConsumerConfig durable) {
         StreamAssignment origin = api.meta.isLeader() ? api.meta.inflight().stream(account, stream) : null;
         if (origin == null || origin.config().retention() == Retention.LIMITS) {
             return;
         }
         ConsumerAssignment existing = api.meta.inflight().consumer(account, stream, durable.name());
         ConsumerConfig config = existing == null ? durable : withStartPositionOf(existing.config(), durable);
-        ApiResult<List<MetaEntry>> decision = admin.create(
+        ApiResult<List<MetaEntry>> decision = planner.create(
                 new ClientInfo(account, "", origin.group().cluster(), List.of()),
                 new ApiRequest.ConsumerCreate(stream, config, "", false),
-                api.limits(account),
+                api.server.limits(account),
                 RaftView.NO_PEER,
                 Inbox.NONE);
         if (decision instanceof ApiResult.Ok<List<MetaEntry>> ok) {
@@ -99,7 +99,7 @@ public final class ConsumerApi {
 
     private void create(ApiCall call, ApiRequest.ConsumerCreate request) {
         String account = call.client().account();
-        if (!isOffline(account, request) && admin.needsLeader(account, request)) {
+        if (!isOffline(account, request) && planner.needsLeader(account, request)) {
             String name = request.config().effectiveName();
             gatherer.gather(
                     account,
@@ -121,10 +121,10 @@ public final class ConsumerApi {
 
     private void proposeCreate(ApiCall call, ApiRequest.ConsumerCreate request, int leader) {
         String type = "consumer_create_response";
-        ApiResult<List<MetaEntry>> decision = admin.create(
+        ApiResult<List<MetaEntry>> decision = planner.create(
                 call.client(),
                 request,
-                api.limits(call.client().account()),
+                api.server.limits(call.client().account()),
                 leader,
                 call.reply().withoutAuditBody());
         if (decision instanceof ApiResult.Failed<List<MetaEntry>> failed) {
@@ -140,7 +140,7 @@ public final class ConsumerApi {
     private boolean isOffline(String account, ApiRequest.ConsumerCreate request) {
         String name = request.config().effectiveName();
         ConsumerAssignment existing = api.meta.inflight().consumer(account, request.stream(), name);
-        return existing != null && api.meta.isOffline(existing.group().peerSet());
+        return existing != null && api.nodes.areAllOffline(existing.group().peerSet());
     }
 
     void delete(ApiCall call, String stream, String consumer) {
@@ -154,7 +154,7 @@ public final class ConsumerApi {
             return;
         }
         ApiResult<List<MetaEntry>> decision =
-                admin.delete(call.client(), stream, consumer, call.reply().withoutAuditBody());
+                planner.delete(call.client(), stream, consumer, call.reply().withoutAuditBody());
         if (decision instanceof ApiResult.Failed<List<MetaEntry>> failed) {
             api.fail(call, type, failed.error());
         } else if (decision instanceof ApiResult.Ok<List<MetaEntry>> ok) {
@@ -200,7 +200,7 @@ public final class ConsumerApi {
         List<ConsumerAssignment> all = new ArrayList<>(api.meta.state().consumers(account, stream));
         Page page = Page.at(offset(call), all.size(), LIST_PAGE);
         for (ConsumerAssignment consumer : page.slice(all)) {
-            if (api.meta.isOffline(consumer.group().peerSet())) {
+            if (api.nodes.areAllOffline(consumer.group().peerSet())) {
                 missing.add(consumer.name());
                 infos.add(api.infos.offlineConsumer(consumer));
             } else {
@@ -232,21 +232,21 @@ public final class ConsumerApi {
             respondForUnknownConsumer(call, type, parent);
             return;
         }
-        if (api.meta.isLeader() && api.meta.isOffline(assignment.group().peerSet())) {
+        if (api.meta.isLeader() && api.nodes.areAllOffline(assignment.group().peerSet())) {
             api.failLater(call, type, ApiErrors.CONSUMER_OFFLINE, null, null);
             return;
         }
-        HostedConsumer hosted = api.streamManager.consumer(account, stream, consumer);
+        HostedConsumer hosted = api.replicas.consumer(account, stream, consumer);
         if (hosted == null && assignment.creationError() != null) {
             respondForFailedConsumer(call, type, assignment);
             return;
         }
-        RaftMember member = hosted == null ? null : hosted.node.memberOrNull();
+        RaftMember member = hosted == null ? null : hosted.node().memberOrNull();
         if (api.isGroupLeaderless(member)) {
             api.fail(call, type, ApiErrors.NOT_AVAILABLE);
-        } else if (hosted != null && hosted.node.isLeader()) {
+        } else if (hosted != null && hosted.node().isLeader()) {
             if (requestError == null) {
-                hosted.node.sweepPulls();
+                hosted.node().sweepPulls();
                 api.respond(call, new ApiResponse.Consumer(type, api.infos.consumer(hosted, true)));
             } else {
                 api.fail(call, type, requestError);
@@ -308,15 +308,15 @@ public final class ConsumerApi {
             api.fail(call, type, level == null ? ApiErrors.CONSUMER_NOT_FOUND : level);
             return;
         }
-        HostedConsumer hosted = api.streamManager.consumer(account, stream, consumer);
+        HostedConsumer hosted = api.replicas.consumer(account, stream, consumer);
         if (hosted == null) {
             if (assignment.creationError() != null && assignment.group().isSoleMember(api.spec.index())) {
                 api.fail(call, type, ApiErrors.CONSUMER_NOT_FOUND);
             }
             return;
         }
-        RaftMember member = hosted.node.memberOrNull();
-        if (!hosted.node.isLeader()) {
+        RaftMember member = hosted.node().memberOrNull();
+        if (!hosted.node().isLeader()) {
             if (api.isGroupLeaderless(member)) {
                 api.fail(call, type, ApiErrors.NOT_AVAILABLE);
             }
@@ -329,17 +329,17 @@ public final class ConsumerApi {
 
     /** Handles a pull request. Only the consumer leader subscribes to these. */
     void next(ApiCall call, String stream, String consumer) {
-        HostedConsumer hosted = api.streamManager.consumer(call.client().account(), stream, consumer);
-        if (hosted == null || !hosted.node.isLeader()) {
+        HostedConsumer hosted = api.replicas.consumer(call.client().account(), stream, consumer);
+        if (hosted == null || !hosted.node().isLeader()) {
             return;
         }
         if (api.levelError(call) != null) {
-            hosted.node.rejectPull(call.reply(), 412, "Required Api Level");
+            hosted.node().rejectPull(call.reply(), 412, "Required Api Level");
         } else if (call.request() instanceof ApiRequest.Malformed malformed) {
-            hosted.node.rejectPull(call.reply(), 400, "Bad Request - " + malformed.error());
+            hosted.node().rejectPull(call.reply(), 400, "Bad Request - " + malformed.error());
         } else {
-            hosted.node.onNext(
-                    call.request() instanceof ApiRequest.Next next ? next : ApiRequest.Next.ONE, call.reply());
+            hosted.node()
+                    .onNext(call.request() instanceof ApiRequest.Next next ? next : ApiRequest.Next.ONE, call.reply());
         }
     }
 }

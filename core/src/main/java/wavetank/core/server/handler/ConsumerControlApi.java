@@ -73,8 +73,8 @@ final class ConsumerControlApi {
     /** Handles a reset request on the consumer leader. A request without a reply subject is ignored. */
     void reset(ApiCall call, String stream, String consumer) {
         String type = "consumer_reset_response";
-        HostedConsumer hosted = api.streamManager.consumer(call.client().account(), stream, consumer);
-        if (hosted == null || !hosted.node.isLeader() || call.reply().isNone()) {
+        HostedConsumer hosted = api.replicas.consumer(call.client().account(), stream, consumer);
+        if (hosted == null || !hosted.node().isLeader() || call.reply().isNone()) {
             return;
         }
         ApiError error = api.requestError(call);
@@ -83,7 +83,7 @@ final class ConsumerControlApi {
             return;
         }
         long seq = call.request() instanceof ApiRequest.Reset reset ? reset.seq() : 0;
-        String rejection = hosted.node.reset(seq, call.reply());
+        String rejection = hosted.node().reset(seq, call.reply());
         if (!rejection.isEmpty()) {
             api.fail(call, type, ApiErrors.consumerInvalidReset(rejection));
         }
@@ -102,15 +102,15 @@ final class ConsumerControlApi {
             api.fail(call, type, streamExists ? ApiErrors.CONSUMER_NOT_FOUND : ApiErrors.STREAM_NOT_FOUND);
             return;
         }
-        HostedConsumer hosted = api.streamManager.consumer(account, stream, consumer);
-        if (hosted == null || !hosted.node.isLeader()) {
+        HostedConsumer hosted = api.replicas.consumer(account, stream, consumer);
+        if (hosted == null || !hosted.node().isLeader()) {
             return;
         }
-        boolean hasGroup = hosted.assignment.config().priorityGroups().contains(group(call));
+        boolean hasGroup = hosted.assignment().config().priorityGroups().contains(group(call));
         if (error != null || !hasGroup) {
             api.fail(call, type, error == null ? ApiErrors.CONSUMER_INVALID_PRIORITY_GROUP : error);
         } else {
-            hosted.node.unpin(group(call));
+            hosted.node().unpin(group(call));
             api.respond(call, new ApiResponse.Unpinned());
         }
     }

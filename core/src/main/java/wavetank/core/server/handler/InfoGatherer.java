@@ -111,15 +111,15 @@ public final class InfoGatherer {
         List<HostedStream> leaderless = new ArrayList<>();
         for (String name : query.names()) {
             if (query.parentStream().isEmpty()) {
-                HostedStream hosted = api.streamManager.stream(query.account(), name);
-                if (hosted != null && hosted.node.isLeader()) {
+                HostedStream hosted = api.replicas.stream(query.account(), name);
+                if (hosted != null && hosted.node().isLeader()) {
                     streams.add(api.infos.forList(hosted));
-                } else if (hosted != null && api.isGroupLeaderless(hosted.node.memberOrNull())) {
+                } else if (hosted != null && api.isGroupLeaderless(hosted.node().memberOrNull())) {
                     leaderless.add(hosted);
                 }
             } else {
-                HostedConsumer hosted = api.streamManager.consumer(query.account(), query.parentStream(), name);
-                if (hosted != null && hosted.node.isLeader()) {
+                HostedConsumer hosted = api.replicas.consumer(query.account(), query.parentStream(), name);
+                if (hosted != null && hosted.node().isLeader()) {
                     consumers.add(api.infos.consumer(hosted, false));
                 }
             }

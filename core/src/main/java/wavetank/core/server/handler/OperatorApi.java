@@ -25,9 +25,9 @@ final class OperatorApi {
     private final ApiContext api;
     private final StreamMovePlanner moves;
 
-    OperatorApi(ApiContext api) {
+    OperatorApi(ApiContext api, StreamPlanner planner) {
         this.api = api;
-        this.moves = new StreamMovePlanner(api.clusterView, new StreamPlanner(api.clusterView));
+        this.moves = new StreamMovePlanner(api.clusterView, planner);
     }
 
     /**

@@ -19,32 +19,32 @@ import wavetank.core.api.stream.StreamInfo;
 import wavetank.core.api.subject.Subjects;
 import wavetank.core.meta.ApiResult;
 import wavetank.core.meta.MetaEntry;
-import wavetank.core.meta.PeerRemover;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.core.meta.StreamPlanner;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 import wavetank.core.server.env.ApiCall;
+import wavetank.core.server.meta.MetaMembership;
 import wavetank.core.server.replica.HostedStream;
 import wavetank.core.stream.store.MessageSearch;
 import wavetank.core.stream.store.StoredMessage;
 
 /** Handler for stream requests. Every server receives each request; the meta leader or the stream leader responds. */
-public final class StreamApi {
+final class StreamApi {
     private static final int NAMES_PAGE = 1_024;
     private static final int LIST_PAGE = 256;
     private static final int SUBJECTS_PAGE = 100_000;
     static final long LEADER_LOOKUP_TIMEOUT = 2 * SECOND;
 
     private final ApiContext api;
-    private final StreamPlanner admin;
-    private final PeerRemover remover;
+    private final StreamPlanner planner;
+    private final MetaMembership membership;
     private final InfoGatherer gatherer;
 
-    public StreamApi(ApiContext api, PeerRemover remover, InfoGatherer gatherer) {
+    StreamApi(ApiContext api, StreamPlanner planner, MetaMembership membership, InfoGatherer gatherer) {
         this.api = api;
-        this.admin = new StreamPlanner(api.clusterView);
-        this.remover = remover;
+        this.planner = planner;
+        this.membership = membership;
         this.gatherer = gatherer;
     }
 
@@ -74,10 +74,10 @@ public final class StreamApi {
         propose(
                 call,
                 type,
-                admin.create(
+                planner.create(
                         call.client(),
                         request,
-                        api.limits(call.client().account()),
+                        api.server.limits(call.client().account()),
                         call.reply().withoutAuditBody()));
     }
 
@@ -106,7 +106,7 @@ public final class StreamApi {
             return;
         }
         String account = call.client().account();
-        ApiResult<StreamConfig> checked = admin.validateUpdate(account, request, api.limits(account));
+        ApiResult<StreamConfig> checked = planner.validateUpdate(account, request, api.server.limits(account));
         if (checked instanceof ApiResult.Failed<StreamConfig> failure) {
             api.fail(call, type, failure.error());
             return;
@@ -115,9 +115,9 @@ public final class StreamApi {
         StreamAssignment current = api.meta.inflight().stream(account, name);
         if (!name.equals(next.name())) {
             api.fail(call, type, ApiErrors.STREAM_MISMATCH);
-        } else if (current != null && api.meta.isOffline(current.group().peerSet())) {
+        } else if (current != null && api.nodes.areAllOffline(current.group().peerSet())) {
             api.failLater(call, type, ApiErrors.STREAM_OFFLINE, null, null);
-        } else if (admin.needsLeader(account, next)) {
+        } else if (planner.needsLeader(account, next)) {
             gatherer.gather(account, "", List.of(name), LEADER_LOOKUP_TIMEOUT, found -> {
                 StreamInfo info = found.streams().get(name);
                 int leader = info == null || info.cluster() == null
@@ -131,11 +131,11 @@ public final class StreamApi {
     }
 
     private void update(ApiCall call, String type, StreamConfig next, int leader) {
-        AccountLimits limits = api.limits(call.client().account());
+        AccountLimits limits = api.server.limits(call.client().account());
         propose(
                 call,
                 type,
-                admin.update(call.client(), next, limits, leader, call.reply().withoutAuditBody()));
+                planner.update(call.client(), next, limits, leader, call.reply().withoutAuditBody()));
     }
 
     void delete(ApiCall call, String name) {
@@ -148,7 +148,7 @@ public final class StreamApi {
             api.fail(call, type, notEmpty);
             return;
         }
-        propose(call, type, admin.delete(call.client(), name, call.reply().withoutAuditBody()));
+        propose(call, type, planner.delete(call.client(), name, call.reply().withoutAuditBody()));
     }
 
     void names(ApiCall call) {
@@ -199,7 +199,7 @@ public final class StreamApi {
         TreeMap<String, StreamInfo> infos = new TreeMap<>();
         List<String> missing = new ArrayList<>();
         for (StreamAssignment stream : shown.slice(all)) {
-            if (api.meta.isOffline(stream.group().peerSet())) {
+            if (api.nodes.areAllOffline(stream.group().peerSet())) {
                 infos.put(stream.name(), api.infos.offlineStream(stream));
                 missing.add(stream.name());
             } else {
@@ -243,7 +243,7 @@ public final class StreamApi {
             api.fail(call, type, ApiErrors.PEER_NOT_MEMBER);
             return;
         }
-        boolean replaced = api.meta.remap(remover.remove(stream, peer), stream);
+        boolean replaced = membership.removeFromStream(stream, peer);
         if (replaced) {
             api.respond(call, new ApiResponse.Success(type));
         } else {
@@ -263,13 +263,13 @@ public final class StreamApi {
             respondForUnknownStream(call, type, Page.NONE, metaMember);
             return;
         }
-        if (api.meta.isLeader() && api.meta.isOffline(assignment.group().peerSet())) {
+        if (api.meta.isLeader() && api.nodes.areAllOffline(assignment.group().peerSet())) {
             api.failLater(call, type, ApiErrors.STREAM_OFFLINE, Page.NONE, null);
             return;
         }
-        HostedStream hosted = api.streamManager.stream(account, name);
-        RaftMember member = hosted == null ? null : hosted.node.memberOrNull();
-        if (hosted != null && hosted.node.isLeader() || api.isGroupLeaderless(member)) {
+        HostedStream hosted = api.replicas.stream(account, name);
+        RaftMember member = hosted == null ? null : hosted.node().memberOrNull();
+        if (hosted != null && hosted.node().isLeader() || api.isGroupLeaderless(member)) {
             respondWithInfo(call, type, hosted);
         } else if (api.meta.isLeaderless()) {
             api.failLater(call, type, ApiErrors.NOT_AVAILABLE, Page.NONE, member);
@@ -315,7 +315,7 @@ public final class StreamApi {
         if (hosted == null) {
             return;
         }
-        RaftMember member = hosted.node.memberOrNull();
+        RaftMember member = hosted.node().memberOrNull();
         if (member == null) {
             api.respond(call, new ApiResponse.Success(type));
             return;
@@ -374,9 +374,10 @@ public final class StreamApi {
             api.fail(call, type, enabled ? ApiErrors.STREAM_NOT_FOUND : ApiErrors.NOT_ENABLED_FOR_ACCOUNT);
             return null;
         }
-        HostedStream hosted = api.streamManager.stream(account, name);
-        if (hosted == null || !hosted.node.isLeader()) {
-            boolean leaderless = hosted != null && api.isGroupLeaderless(hosted.node.memberOrNull());
+        HostedStream hosted = api.replicas.stream(account, name);
+        if (hosted == null || !hosted.node().isLeader()) {
+            boolean leaderless =
+                    hosted != null && api.isGroupLeaderless(hosted.node().memberOrNull());
             if (leaderless || api.meta.isLeaderless()) {
                 api.fail(call, type, ApiErrors.NOT_AVAILABLE);
             }
@@ -412,18 +413,19 @@ public final class StreamApi {
         if (hosted == null) {
             return;
         }
-        StreamConfig config = hosted.assignment.config();
+        StreamConfig config = hosted.assignment().config();
         if (config.sealed()) {
             api.fail(call, type, ApiErrors.STREAM_SEALED);
         } else if (config.denyPurge()) {
             api.fail(call, type, ApiErrors.purgeFailed("stream purge not permitted"));
         } else {
-            api.counters.record(call.client().account(), false);
-            hosted.node.purge(
-                    request.filter(),
-                    request.seq(),
-                    request.keep(),
-                    call.reply().withoutAuditBody());
+            api.server.responder().countSuccess(call.client().account());
+            hosted.node()
+                    .purge(
+                            request.filter(),
+                            request.seq(),
+                            request.keep(),
+                            call.reply().withoutAuditBody());
         }
     }
 
@@ -434,14 +436,15 @@ public final class StreamApi {
         if (hosted == null || request == null) {
             return;
         }
-        if (hosted.assignment.config().sealed()) {
+        if (hosted.assignment().config().sealed()) {
             api.fail(call, type, ApiErrors.STREAM_SEALED);
-        } else if (hosted.assignment.config().denyDelete()) {
+        } else if (hosted.assignment().config().denyDelete()) {
             api.fail(call, type, ApiErrors.messageDeleteFailed("message delete not permitted"));
         } else {
-            api.counters.record(call.client().account(), false);
-            hosted.node.deleteMessage(
-                    request.seq(), request.noErase(), call.reply().withoutAuditBody());
+            api.server.responder().countSuccess(call.client().account());
+            hosted.node()
+                    .deleteMessage(
+                            request.seq(), request.noErase(), call.reply().withoutAuditBody());
         }
     }
 
@@ -453,11 +456,11 @@ public final class StreamApi {
         if (hosted == null || request == null) {
             return;
         }
-        hosted.node.read(() -> getMessage(call, type, hosted, request));
+        hosted.node().read(() -> getMessage(call, type, hosted, request));
     }
 
     private void getMessage(ApiCall call, String type, HostedStream hosted, ApiRequest.MessageGet request) {
-        StoredMessage message = new MessageSearch(hosted.node.store(), api.env.clock()).find(request);
+        StoredMessage message = new MessageSearch(hosted.node().store(), api.env.clock()).find(request);
         if (message == null) {
             api.fail(call, type, ApiErrors.NO_MESSAGE_FOUND);
             return;

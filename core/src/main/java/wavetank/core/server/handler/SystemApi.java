@@ -14,19 +14,22 @@ import wavetank.core.raft.MembershipResult;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.server.env.ApiCall;
 import wavetank.core.server.env.ServerSpec;
+import wavetank.core.server.meta.MetaMembership;
 import wavetank.core.server.monitor.MonitorService;
 import wavetank.core.server.monitor.ServerReporter;
 
 /** Handler for monitoring requests, account info, meta leader step-down and server removal. */
-public final class SystemApi {
+final class SystemApi {
     private static final int BAD_REQUEST = 400;
 
     private final ApiContext api;
+    private final MetaMembership membership;
     private final ServerReporter reporter;
     private final MonitorService monitor;
 
-    public SystemApi(ApiContext api, ServerReporter reporter, MonitorService monitor) {
+    SystemApi(ApiContext api, MetaMembership membership, ServerReporter reporter, MonitorService monitor) {
         this.api = api;
+        this.membership = membership;
         this.reporter = reporter;
         this.monitor = monitor;
     }
@@ -205,7 +208,7 @@ public final class SystemApi {
             api.fail(call, type, ApiErrors.SERVER_NOT_MEMBER);
             return;
         }
-        MembershipResult result = api.meta.removePeer(peer, call.reply());
+        MembershipResult result = membership.removeServer(peer, call.reply());
         if (result == MembershipResult.IN_PROGRESS) {
             api.fail(call, type, ApiErrors.MEMBER_CHANGE_INFLIGHT);
         } else if (!result.error().isEmpty()) {
@@ -222,7 +225,7 @@ public final class SystemApi {
         if (!(call.request() instanceof ApiRequest.ServerRemove)) {
             return ApiErrors.BAD_REQUEST;
         }
-        return api.meta.isRemovalPending() ? ApiErrors.MEMBER_CHANGE_INFLIGHT : null;
+        return membership.isRemovalPending() ? ApiErrors.MEMBER_CHANGE_INFLIGHT : null;
     }
 
     /**

@@ -8,8 +8,10 @@ import wavetank.core.meta.StreamAssignment;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftView;
 import wavetank.core.server.env.ServerDisk;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
+import wavetank.core.server.replica.ReplicaRegistry;
 import wavetank.core.server.replica.StreamManager;
 
 /**
@@ -17,21 +19,24 @@ import wavetank.core.server.replica.StreamManager;
  * responses.
  */
 final class AssignmentReconciler {
-    private final StreamManager.ReplicaHost server;
+    private final ServerServices server;
     private final MetaState state;
+    private final ReplicaRegistry replicas;
     private final StreamManager streamManager;
     private final int self;
 
-    AssignmentReconciler(StreamManager.ReplicaHost server, MetaState state, StreamManager streamManager) {
+    AssignmentReconciler(
+            ServerServices server, MetaState state, ReplicaRegistry replicas, StreamManager streamManager) {
         this.server = server;
         this.state = state;
+        this.replicas = replicas;
         this.streamManager = streamManager;
-        this.self = server.env().server();
+        this.self = server.self();
     }
 
     void reconcile() {
-        for (HostedStream hosted : streamManager.streams()) {
-            StreamAssignment old = hosted.assignment;
+        for (HostedStream hosted : replicas.streams()) {
+            StreamAssignment old = hosted.assignment();
             StreamAssignment assignment = state.stream(old.account(), old.name());
             if (assignment == null || assignment.identity().isDifferentAsset(old.identity())) {
                 streamManager.delete(old.account(), old.name());
@@ -42,7 +47,7 @@ final class AssignmentReconciler {
         for (StreamAssignment stream : state.streams()) {
             if (stream.group().hasReplicaOn(self)) {
                 streamManager.assign(stream.withGroup(asRecovered(stream.group())), false, true);
-                HostedStream hosted = streamManager.stream(stream.account(), stream.name());
+                HostedStream hosted = replicas.stream(stream.account(), stream.name());
                 if (hosted != null) {
                     reconcileConsumers(hosted, stream);
                 }
@@ -51,8 +56,8 @@ final class AssignmentReconciler {
     }
 
     private void reconcileConsumers(HostedStream hosted, StreamAssignment stream) {
-        for (HostedConsumer consumer : List.copyOf(hosted.consumers.values())) {
-            ConsumerAssignment old = consumer.assignment;
+        for (HostedConsumer consumer : List.copyOf(hosted.consumers().values())) {
+            ConsumerAssignment old = consumer.assignment();
             ConsumerAssignment assignment = state.consumer(stream.account(), stream.name(), old.name());
             if (assignment == null || assignment.identity().isDifferentAsset(old.identity())) {
                 streamManager.consumers().delete(stream.account(), stream.name(), old.name(), "");
@@ -80,7 +85,7 @@ final class AssignmentReconciler {
             String account = key.substring(0, separator);
             String stream = key.substring(separator + 3);
             if (state.stream(account, stream) == null) {
-                server.world().log(LogLevel.WARN, "Detected orphaned stream '" + key + "', will cleanup");
+                server.log(LogLevel.WARN, "Detected orphaned stream '" + key + "', will cleanup");
                 server.disk().streams().remove(key);
             } else {
                 removeOrphans(account, stream, files.consumers());

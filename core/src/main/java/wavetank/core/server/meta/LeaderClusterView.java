@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntPredicate;
 import wavetank.core.api.ServerContext;
 import wavetank.core.api.monitor.JetStreamConfig;
 import wavetank.core.api.monitor.JetStreamUsage;
@@ -19,15 +20,16 @@ import wavetank.core.server.env.NodeRegistry;
 import wavetank.core.server.env.PlacementOverride;
 import wavetank.core.server.env.ServerSpec;
 import wavetank.core.server.replica.HostedStream;
-import wavetank.core.server.replica.StreamManager;
+import wavetank.core.server.replica.ReplicaRegistry;
 
 /** The {@link ClusterView} of this server, built from its node registry and meta state. */
 public final class LeaderClusterView implements ClusterView {
     private final ServerSpec spec;
     private final ServerContext env;
     private final NodeRegistry nodes;
-    private final MetaController meta;
-    private final StreamManager streamManager;
+    private final MetaGroup meta;
+    private final ReplicaRegistry replicas;
+    private final IntPredicate isDraining;
 
     /**
      * Counter for random draws. It starts at the current virtual time, so a restarted process does not repeat earlier
@@ -37,13 +39,20 @@ public final class LeaderClusterView implements ClusterView {
 
     private PlacementOverride override = PlacementOverride.NONE;
 
+    /** Creates a view that excludes from placement the peers for which {@code isDraining} holds. */
     public LeaderClusterView(
-            ServerSpec spec, ServerContext env, NodeRegistry nodes, MetaController meta, StreamManager streamManager) {
+            ServerSpec spec,
+            ServerContext env,
+            NodeRegistry nodes,
+            MetaGroup meta,
+            ReplicaRegistry replicas,
+            IntPredicate isDraining) {
         this.spec = spec;
         this.env = env;
         this.nodes = nodes;
         this.meta = meta;
-        this.streamManager = streamManager;
+        this.replicas = replicas;
+        this.isDraining = isDraining;
         this.drawCount = env.now();
     }
 
@@ -86,7 +95,7 @@ public final class LeaderClusterView implements ClusterView {
         long peers = meta.member().view().peers();
         for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
-            if (!meta.drainer().isDraining(peer)) {
+            if (!isDraining.test(peer)) {
                 servers.add(view(peer, storage));
             }
         }
@@ -140,7 +149,7 @@ public final class LeaderClusterView implements ClusterView {
 
     @Override
     public long reservableBytes(Storage storage) {
-        return (storage == Storage.FILE ? spec.maxStorage() : spec.maxMemory()) - streamManager.reserved(storage);
+        return spec.maxBytes(storage) - replicas.reserved(storage);
     }
 
     @Override
@@ -155,14 +164,9 @@ public final class LeaderClusterView implements ClusterView {
     }
 
     @Override
-    public boolean usesLogReconfiguration() {
-        return meta.member().view().profile().changesPeersOnlyThroughLog();
-    }
-
-    @Override
     public boolean hostsRaftNode(String account, String stream) {
-        HostedStream hosted = streamManager.stream(account, stream);
-        return hosted != null && hosted.node.memberOrNull() != null;
+        HostedStream hosted = replicas.stream(account, stream);
+        return hosted != null && hosted.node().memberOrNull() != null;
     }
 
     @Override

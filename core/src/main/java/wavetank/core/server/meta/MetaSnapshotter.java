@@ -23,14 +23,14 @@ public final class MetaSnapshotter {
 
     private final ServerContext env;
     private final ServerSpec spec;
-    private final MetaController meta;
+    private final MetaGroup meta;
 
     private Instant lastTime = ApiTime.ZERO;
     private long lastAt = -MIN_INTERVAL;
     private long pendingEntries;
     private long pendingSize;
 
-    MetaSnapshotter(ServerContext env, ServerSpec spec, MetaController meta) {
+    MetaSnapshotter(ServerContext env, ServerSpec spec, MetaGroup meta) {
         this.env = env;
         this.spec = spec;
         this.meta = meta;

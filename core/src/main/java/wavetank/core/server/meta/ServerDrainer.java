@@ -12,7 +12,6 @@ import wavetank.core.meta.MetaEntry;
 import wavetank.core.meta.MetaState;
 import wavetank.core.meta.PeerRemover;
 import wavetank.core.meta.StreamAssignment;
-import wavetank.core.raft.MembershipResult;
 
 /**
  * Drains servers before they are removed in the {@code textbook} profile: their replicas move to other servers first,
@@ -22,22 +21,32 @@ import wavetank.core.raft.MembershipResult;
  * any uncommitted removal.
  */
 final class ServerDrainer {
+    /** Listener for servers that have no replicas left. */
+    interface DrainListener {
+        /** Tries to remove the server from the meta group. Returns false to be called again on the next tick. */
+        boolean onDrained(int peer, Inbox reply);
+    }
+
     private static final long PERIOD = SECOND;
 
     private final ServerContext env;
-    private final MetaController meta;
+    private final MetaGroup meta;
+    private final PeerRemover remover;
+    private final DrainListener listener;
 
     /** Reply inbox of the removal request, by draining peer. */
     private final SortedMap<Integer, Inbox> draining = new TreeMap<>();
 
     private boolean tickScheduled;
 
-    ServerDrainer(ServerContext env, MetaController meta) {
+    ServerDrainer(ServerContext env, MetaGroup meta, PeerRemover remover, DrainListener listener) {
         this.env = env;
         this.meta = meta;
+        this.remover = remover;
+        this.listener = listener;
     }
 
-    void begin(int peer, Inbox reply) {
+    void start(int peer, Inbox reply) {
         draining.put(peer, reply);
         moveStreamsOff(peer);
         scheduleTick();
@@ -64,12 +73,10 @@ final class ServerDrainer {
         tickScheduled = false;
         for (int peer : List.copyOf(draining.keySet())) {
             if (hasReplicas(peer)) {
-                if (!meta.readBarrier().hasUnappliedHandoff()) {
+                if (!meta.mustDeferPlanning()) {
                     moveStreamsOff(peer);
                 }
-            } else if (!meta.isRemovalPending()
-                    && meta.removeMember(peer, draining.getOrDefault(peer, Inbox.NONE))
-                            != MembershipResult.IN_PROGRESS) {
+            } else if (listener.onDrained(peer, draining.getOrDefault(peer, Inbox.NONE))) {
                 draining.remove(peer);
             }
         }
@@ -106,7 +113,7 @@ final class ServerDrainer {
     /** Proposes new peers for the server's streams. A stream that cannot be placed now is retried on the next tick. */
     private void moveStreamsOff(int peer) {
         for (StreamAssignment stream : meta.inflight().streamsOn(peer)) {
-            PeerRemover.Remap remap = meta.remover().remove(stream, peer);
+            PeerRemover.Remap remap = remover.remove(stream, peer);
             if (removesPeer(peer, remap)) {
                 meta.propose(remap.entries());
             }

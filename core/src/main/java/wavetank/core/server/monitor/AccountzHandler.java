@@ -1,6 +1,5 @@
 package wavetank.core.server.monitor;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +16,6 @@ import wavetank.core.api.monitor.SublistStats;
 import wavetank.core.api.monitor.SubscriptionList;
 import wavetank.core.server.env.AccountConfig;
 import wavetank.core.server.env.ServerSockets;
-import wavetank.core.server.handler.ApiContext;
 
 /** Handler for ACCOUNTZ, ACCSTATZ and SUBSZ: the accounts, and their connections and subscriptions on this server. */
 final class AccountzHandler {
@@ -26,21 +24,17 @@ final class AccountzHandler {
     /** The default account for clients that specify none. It always exists. */
     static final String GLOBAL_ACCOUNT = "$G";
 
-    private final ApiContext api;
+    private final ServerStatus status;
     private final SubscriptionCounter subscriptions;
 
-    AccountzHandler(ApiContext api) {
-        this.api = api;
-        this.subscriptions = new SubscriptionCounter(api);
-    }
-
-    private Instant now() {
-        return api.env.clock().at(api.env.now());
+    AccountzHandler(ServerStatus status) {
+        this.status = status;
+        this.subscriptions = new SubscriptionCounter(status);
     }
 
     AccountReport listAccounts() {
         List<String> names = new ArrayList<>(accountNames());
-        return new AccountReport(api.spec.id(), now(), ApiContext.SYSTEM_ACCOUNT, names, null);
+        return new AccountReport(status.spec().id(), status.wallTime(), AccountConfig.SYSTEM_ACCOUNT, names, null);
     }
 
     boolean hasAccount(String name) {
@@ -48,9 +42,9 @@ final class AccountzHandler {
     }
 
     private SortedSet<String> accountNames() {
-        SortedSet<String> names = new TreeSet<>(api.accounts.keySet());
+        SortedSet<String> names = new TreeSet<>(status.accounts().keySet());
         names.add(GLOBAL_ACCOUNT);
-        names.add(ApiContext.SYSTEM_ACCOUNT);
+        names.add(AccountConfig.SYSTEM_ACCOUNT);
         return names;
     }
 
@@ -60,19 +54,20 @@ final class AccountzHandler {
         AccountReport.Detail detail = detail(name);
         return detail == null
                 ? null
-                : new AccountReport(api.spec.id(), now(), ApiContext.SYSTEM_ACCOUNT, List.of(), detail);
+                : new AccountReport(
+                        status.spec().id(), status.wallTime(), AccountConfig.SYSTEM_ACCOUNT, List.of(), detail);
     }
 
     AccountReport.@Nullable Detail detail(String name) {
         if (!hasAccount(name)) {
             return null;
         }
-        boolean system = name.equals(ApiContext.SYSTEM_ACCOUNT);
-        AccountConfig spec = api.accounts.get(name);
+        boolean system = name.equals(AccountConfig.SYSTEM_ACCOUNT);
+        AccountConfig spec = status.accounts().get(name);
         int count = subscriptionCount(name);
         return new AccountReport.Detail(
                 name,
-                api.spec.started(),
+                status.spec().started(),
                 system,
                 false,
                 true,
@@ -88,17 +83,17 @@ final class AccountzHandler {
 
     private int clientCount(String account) {
         int clients = 0;
-        for (ServerSockets.Client client : api.runtime.sockets().clients()) {
+        for (ServerSockets.Client client : status.sockets().clients()) {
             clients += client.account().equals(account) ? 1 : 0;
         }
         return clients;
     }
 
     private int subscriptionCount(String account) {
-        int total = account.equals(ApiContext.SYSTEM_ACCOUNT)
+        int total = account.equals(AccountConfig.SYSTEM_ACCOUNT)
                 ? subscriptions.forSystemAccount()
                 : subscriptions.count(account);
-        for (ServerSockets.Client client : api.runtime.sockets().clients()) {
+        for (ServerSockets.Client client : status.sockets().clients()) {
             total += client.account().equals(account) ? client.subscriptions().size() : 0;
         }
         return total;
@@ -126,7 +121,7 @@ final class AccountzHandler {
 
     private static AccountReport.Import serviceImport(String subject, String local, boolean share) {
         return new AccountReport.Import(
-                subject, ApiContext.SYSTEM_ACCOUNT, local, local, "service", false, share, false);
+                subject, AccountConfig.SYSTEM_ACCOUNT, local, local, "service", false, share, false);
     }
 
     /** Returns the statistics of a freshly started subscription list: no removals and no cache hits. */
@@ -145,11 +140,12 @@ final class AccountzHandler {
         int offset = Math.max(0, options.offset());
         List<ConnectionList.Subscription> listed = List.of();
         if (options.subscriptions()) {
-            listed = SubscriptionLister.list(api, accounts, options.test());
+            listed = SubscriptionLister.list(status, accounts, options.test());
         }
         List<ConnectionList.Subscription> page =
                 Page.at(offset, listed.size(), limit).slice(listed);
-        return new SubscriptionList(api.spec.id(), now(), stats(count), listed.size(), offset, limit, page);
+        return new SubscriptionList(
+                status.spec().id(), status.wallTime(), stats(count), listed.size(), offset, limit, page);
     }
 
     MonitorData.AccountStats stats(MonitorOptions.Accstatz options) {
@@ -161,13 +157,13 @@ final class AccountzHandler {
                 stats.add(accountStat(name));
             }
         }
-        return new MonitorData.AccountStats(api.spec.id(), now(), List.copyOf(stats));
+        return new MonitorData.AccountStats(status.spec().id(), status.wallTime(), List.copyOf(stats));
     }
 
     MonitorData.AccountStat accountStat(String name) {
-        DataStats sent = api.runtime.sockets().closedClientsOut(name);
-        DataStats received = api.runtime.sockets().closedClientsIn(name);
-        for (ServerSockets.Client client : api.runtime.sockets().clients()) {
+        DataStats sent = status.sockets().closedClientsOut(name);
+        DataStats received = status.sockets().closedClientsIn(name);
+        for (ServerSockets.Client client : status.sockets().clients()) {
             if (client.account().equals(name)) {
                 sent = sent.plus(client.out());
                 received = received.plus(client.in());

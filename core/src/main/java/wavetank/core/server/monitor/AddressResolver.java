@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.server.env.NodeInfo;
 import wavetank.core.server.env.ServerSockets;
-import wavetank.core.server.handler.ApiContext;
 
 /**
  * Resolves the addresses shown in monitoring output. Each server uses the default NATS ports on a host named after it.
@@ -15,22 +14,22 @@ final class AddressResolver {
     static final int GATEWAY_PORT = 7222;
     static final int MONITOR_PORT = 8222;
 
-    private final ApiContext api;
+    private final ServerStatus status;
 
-    AddressResolver(ApiContext api) {
-        this.api = api;
+    AddressResolver(ServerStatus status) {
+        this.status = status;
     }
 
     /** Returns this server's client URL, followed by those of the connected servers of its cluster. */
     List<String> clientUrls() {
         List<String> urls = new ArrayList<>();
-        if (!api.spec.isClustered()) {
+        if (!status.spec().isClustered()) {
             return urls; // a standalone server advertises no URLs
         }
-        urls.add(api.spec.name() + ":" + CLIENT_PORT);
-        for (ServerSockets.Peer peer : api.runtime.sockets().peers()) {
-            if (clusterOf(peer.index()).equals(api.spec.cluster())) {
-                urls.add(api.directory.name(peer.index()) + ":" + CLIENT_PORT);
+        urls.add(status.spec().name() + ":" + CLIENT_PORT);
+        for (ServerSockets.Peer peer : status.sockets().peers()) {
+            if (clusterOf(peer.index()).equals(status.spec().cluster())) {
+                urls.add(status.directory().name(peer.index()) + ":" + CLIENT_PORT);
             }
         }
         return List.copyOf(urls);
@@ -39,9 +38,9 @@ final class AddressResolver {
     /** Returns the URLs of the known servers of a cluster. */
     List<String> clusterUrls(String cluster, int port) {
         List<String> urls = new ArrayList<>();
-        for (int peer = 0; peer < api.directory.size(); peer++) {
+        for (int peer = 0; peer < status.directory().size(); peer++) {
             if (clusterOf(peer).equals(cluster)) {
-                urls.add(api.directory.name(peer) + ":" + port);
+                urls.add(status.directory().name(peer) + ":" + port);
             }
         }
         return List.copyOf(urls);
@@ -50,7 +49,7 @@ final class AddressResolver {
     /** Returns the sorted names of all known clusters, including this server's. */
     List<String> clusters() {
         List<String> clusters = new ArrayList<>();
-        for (int peer = 0; peer < api.directory.size(); peer++) {
+        for (int peer = 0; peer < status.directory().size(); peer++) {
             String cluster = clusterOf(peer);
             if (!cluster.isEmpty() && !clusters.contains(cluster)) {
                 clusters.add(cluster);
@@ -62,7 +61,7 @@ final class AddressResolver {
 
     /** Returns the cluster of a server, or an empty string if the server is unknown. */
     String clusterOf(int peer) {
-        NodeInfo node = api.nodes.get(peer);
+        NodeInfo node = status.node(peer);
         return node == null ? "" : node.cluster();
     }
 }

@@ -10,8 +10,8 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.monitor.DataStats;
 import wavetank.core.api.monitor.MonitorData;
-import wavetank.core.server.env.AdvisoryPublisher;
-import wavetank.core.server.handler.ApiContext;
+import wavetank.core.server.env.AccountConfig;
+import wavetank.core.server.env.ServerServices;
 
 /**
  * Publishes client connect, disconnect and connection count events in the system account. A server that is stopping
@@ -21,19 +21,19 @@ public final class ConnectionEvents {
     /** NATS {@code eventsHBInterval}. */
     private static final long PERIOD = 30 * SECOND;
 
-    private final ApiContext api;
-    private final AdvisoryPublisher advisories;
+    private final ServerServices server;
+    private final ServerStatus status;
     private final ServerReporter reporter;
     private final AccountzHandler accounts;
 
     /** Number of count updates per account. A periodic update is skipped if a newer update has superseded it. */
     private final Map<String, Long> updateCounts = new HashMap<>();
 
-    public ConnectionEvents(ApiContext api, AdvisoryPublisher advisories, ServerReporter reporter) {
-        this.api = api;
-        this.advisories = advisories;
+    public ConnectionEvents(ServerServices server, ServerStatus status, ServerReporter reporter) {
+        this.server = server;
+        this.status = status;
         this.reporter = reporter;
-        this.accounts = new AccountzHandler(api);
+        this.accounts = new AccountzHandler(status);
     }
 
     public void onConnected(ClientInfo client) {
@@ -46,7 +46,7 @@ public final class ConnectionEvents {
     public void onDisconnected(ClientInfo client, DataStats sent, DataStats received, String reason) {
         if (hasInterest(Advisory.ClientDisconnect.subject(client.account()))) {
             publish(new Advisory.ClientDisconnect(
-                    reporter.serverInfo(), client, api.env.clock().at(api.env.now()), sent, received, reason));
+                    reporter.serverInfo(), client, status.wallTime(), sent, received, reason));
         }
         publishConnectionCount(client.account());
     }
@@ -65,7 +65,7 @@ public final class ConnectionEvents {
         }
         long generation = updateCounts.merge(account, 1L, Long::sum);
         if (stat != null && stat.connections() > 0) {
-            api.env.scheduler().schedule(PERIOD, () -> {
+            server.env().scheduler().schedule(PERIOD, () -> {
                 if (updateCounts.getOrDefault(account, 0L) == generation) {
                     publishConnectionCount(account);
                 }
@@ -81,15 +81,18 @@ public final class ConnectionEvents {
         MonitorData.AccountStat stat = accounts.accountStat(account);
         if (stat.connections() > 0) {
             Advisory advisory = new Advisory.AccountConnections(reply.subject(), reporter.serverInfo(), stat);
-            api.runtime.reply(reply, new ApiResponse.AdvisoryEvent(advisories.notice(advisory)));
+            server.runtime()
+                    .reply(
+                            reply,
+                            new ApiResponse.AdvisoryEvent(server.advisories().notice(advisory)));
         }
     }
 
     private boolean hasInterest(String subject) {
-        return !api.stopping && api.runtime.hasInterest(AdvisoryPublisher.SYSTEM_ACCOUNT, subject);
+        return !status.isStopping() && server.runtime().hasInterest(AccountConfig.SYSTEM_ACCOUNT, subject);
     }
 
     private void publish(Advisory advisory) {
-        advisories.publish(AdvisoryPublisher.SYSTEM_ACCOUNT, advisory);
+        server.advisories().publish(AccountConfig.SYSTEM_ACCOUNT, advisory);
     }
 }

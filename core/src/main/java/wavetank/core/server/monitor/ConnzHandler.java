@@ -11,7 +11,6 @@ import wavetank.core.api.common.Page;
 import wavetank.core.api.monitor.ConnectionList;
 import wavetank.core.api.monitor.MonitorOptions;
 import wavetank.core.server.env.ServerSockets;
-import wavetank.core.server.handler.ApiContext;
 
 /** Handler for CONNZ: the open and closed client connections of this server. */
 final class ConnzHandler {
@@ -25,10 +24,10 @@ final class ConnzHandler {
 
     private static final String LOCAL = "127.0.0.1";
 
-    private final ApiContext api;
+    private final ServerStatus status;
 
-    ConnzHandler(ApiContext api) {
-        this.api = api;
+    ConnzHandler(ServerStatus status) {
+        this.status = status;
     }
 
     /** Returns an error message if the options are invalid or conflict, otherwise null. */
@@ -49,14 +48,14 @@ final class ConnzHandler {
     ConnectionList connections(MonitorOptions.Connz options) {
         List<ServerSockets.ClosedClient> matching = new ArrayList<>();
         if (options.state() == OPEN || options.state() == ALL) {
-            for (ServerSockets.Client client : api.runtime.sockets().clients()) {
+            for (ServerSockets.Client client : status.sockets().clients()) {
                 if (matches(client, options) && subscribesTo(client, options.filterSubject())) {
                     matching.add(new ServerSockets.ClosedClient(client, STILL_OPEN, ""));
                 }
             }
         }
         if (options.state() == CLOSED || options.state() == ALL) {
-            for (ServerSockets.ClosedClient closed : api.runtime.sockets().closed()) {
+            for (ServerSockets.ClosedClient closed : status.sockets().closed()) {
                 if (matches(closed.client(), options)) {
                     matching.add(closed);
                 }
@@ -75,8 +74,8 @@ final class ConnzHandler {
             entries.add(entry(connection, options));
         }
         return new ConnectionList(
-                api.spec.id(),
-                api.env.clock().at(api.env.now()),
+                status.spec().id(),
+                status.wallTime(),
                 entries.size(),
                 matching.size(),
                 offset,
@@ -127,7 +126,7 @@ final class ConnzHandler {
     private ConnectionList.Entry entry(ServerSockets.ClosedClient connection, MonitorOptions.Connz options) {
         ServerSockets.Client client = connection.client();
         boolean isOpen = connection.stop() == STILL_OPEN;
-        long end = isOpen ? api.env.now() : connection.stop();
+        long end = isOpen ? status.now() : connection.stop();
         boolean listed = options.subscriptions() && !options.subscriptionsDetail();
         return new ConnectionList.Entry(
                 client.id(),
@@ -135,9 +134,9 @@ final class ConnzHandler {
                 "nats",
                 LOCAL,
                 client.port(),
-                api.env.clock().at(client.since()),
-                api.env.clock().at(client.lastActivity()),
-                isOpen ? null : api.env.clock().at(end),
+                status.wallTimeAt(client.since()),
+                status.wallTimeAt(client.lastActivity()),
+                isOpen ? null : status.wallTimeAt(end),
                 connection.reason(),
                 client.rttMicros() * NANOS_PER_MICRO,
                 (end - client.since()) * NANOS_PER_MICRO,

@@ -4,26 +4,25 @@ import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.kernel.RandomStream;
 import wavetank.core.server.env.ServerSockets;
-import wavetank.core.server.handler.ApiContext;
 
 /**
  * Determines the gateway connections between clusters. Each server has one outbound connection per remote cluster, to
  * an arbitrary server of that cluster (NATS {@code solicitGateway}).
  */
 public final class GatewaySelector {
-    private final ApiContext api;
+    private final ServerStatus status;
     private final AddressResolver addresses;
 
-    public GatewaySelector(ApiContext api) {
-        this.api = api;
-        this.addresses = new AddressResolver(api);
+    public GatewaySelector(ServerStatus status) {
+        this.status = status;
+        this.addresses = new AddressResolver(status);
     }
 
     /** Returns this server's outbound gateway connections, in peer order. */
     public List<ServerSockets.Peer> outbound() {
         List<ServerSockets.Peer> targets = new ArrayList<>();
         for (ServerSockets.Peer peer : remoteClusterPeers()) {
-            if (peer.index() == selectTarget(api.spec.index(), connectedIn(addresses.clusterOf(peer.index())))) {
+            if (peer.index() == selectTarget(status.spec().index(), connectedIn(addresses.clusterOf(peer.index())))) {
                 targets.add(peer);
             }
         }
@@ -32,10 +31,11 @@ public final class GatewaySelector {
 
     /** Returns the remote servers that have an outbound connection to this server. */
     List<ServerSockets.Peer> inbound() {
-        List<Integer> localServers = connectedIn(api.spec.cluster());
-        localServers.add(api.spec.index());
+        List<Integer> localServers = connectedIn(status.spec().cluster());
+        localServers.add(status.spec().index());
         return remoteClusterPeers().stream()
-                .filter(peer -> selectTarget(peer.index(), localServers) == api.spec.index())
+                .filter(peer -> selectTarget(peer.index(), localServers)
+                        == status.spec().index())
                 .toList();
     }
 
@@ -53,14 +53,14 @@ public final class GatewaySelector {
     }
 
     private List<ServerSockets.Peer> remoteClusterPeers() {
-        return api.runtime.sockets().peers().stream()
-                .filter(peer -> !List.of("", api.spec.cluster()).contains(addresses.clusterOf(peer.index())))
+        return status.sockets().peers().stream()
+                .filter(peer -> !List.of("", status.spec().cluster()).contains(addresses.clusterOf(peer.index())))
                 .toList();
     }
 
     private List<Integer> connectedIn(String cluster) {
         List<Integer> servers = new ArrayList<>();
-        for (ServerSockets.Peer peer : api.runtime.sockets().peers()) {
+        for (ServerSockets.Peer peer : status.sockets().peers()) {
             if (addresses.clusterOf(peer.index()).equals(cluster)) {
                 servers.add(peer.index());
             }
@@ -76,7 +76,7 @@ public final class GatewaySelector {
         int chosen = -1;
         long best = Long.MIN_VALUE;
         for (int server : servers) {
-            long draw = api.env.random().bits(RandomStream.GATEWAY, from, server, 0);
+            long draw = status.random().bits(RandomStream.GATEWAY, from, server, 0);
             if (chosen < 0 || draw > best) {
                 chosen = server;
                 best = draw;

@@ -15,7 +15,6 @@ import wavetank.core.meta.StreamAssignment;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
-import wavetank.core.server.handler.ApiContext;
 import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 
@@ -33,10 +32,10 @@ final class HealthzHandler {
     /** Time that a consumer may take to start after it is assigned. */
     private static final Duration CONSUMER_GRACE = Duration.ofSeconds(5);
 
-    private final ApiContext api;
+    private final ServerStatus status;
 
-    HealthzHandler(ApiContext api) {
-        this.api = api;
+    HealthzHandler(ServerStatus status) {
+        this.status = status;
     }
 
     HealthStatus check(MonitorOptions.Healthz options) {
@@ -44,7 +43,7 @@ final class HealthzHandler {
         if (argumentProblem != null) {
             return failed(options, "error", BAD_REQUEST, argumentProblem);
         }
-        if (api.stopping) {
+        if (status.isStopping()) {
             return failed(
                     options,
                     "error",
@@ -54,7 +53,7 @@ final class HealthzHandler {
         if (options.jsServerOnly()) {
             return healthy();
         }
-        RaftMember meta = api.meta.memberOrNull();
+        RaftView meta = status.metaNode();
         if (meta == null) {
             return failed(
                     options,
@@ -65,7 +64,7 @@ final class HealthzHandler {
         if (options.jsEnabledOnly() || options.jsEnabled()) {
             return healthy();
         }
-        String metaProblem = metaProblem(meta.view());
+        String metaProblem = metaProblem(meta);
         if (metaProblem != null) {
             return failed(options, "unavailable", UNAVAILABLE, serverProblem(Type.JETSTREAM, metaProblem));
         }
@@ -79,10 +78,10 @@ final class HealthzHandler {
     /**
      * Builds a failure status. With details, the status is always {@code error} and the message is in the error list.
      */
-    private static HealthStatus failed(MonitorOptions.Healthz options, String status, int code, Problem problem) {
+    private static HealthStatus failed(MonitorOptions.Healthz options, String statusText, int code, Problem problem) {
         return options.details()
                 ? new HealthStatus("error", code, "", List.of(problem))
-                : new HealthStatus(status, code, problem.error(), List.of());
+                : new HealthStatus(statusText, code, problem.error(), List.of());
     }
 
     private static @Nullable Problem validateArguments(MonitorOptions.Healthz options) {
@@ -103,13 +102,13 @@ final class HealthzHandler {
         if (meta.role() == Role.CLOSED) {
             return "JetStream meta layer is not running";
         }
-        if (api.meta.isRecovering()) {
+        if (status.isMetaRecovering()) {
             return "JetStream is still recovering meta layer";
         }
         if (meta.leader() == RaftView.NO_PEER) {
             return "JetStream has not established contact with a meta leader";
         }
-        return meta.isHealthy(api.env.now()) ? null : "JetStream is not current with the meta leader";
+        return meta.isHealthy(status.now()) ? null : "JetStream is not current with the meta leader";
     }
 
     // ---- assets
@@ -134,7 +133,7 @@ final class HealthzHandler {
         String account = options.account();
         String stream = options.stream();
         String consumer = options.consumer();
-        MetaState state = api.meta.state();
+        MetaState state = status.assignments();
         if (account.isEmpty()) {
             return null;
         }
@@ -160,12 +159,12 @@ final class HealthzHandler {
     }
 
     private int self() {
-        return api.spec.index();
+        return status.spec().index();
     }
 
     /** Returns the streams that are assigned to this server and match the options. */
     private List<StreamAssignment> selectedStreams(MonitorOptions.Healthz options) {
-        MetaState state = api.meta.state();
+        MetaState state = status.assignments();
         List<StreamAssignment> all = options.account().isEmpty() ? state.streams() : state.streams(options.account());
         List<StreamAssignment> selected = new ArrayList<>();
         for (StreamAssignment stream : all) {
@@ -179,14 +178,14 @@ final class HealthzHandler {
 
     private void check(StreamAssignment stream, MonitorOptions.Healthz options, List<Problem> problems) {
         String account = stream.account();
-        HostedStream hosted = api.streamManager.stream(account, stream.name());
+        HostedStream hosted = status.stream(account, stream.name());
         String reason = hosted == null ? "stream not found" : unhealthyReason(hosted);
         if (hosted == null || reason != null) {
             String error = "JetStream stream '" + account + " > " + stream.name() + "' is not current: " + reason;
             problems.add(new Problem(Type.STREAM, account, stream.name(), "", error));
             return;
         }
-        for (ConsumerAssignment consumer : api.meta.state().consumers(account, stream.name())) {
+        for (ConsumerAssignment consumer : status.assignments().consumers(account, stream.name())) {
             boolean matches = options.consumer().isEmpty() || options.consumer().equals(consumer.name());
             String consumerReason = matches ? unhealthyReason(stream, hosted, consumer, options) : null;
             if (consumerReason != null) {
@@ -202,17 +201,17 @@ final class HealthzHandler {
      * {@code isStreamHealthy}).
      */
     private @Nullable String unhealthyReason(HostedStream hosted) {
-        if (hosted.node.config().numReplicas() <= 1) {
+        if (hosted.node().config().numReplicas() <= 1) {
             return null;
         }
-        RaftMember member = hosted.node.memberOrNull();
+        RaftMember member = hosted.node().memberOrNull();
         if (member == null) {
             return "group node missing";
         }
-        if (hosted.node.isCatchingUp()) {
+        if (hosted.node().isCatchingUp()) {
             return "stream catching up";
         }
-        return member.view().isHealthy(api.env.now()) ? null : "group node unhealthy";
+        return member.view().isHealthy(status.now()) ? null : "group node unhealthy";
     }
 
     /** Formats a creation error. NATS reports a store failure without an error code. */
@@ -231,23 +230,23 @@ final class HealthzHandler {
         if (options.stream().isEmpty() && !consumer.group().isMember(self())) {
             return null;
         }
-        HostedConsumer running = hosted.consumers.get(consumer.name());
+        HostedConsumer running = hosted.consumers().get(consumer.name());
         if (running == null) {
             ApiError creationError = consumer.creationError();
             if (creationError != null) {
                 return "consumer assignment error: " + formatCreationError(creationError);
             }
-            Duration age = Duration.between(consumer.created(), api.env.clock().at(api.env.now()));
+            Duration age = Duration.between(consumer.created(), status.wallTime());
             return age.compareTo(CONSUMER_GRACE) < 0 ? null : "consumer not found";
         }
-        int configuredReplicas = running.node.config().numReplicas();
+        int configuredReplicas = running.node().config().numReplicas();
         if ((configuredReplicas == 0 ? stream.config().numReplicas() : configuredReplicas) <= 1) {
             return null;
         }
-        RaftMember member = running.node.memberOrNull();
+        RaftMember member = running.node().memberOrNull();
         if (member == null) {
             return "group node missing";
         }
-        return member.view().isHealthy(api.env.now()) ? null : "group node unhealthy";
+        return member.view().isHealthy(status.now()) ? null : "group node unhealthy";
     }
 }

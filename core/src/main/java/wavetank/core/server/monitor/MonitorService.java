@@ -1,5 +1,6 @@
 package wavetank.core.server.monitor;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import wavetank.core.api.ApiRequest;
@@ -11,7 +12,6 @@ import wavetank.core.api.monitor.MonitorData;
 import wavetank.core.api.monitor.MonitorOptions;
 import wavetank.core.api.monitor.ServerVariables;
 import wavetank.core.server.env.AccountConfig;
-import wavetank.core.server.handler.ApiContext;
 
 /** The monitoring endpoints of a server. They serve both system account requests and the HTTP monitoring port. */
 public final class MonitorService {
@@ -23,11 +23,32 @@ public final class MonitorService {
         record Failure(int code, String description) implements MonitorResult {}
     }
 
+    /** Prefix of the subjects of the server endpoints. */
+    public static final String SERVER_PREFIX = "$SYS.REQ.SERVER.";
+
+    /** Names of the server endpoints, which are the last token of their subjects. */
+    public static final List<String> SERVICES = List.of(
+            "IDZ",
+            "STATSZ",
+            "VARZ",
+            "SUBSZ",
+            "CONNZ",
+            "ROUTEZ",
+            "GATEWAYZ",
+            "LEAFZ",
+            "ACCOUNTZ",
+            "JSZ",
+            "HEALTHZ",
+            "PROFILEZ",
+            "EXPVARZ",
+            "IPQUEUESZ",
+            "RAFTZ");
+
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final int INTERNAL_ERROR = 500;
 
-    private final ApiContext api;
+    private final ServerStatus status;
     private final ServerReporter reporter;
     private final HealthzHandler health;
     private final RaftzHandler raft;
@@ -36,15 +57,15 @@ public final class MonitorService {
     private final RouteGatewayHandler links;
     private final AccountzHandler accounts;
 
-    public MonitorService(ApiContext api, ServerReporter reporter) {
-        this.api = api;
+    public MonitorService(ServerStatus status, ServerReporter reporter) {
+        this.status = status;
         this.reporter = reporter;
-        this.health = new HealthzHandler(api);
-        this.raft = new RaftzHandler(api);
-        this.variables = new VarzHandler(api, reporter);
-        this.connections = new ConnzHandler(api);
-        this.links = new RouteGatewayHandler(api);
-        this.accounts = new AccountzHandler(api);
+        this.health = new HealthzHandler(status);
+        this.raft = new RaftzHandler(status);
+        this.variables = new VarzHandler(status, reporter);
+        this.connections = new ConnzHandler(status);
+        this.links = new RouteGatewayHandler(status);
+        this.accounts = new AccountzHandler(status);
     }
 
     /**
@@ -60,7 +81,7 @@ public final class MonitorService {
         }
         boolean isRaftz = request instanceof ApiRequest.Monitor monitorRequest
                 && monitorRequest.options() instanceof MonitorOptions.Raftz;
-        if (isRaftz && !api.spec.isClustered()) {
+        if (isRaftz && !status.spec().isClustered()) {
             return errorResponse(NOT_FOUND, "No Raft nodes registered");
         }
         MonitorResult result = request instanceof ApiRequest.Monitor monitor
@@ -120,20 +141,21 @@ public final class MonitorService {
         }
         if (options instanceof MonitorOptions.Leafz) {
             return new MonitorResult.Success(
-                    new MonitorData.LeafNodes(api.spec.id(), api.env.clock().at(api.env.now())));
+                    new MonitorData.LeafNodes(status.spec().id(), status.wallTime()));
         }
         if (options instanceof MonitorOptions.Ipqueuesz queues) {
             return new MonitorResult.Success(queues(queues));
         }
         if (options instanceof MonitorOptions.Kick kick) {
-            return api.runtime.sockets().kick(kick.cid())
+            return status.sockets().kick(kick.cid())
                     ? new MonitorResult.Success(new MonitorData.NoData())
                     : failed("no such client or leafnode id");
         }
         if (options instanceof MonitorOptions.Idz) {
-            return new MonitorResult.Success(new MonitorData.Identity(api.spec.name(), api.spec.host(), api.spec.id()));
+            return new MonitorResult.Success(new MonitorData.Identity(
+                    status.spec().name(), status.spec().host(), status.spec().id()));
         }
-        return failed("the simulator has no process to look into");
+        return failed("process profiling data is not simulated");
     }
 
     private static MonitorResult failed(String description) {
@@ -142,8 +164,8 @@ public final class MonitorService {
 
     /** Returns the data for {@code $SYS.REQ.ACCOUNT.<account>.JSZ}. */
     public MonitorResult accountJsz(String account, JszOptions options) {
-        AccountConfig spec = api.accounts.get(account);
-        if (api.meta.memberOrNull() == null) {
+        AccountConfig spec = status.accounts().get(account);
+        if (status.metaNode() == null) {
             return failed("jetstream not enabled");
         }
         if (!accounts.hasAccount(account)) {

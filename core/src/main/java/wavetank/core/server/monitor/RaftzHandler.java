@@ -15,29 +15,34 @@ import wavetank.core.api.stream.StreamState;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
-import wavetank.core.server.handler.ApiContext;
+import wavetank.core.server.env.AccountConfig;
+import wavetank.core.server.env.NodeInfo;
+import wavetank.core.server.meta.MetaGroup;
 import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 
 /** Handler for RAFTZ: the Raft nodes on this server. The meta group is listed under the system account. */
 final class RaftzHandler {
-    private final ApiContext api;
+    private final ServerStatus status;
 
-    RaftzHandler(ApiContext api) {
-        this.api = api;
+    RaftzHandler(ServerStatus status) {
+        this.status = status;
     }
 
     RaftGroups groups(MonitorOptions.Raftz options) {
-        String account = options.account().isEmpty() ? ApiContext.SYSTEM_ACCOUNT : options.account();
+        String account = options.account().isEmpty() ? AccountConfig.SYSTEM_ACCOUNT : options.account();
         SortedMap<String, RaftGroups.Group> groups = new TreeMap<>();
-        if (account.equals(ApiContext.SYSTEM_ACCOUNT) && api.spec.isClustered()) {
-            add(groups, options.group(), api.meta.memberOrNull());
+        RaftView meta = status.metaNode();
+        if (meta != null
+                && account.equals(AccountConfig.SYSTEM_ACCOUNT)
+                && status.spec().isClustered()) {
+            add(groups, options.group(), MetaGroup.NAME, meta);
         }
-        for (HostedStream stream : api.streamManager.streams()) {
-            if (stream.assignment.account().equals(account)) {
-                add(groups, options.group(), stream.node.memberOrNull());
-                for (HostedConsumer consumer : stream.consumers.values()) {
-                    add(groups, options.group(), consumer.node.memberOrNull());
+        for (HostedStream stream : status.streams()) {
+            if (stream.assignment().account().equals(account)) {
+                add(groups, options.group(), stream.node().memberOrNull());
+                for (HostedConsumer consumer : stream.consumers().values()) {
+                    add(groups, options.group(), consumer.node().memberOrNull());
                 }
             }
         }
@@ -49,8 +54,14 @@ final class RaftzHandler {
     }
 
     private void add(SortedMap<String, RaftGroups.Group> groups, String groupFilter, @Nullable RaftMember member) {
-        if (member != null && (groupFilter.isEmpty() || groupFilter.equals(member.group()))) {
-            groups.put(member.group(), group(member.view()));
+        if (member != null) {
+            add(groups, groupFilter, member.group(), member.view());
+        }
+    }
+
+    private void add(SortedMap<String, RaftGroups.Group> groups, String groupFilter, String name, RaftView view) {
+        if (groupFilter.isEmpty() || groupFilter.equals(name)) {
+            groups.put(name, group(view));
         }
     }
 
@@ -61,7 +72,7 @@ final class RaftzHandler {
     private RaftGroups.Group group(RaftView view) {
         long replayed = view.hadLeader() ? 0 : view.commit(); // entries recovered from disk count as applied
         return new RaftGroups.Group(
-                api.directory.id(view.self()),
+                status.directory().id(view.self()),
                 view.role().name(),
                 view.clusterSize(),
                 view.quorumSize(),
@@ -73,14 +84,14 @@ final class RaftzHandler {
                 Math.max(replayed, view.applied()),
                 view.isCatchingUp(),
                 id(view.leader()),
-                view.isLeader() ? api.env.clock().at(view.leaderSince()) : null,
+                view.isLeader() ? status.wallTimeAt(view.leaderSince()) : null,
                 view.hadLeader(),
                 view.term(),
                 id(view.votedFor()),
                 view.lastTerm(),
                 view.lastIndex(),
                 true,
-                ApiContext.SYSTEM_ACCOUNT,
+                AccountConfig.SYSTEM_ACCOUNT,
                 0,
                 0,
                 0,
@@ -90,7 +101,7 @@ final class RaftzHandler {
     }
 
     private String id(int peer) {
-        return peer == RaftView.NO_PEER ? "" : api.directory.id(peer);
+        return peer == RaftView.NO_PEER ? "" : status.directory().id(peer);
     }
 
     /**
@@ -99,7 +110,7 @@ final class RaftzHandler {
      */
     private StreamState walState(RaftView view) {
         long entries = view.lastIndex() - view.firstIndex() + 1;
-        Instant created = api.env.clock().at(view.startedAt());
+        Instant created = status.wallTimeAt(view.startedAt());
         return new StreamState(
                 entries,
                 entries == 0 ? 0 : view.logBytes(),
@@ -119,17 +130,18 @@ final class RaftzHandler {
         SortedMap<String, RaftGroups.Peer> peers = new TreeMap<>();
         for (long remaining = view.peers() & ~(1L << view.self()); remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
-            peers.put(api.directory.id(peer), peer(view, peer));
+            peers.put(status.directory().id(peer), peer(view, peer));
         }
         return peers;
     }
 
     private RaftGroups.Peer peer(RaftView view, int peer) {
+        NodeInfo node = status.node(peer);
         long lastContact = view.lastContact(peer);
         return new RaftGroups.Peer(
-                api.nodes.get(peer) == null ? "" : api.nodes.nameOf(peer),
+                node == null ? "" : node.name(),
                 !view.hasPendingChange(peer),
                 view.role() == Role.LEADER ? view.replicated(peer) : 0,
-                lastContact < 0 ? -1 : (api.env.now() - lastContact) * NANOS_PER_MICRO);
+                lastContact < 0 ? -1 : (status.now() - lastContact) * NANOS_PER_MICRO);
     }
 }

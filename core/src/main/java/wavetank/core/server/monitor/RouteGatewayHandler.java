@@ -2,7 +2,6 @@ package wavetank.core.server.monitor;
 
 import static wavetank.core.kernel.Micros.NANOS_PER_MICRO;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -11,9 +10,9 @@ import wavetank.core.api.monitor.ConnectionList;
 import wavetank.core.api.monitor.GatewayList;
 import wavetank.core.api.monitor.MonitorOptions;
 import wavetank.core.api.monitor.RouteList;
-import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.AccountConfig;
 import wavetank.core.server.env.ServerSockets;
-import wavetank.core.server.handler.ApiContext;
 
 /**
  * Handler for ROUTEZ and GATEWAYZ. Each simulated route is reported as the connection pool that a real server would
@@ -28,21 +27,21 @@ final class RouteGatewayHandler {
 
     private static final int INTEREST_ONLY_THRESHOLD = 1_000;
 
-    private final ApiContext api;
+    private final ServerStatus status;
     private final AddressResolver addresses;
     private final GatewaySelector gatewaySelector;
 
-    RouteGatewayHandler(ApiContext api) {
-        this.api = api;
-        this.addresses = new AddressResolver(api);
-        this.gatewaySelector = new GatewaySelector(api);
+    RouteGatewayHandler(ServerStatus status) {
+        this.status = status;
+        this.addresses = new AddressResolver(status);
+        this.gatewaySelector = new GatewaySelector(status);
     }
 
     // ---- routes
 
     RouteList routes() {
         List<ServerSockets.Peer> peers =
-                api.runtime.sockets().peers().stream().filter(this::isInCluster).toList();
+                status.sockets().peers().stream().filter(this::isInCluster).toList();
         List<RouteList.Route> routes = new ArrayList<>();
         for (ServerSockets.Peer peer : peers) {
             for (int i = 0; i < VarzHandler.ROUTE_POOL_SIZE; i++) {
@@ -50,37 +49,33 @@ final class RouteGatewayHandler {
             }
         }
         for (ServerSockets.Peer peer : peers) {
-            routes.add(route(peer, routes.size() + 1, ApiContext.SYSTEM_ACCOUNT));
+            routes.add(route(peer, routes.size() + 1, AccountConfig.SYSTEM_ACCOUNT));
         }
-        return new RouteList(api.spec.id(), api.spec.name(), now(), List.copyOf(routes));
+        return new RouteList(status.spec().id(), status.spec().name(), status.wallTime(), List.copyOf(routes));
     }
 
     private boolean isInCluster(ServerSockets.Peer peer) {
-        return addresses.clusterOf(peer.index()).equals(api.spec.cluster());
-    }
-
-    private Instant now() {
-        return api.env.clock().at(api.env.now());
+        return addresses.clusterOf(peer.index()).equals(status.spec().cluster());
     }
 
     /**
      * Builds one route entry. Both servers connect to each other, and the connection made by the lower index is kept.
      */
     private RouteList.Route route(ServerSockets.Peer peer, int rid, String account) {
-        boolean solicited = api.spec.index() < peer.index();
+        boolean solicited = status.spec().index() < peer.index();
         int subscriptions = account.isEmpty() ? 0 : subscriptions(peer.index());
         return new RouteList.Route(
                 rid,
                 peer.id(),
-                api.directory.name(peer.index()),
+                status.directory().name(peer.index()),
                 true,
                 true,
                 LOCAL,
                 solicited ? AddressResolver.CLUSTER_PORT : FIRST_EPHEMERAL_PORT + rid,
-                api.env.clock().at(peer.since()),
-                now(),
+                status.wallTimeAt(peer.since()),
+                status.wallTime(),
                 peer.rttMicros() * NANOS_PER_MICRO,
-                (api.env.now() - peer.since()) * NANOS_PER_MICRO,
+                (status.now() - peer.since()) * NANOS_PER_MICRO,
                 0,
                 0,
                 0,
@@ -96,10 +91,10 @@ final class RouteGatewayHandler {
 
     /** Returns the number of system account subscriptions that a peer has advertised. */
     private int subscriptions(int peer) {
-        SubscriptionCounter count = new SubscriptionCounter(api);
-        RaftMember meta = api.meta.memberOrNull();
+        SubscriptionCounter count = new SubscriptionCounter(status);
+        RaftView meta = status.metaNode();
         return count.forServer(peer)
-                + (meta != null && meta.view().leader() == peer ? SubscriptionCounter.PER_META_LEADER : 0);
+                + (meta != null && meta.leader() == peer ? SubscriptionCounter.PER_META_LEADER : 0);
     }
 
     // ---- gateways
@@ -121,10 +116,10 @@ final class RouteGatewayHandler {
             }
         }
         return new GatewayList(
-                api.spec.id(),
-                now(),
-                isSupercluster ? api.spec.cluster() : "",
-                isSupercluster ? api.spec.host() : "",
+                status.spec().id(),
+                status.wallTime(),
+                isSupercluster ? status.spec().cluster() : "",
+                isSupercluster ? status.spec().host() : "",
                 isSupercluster ? AddressResolver.GATEWAY_PORT : 0,
                 outbound,
                 inbound);
@@ -142,12 +137,12 @@ final class RouteGatewayHandler {
                 "",
                 LOCAL,
                 outbound ? AddressResolver.GATEWAY_PORT : FIRST_EPHEMERAL_PORT + cid,
-                api.env.clock().at(peer.since()),
-                now(),
+                status.wallTimeAt(peer.since()),
+                status.wallTime(),
                 null,
                 "",
                 peer.rttMicros() * NANOS_PER_MICRO,
-                (api.env.now() - peer.since()) * NANOS_PER_MICRO,
+                (status.now() - peer.since()) * NANOS_PER_MICRO,
                 0,
                 0,
                 0,
@@ -171,8 +166,8 @@ final class RouteGatewayHandler {
         if (!options.accounts() && options.accountName().isEmpty()) {
             return accounts;
         }
-        List<String> names = new ArrayList<>(api.accounts.keySet());
-        names.add(0, ApiContext.SYSTEM_ACCOUNT);
+        List<String> names = new ArrayList<>(status.accounts().keySet());
+        names.add(0, AccountConfig.SYSTEM_ACCOUNT);
         for (String name : names) {
             if (options.accountName().isEmpty() || options.accountName().equals(name)) {
                 accounts.add(new GatewayList.Account(name, INTEREST_ONLY, 0, INTEREST_ONLY_THRESHOLD, 0, 0));

@@ -1,6 +1,5 @@
 package wavetank.core.server.monitor;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -33,19 +32,16 @@ import wavetank.core.api.stream.Storage;
 import wavetank.core.kernel.NameHash;
 import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.meta.StreamAssignment;
-import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 import wavetank.core.server.env.AccountConfig;
 import wavetank.core.server.env.NodeInfo;
 import wavetank.core.server.env.ServerDisk;
 import wavetank.core.server.env.ServerSockets;
 import wavetank.core.server.env.ServerSpec;
-import wavetank.core.server.handler.ApiContext;
-import wavetank.core.server.meta.MetaController;
+import wavetank.core.server.meta.MetaGroup;
 import wavetank.core.server.replica.AccountUsageTracker;
 import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
-import wavetank.core.server.replica.SourceManager;
 
 /** Builds a server's JSZ, STATSZ and account info reports. */
 public final class ServerReporter {
@@ -57,12 +53,12 @@ public final class ServerReporter {
 
     private static final int DEFAULT_LIMIT = 1_024;
 
-    private final ApiContext api;
+    private final ServerStatus status;
     private final AccountUsageTracker usage;
     private long messagesSent;
 
-    public ServerReporter(ApiContext api, AccountUsageTracker usage) {
-        this.api = api;
+    public ServerReporter(ServerStatus status, AccountUsageTracker usage) {
+        this.status = status;
         this.usage = usage;
     }
 
@@ -70,7 +66,7 @@ public final class ServerReporter {
 
     /** Returns the sender block for a system message, and advances its sequence number. */
     public ServerInfo serverInfo() {
-        ServerSpec spec = api.spec;
+        ServerSpec spec = status.spec();
         return new ServerInfo(
                 spec.name(),
                 spec.host(),
@@ -82,15 +78,11 @@ public final class ServerReporter {
                 true,
                 JETSTREAM_FLAGS,
                 ++messagesSent,
-                now());
-    }
-
-    private Instant now() {
-        return api.env.clock().at(api.env.now());
+                status.wallTime());
     }
 
     public JetStreamConfig config(boolean withDirectory) {
-        ServerSpec spec = api.spec;
+        ServerSpec spec = status.spec();
         return new JetStreamConfig(
                 spec.maxMemory(),
                 spec.maxStorage(),
@@ -107,16 +99,16 @@ public final class ServerReporter {
         return new JetStreamUsage(
                 usage.localBytes(Storage.MEMORY),
                 usage.localBytes(Storage.FILE),
-                api.streamManager.reserved(Storage.MEMORY),
-                api.streamManager.reserved(Storage.FILE),
+                status.reservedBytes(Storage.MEMORY),
+                status.reservedBytes(Storage.FILE),
                 enabledAccounts(),
-                api.spec.isClustered() ? api.runtime.memberCount() : 0,
-                api.counters.serverStats());
+                status.spec().isClustered() ? status.raftNodeCount() : 0,
+                status.apiStats());
     }
 
     private int enabledAccounts() {
         int enabled = 0;
-        for (AccountConfig account : api.accounts.values()) {
+        for (AccountConfig account : status.accounts().values()) {
             enabled += account.jetStream() ? 1 : 0;
         }
         return enabled;
@@ -126,10 +118,10 @@ public final class ServerReporter {
 
     /** Returns the JSZ data, or null if the request is for the meta leader only and this server is not the leader. */
     public @Nullable JetStreamInfo jetStream(JszOptions options) {
-        if (options.leaderOnly() && !api.meta.isLeader()) {
+        if (options.leaderOnly() && !status.isMetaLeader()) {
             return null;
         }
-        RaftMember meta = api.meta.memberOrNull();
+        RaftView meta = status.metaNode();
         return meta == null ? disabledInfo() : enabledInfo(meta, options);
     }
 
@@ -137,8 +129,8 @@ public final class ServerReporter {
     private JetStreamInfo disabledInfo() {
         return new JetStreamInfo(
                 new JetStreamUsage(0, 0, 0, 0, 0, 0, new ApiStats(0, 0, 0, 0)),
-                api.spec.id(),
-                now(),
+                status.spec().id(),
+                status.wallTime(),
                 true,
                 new JetStreamConfig(0, 0, "", 0, false, "", false, "", false),
                 new JetStreamLimits(0, 0, 0, 0),
@@ -153,30 +145,28 @@ public final class ServerReporter {
                 0);
     }
 
-    private JetStreamInfo enabledInfo(RaftMember meta, JszOptions options) {
-        ServerDisk.DiskSummary onDisk = api.streamManager.isAwaitingAssignments()
-                ? api.streamManager.diskSummary()
-                : ServerDisk.DiskSummary.EMPTY;
+    private JetStreamInfo enabledInfo(RaftView meta, JszOptions options) {
+        ServerDisk.DiskSummary onDisk = usage.awaitingAssignments();
         int streams = onDisk.streams();
         int streamLeaders = onDisk.streams();
         int consumers = onDisk.consumers();
         int consumerLeaders = onDisk.consumers();
         long messages = onDisk.messages();
         long bytes = onDisk.bytes();
-        for (HostedStream stream : api.streamManager.streams()) {
+        for (HostedStream stream : status.streams()) {
             streams++;
-            streamLeaders += stream.node.isLeader() ? 1 : 0;
-            messages += stream.node.store().messages();
-            bytes += stream.node.store().bytes();
-            for (HostedConsumer consumer : stream.consumers.values()) {
+            streamLeaders += stream.node().isLeader() ? 1 : 0;
+            messages += stream.node().store().messages();
+            bytes += stream.node().store().bytes();
+            for (HostedConsumer consumer : stream.consumers().values()) {
                 consumers++;
-                consumerLeaders += consumer.node.isLeader() ? 1 : 0;
+                consumerLeaders += consumer.node().isLeader() ? 1 : 0;
             }
         }
         return new JetStreamInfo(
                 usage(),
-                api.spec.id(),
-                now(),
+                status.spec().id(),
+                status.wallTime(),
                 false,
                 config(true),
                 limits(),
@@ -192,7 +182,7 @@ public final class ServerReporter {
     }
 
     JetStreamLimits limits() {
-        return new JetStreamLimits(0, 0, api.spec.maxHaAssets(), 0);
+        return new JetStreamLimits(0, 0, status.spec().maxHaAssets(), 0);
     }
 
     /**
@@ -201,36 +191,38 @@ public final class ServerReporter {
      * @param useGroupName whether a follower reports the group name instead of the cluster name, as STATSZ does
      */
     @Nullable
-    MetaClusterInfo metaCluster(RaftMember meta, boolean useGroupName) {
-        if (!api.spec.isClustered()) {
+    MetaClusterInfo metaCluster(RaftView meta, boolean useGroupName) {
+        if (!status.spec().isClustered()) {
             return null;
         }
-        RaftView view = meta.view();
-        boolean isLeader = api.meta.isLeader();
-        String leader = api.infos.clusters().leaderName(view);
-        String peer = view.leader() == RaftView.NO_PEER ? NameHash.of("") : api.directory.id(view.leader());
+
+        boolean isLeader = status.isMetaLeader();
+        String leader = status.infos().clusters().leaderName(meta);
+        String peer = meta.leader() == RaftView.NO_PEER
+                ? NameHash.of("")
+                : status.directory().id(meta.leader());
         return new MetaClusterInfo(
-                useGroupName && !isLeader ? MetaController.GROUP : api.spec.cluster(),
+                useGroupName && !isLeader ? MetaGroup.NAME : status.spec().cluster(),
                 leader,
                 peer,
-                isLeader ? api.infos.clusters().metaReplicas(view) : null,
-                view.clusterSize(),
+                isLeader ? status.infos().clusters().metaReplicas(meta) : null,
+                meta.clusterSize(),
                 0,
                 0,
                 0,
-                api.meta.snapshots().info(view));
+                status.metaSnapshotInfo(meta));
     }
 
     private List<AccountDetail> accountDetails(JszOptions options) {
         boolean accounts = options.accounts() || options.streams() || options.consumers();
         List<AccountDetail> details = new ArrayList<>();
         if (!options.account().isEmpty()) {
-            AccountConfig account = api.accounts.get(options.account());
+            AccountConfig account = status.accounts().get(options.account());
             if (account != null && account.jetStream()) {
                 details.add(account(account, options));
             }
         } else if (accounts) {
-            for (AccountConfig account : api.accounts.values()) {
+            for (AccountConfig account : status.accounts().values()) {
                 if (account.jetStream()) {
                     details.add(account(account, options));
                 }
@@ -256,9 +248,9 @@ public final class ServerReporter {
 
     private List<StreamDetail> streams(AccountConfig account, JszOptions options) {
         List<StreamDetail> details = new ArrayList<>();
-        for (HostedStream hosted : api.streamManager.streams()) {
-            boolean included = !options.streamLeaderOnly() || hosted.node.isLeader();
-            if (included && hosted.assignment.account().equals(account.name())) {
+        for (HostedStream hosted : status.streams()) {
+            boolean included = !options.streamLeaderOnly() || hosted.node().isLeader();
+            if (included && hosted.assignment().account().equals(account.name())) {
                 details.add(stream(hosted, options));
             }
         }
@@ -266,25 +258,27 @@ public final class ServerReporter {
     }
 
     private StreamDetail stream(HostedStream hosted, JszOptions options) {
-        StreamAssignment assignment = hosted.assignment;
-        boolean isClustered = api.spec.isClustered();
+        StreamAssignment assignment = hosted.assignment();
+        boolean isClustered = status.spec().isClustered();
         boolean raft = options.raft() && isClustered;
         List<ConsumerInfo> consumers = new ArrayList<>();
         List<ConsumerRaftGroup> groups = new ArrayList<>();
-        for (HostedConsumer consumer : hosted.consumers.values()) {
-            ConsumerInfo info = api.infos.consumer(consumer, false);
+        for (HostedConsumer consumer : hosted.consumers().values()) {
+            ConsumerInfo info = status.infos().consumer(consumer, false);
             consumers.add(options.config() ? info : info.withConfig(ConsumerConfig.NONE));
-            groups.add(raftGroup(consumer.assignment));
+            groups.add(raftGroup(consumer.assignment()));
         }
         return new StreamDetail(
                 assignment.name(),
                 assignment.created(),
-                isClustered ? api.infos.cluster(hosted) : api.infos.clusters().withSelfAsLeader(),
+                isClustered
+                        ? status.infos().cluster(hosted)
+                        : status.infos().clusters().withSelfAsLeader(),
                 options.config() ? assignment.config() : null,
-                hosted.node.state(false, "").withConsumerCount(consumers.size()),
+                hosted.node().state(false, "").withConsumerCount(consumers.size()),
                 options.consumers() ? List.copyOf(consumers) : null,
-                SourceManager.mirrorInfo(hosted),
-                SourceManager.sourceInfos(hosted),
+                hosted.mirrorInfo(),
+                hosted.sourceInfos(),
                 raft ? assignment.group().name() : "",
                 raft && options.consumers() ? List.copyOf(groups) : List.of());
     }
@@ -297,19 +291,19 @@ public final class ServerReporter {
 
     /** Returns the STATSZ data. Memory and CPU figures are those of a small real server. */
     public ServerStats stats() {
-        RaftMember meta = api.meta.memberOrNull();
-        ServerSockets sockets = api.runtime.sockets();
+        RaftView meta = status.metaNode();
+        ServerSockets sockets = status.sockets();
         DataStats sent = VarzHandler.sent(sockets);
         DataStats received = VarzHandler.received(sockets);
         return new ServerStats(
-                api.spec.started(),
+                status.spec().started(),
                 VarzHandler.MEMORY,
                 VarzHandler.CORES,
                 0,
                 sockets.clients().size(),
                 sockets.totalConnections(),
                 activeAccounts(),
-                new SubscriptionCounter(api).total(),
+                new SubscriptionCounter(status).total(),
                 sent,
                 sent,
                 received,
@@ -317,7 +311,7 @@ public final class ServerReporter {
                 0,
                 routes(),
                 gateways(),
-                api.nodes.activeServerCount(),
+                status.activeServerCount(),
                 meta == null ? null : config(false),
                 meta == null ? null : usage(),
                 meta == null ? null : metaCluster(meta, true),
@@ -327,8 +321,8 @@ public final class ServerReporter {
     /** Counts the system account and the accounts with a stream on this server. */
     private int activeAccounts() {
         Set<String> accounts = new HashSet<>();
-        for (HostedStream hosted : api.streamManager.streams()) {
-            accounts.add(hosted.assignment.account());
+        for (HostedStream hosted : status.streams()) {
+            accounts.add(hosted.assignment().account());
         }
         return 1 + accounts.size();
     }
@@ -338,12 +332,14 @@ public final class ServerReporter {
 
     private List<RouteStat> routes() {
         List<RouteStat> routes = new ArrayList<>();
-        for (int peer = 0; peer < api.directory.size(); peer++) {
-            NodeInfo node = api.nodes.get(peer);
-            if (node == null || !api.nodes.isConnected(peer) || peer == api.spec.index()) {
+        for (int peer = 0; peer < status.directory().size(); peer++) {
+            NodeInfo node = status.node(peer);
+            if (node == null
+                    || !status.isConnected(peer)
+                    || peer == status.spec().index()) {
                 continue;
             }
-            if (node.cluster().equals(api.spec.cluster())) {
+            if (node.cluster().equals(status.spec().cluster())) {
                 for (int i = 0; i < CONNECTIONS_PER_ROUTE; i++) {
                     routes.add(new RouteStat(routes.size() + 1, node.name(), DataStats.NONE, DataStats.NONE, 0));
                 }
@@ -353,7 +349,7 @@ public final class ServerReporter {
     }
 
     private List<GatewayStat> gateways() {
-        GatewaySelector gatewaySelector = new GatewaySelector(api);
+        GatewaySelector gatewaySelector = new GatewaySelector(status);
         List<String> inbound = gatewaySelector.inboundClusters();
         List<GatewayStat> gateways = new ArrayList<>();
         for (String cluster : gatewaySelector.outboundClusters()) {
@@ -371,20 +367,21 @@ public final class ServerReporter {
 
     /** Returns the data for {@code $JS.API.INFO}. */
     public AccountInfo accountInfo(String account) {
-        AccountConfig spec = api.accounts.get(account);
+        AccountConfig spec = status.accounts().get(account);
         AccountLimits limits = spec == null ? AccountLimits.UNLIMITED : spec.limits();
         int consumers = 0;
         Map<Storage, Long> reserved = new EnumMap<>(Storage.class);
-        List<StreamAssignment> streams = api.meta.state().streams(account);
+        List<StreamAssignment> streams = status.assignments().streams(account);
         for (StreamAssignment stream : streams) {
-            consumers += api.meta.state().consumers(account, stream.name()).size();
-            if (!api.spec.isClustered()) {
-                consumers += api.streamManager.sources().directConsumerCount(account, stream.name());
+            consumers += status.assignments().consumers(account, stream.name()).size();
+            HostedStream hosted = status.stream(account, stream.name());
+            if (hosted != null && !status.spec().isClustered()) {
+                consumers += hosted.directConsumerCount();
             }
             reserved.merge(
                     stream.config().storage(), Math.max(0, stream.config().maxBytes()), Long::sum);
         }
-        ApiStats stats = usage.apiStats(account, api.spec.release().apiLevel);
+        ApiStats stats = usage.apiStats(account, status.spec().release().apiLevel);
         return new AccountInfo(
                 usage.accountBytes(account, Storage.MEMORY),
                 usage.accountBytes(account, Storage.FILE),
@@ -393,7 +390,7 @@ public final class ServerReporter {
                 streams.size(),
                 consumers,
                 limits,
-                api.spec.domain(),
+                status.spec().domain(),
                 stats);
     }
 }

@@ -7,9 +7,9 @@ import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.meta.GroupAssignment;
 import wavetank.core.meta.MetaState;
 import wavetank.core.meta.StreamAssignment;
+import wavetank.core.server.env.AccountConfig;
 import wavetank.core.server.env.NodeInfo;
 import wavetank.core.server.env.ServerSockets;
-import wavetank.core.server.handler.ApiContext;
 
 /**
  * Computes the subscription counts in monitoring output. The simulator has no internal subscriptions, so it derives
@@ -41,20 +41,20 @@ final class SubscriptionCounter {
     /** Direct get subscriptions of one replica: by sequence and by subject. */
     private static final int PER_DIRECT_REPLICA = 2;
 
-    private final ApiContext api;
+    private final ServerStatus status;
 
-    SubscriptionCounter(ApiContext api) {
-        this.api = api;
+    SubscriptionCounter(ServerStatus status) {
+        this.status = status;
     }
 
     int total() {
         int sum = forSystemAccount() + count(AccountzHandler.GLOBAL_ACCOUNT);
-        for (String account : api.accounts.keySet()) {
+        for (String account : status.accounts().keySet()) {
             boolean isCounted =
-                    account.equals(ApiContext.SYSTEM_ACCOUNT) || account.equals(AccountzHandler.GLOBAL_ACCOUNT);
+                    account.equals(AccountConfig.SYSTEM_ACCOUNT) || account.equals(AccountzHandler.GLOBAL_ACCOUNT);
             sum += isCounted ? 0 : count(account);
         }
-        for (ServerSockets.Client client : api.runtime.sockets().clients()) {
+        for (ServerSockets.Client client : status.sockets().clients()) {
             sum += client.subscriptions().size();
         }
         return sum;
@@ -64,11 +64,11 @@ final class SubscriptionCounter {
      * Returns the system account's count, including the subscriptions advertised by the other servers of the cluster.
      */
     int forSystemAccount() {
-        if (!api.spec.isClustered()) {
+        if (!status.spec().isClustered()) {
             return STANDALONE + consumerCount();
         }
-        int sum = LOCAL_ONLY + forLeaders() + forServer(api.spec.index());
-        for (ServerSockets.Peer peer : api.runtime.sockets().peers()) {
+        int sum = LOCAL_ONLY + forLeaders() + forServer(status.spec().index());
+        for (ServerSockets.Peer peer : status.sockets().peers()) {
             sum += isInCluster(peer.index()) ? forServer(peer.index()) : 0;
         }
         return sum;
@@ -76,21 +76,22 @@ final class SubscriptionCounter {
 
     private int consumerCount() {
         int consumers = 0;
-        for (StreamAssignment stream : api.meta.state().streams()) {
-            consumers +=
-                    api.meta.state().consumers(stream.account(), stream.name()).size();
+        for (StreamAssignment stream : status.assignments().streams()) {
+            consumers += status.assignments()
+                    .consumers(stream.account(), stream.name())
+                    .size();
         }
         return consumers;
     }
 
     private boolean isInCluster(int peer) {
-        NodeInfo node = api.nodes.get(peer);
-        return node != null && node.cluster().equals(api.spec.cluster());
+        NodeInfo node = status.node(peer);
+        return node != null && node.cluster().equals(status.spec().cluster());
     }
 
     /** Returns the system account subscriptions of one server, excluding those that it has as a leader. */
     int forServer(int peer) {
-        MetaState state = api.meta.state();
+        MetaState state = status.assignments();
         int sum = PER_SERVER + PER_RAFT_NODE;
         for (StreamAssignment stream : state.streams()) {
             boolean member = stream.group().isReplicated() && stream.group().isMember(peer);
@@ -103,7 +104,7 @@ final class SubscriptionCounter {
     }
 
     private int forLeaders() {
-        MetaState state = api.meta.state();
+        MetaState state = status.assignments();
         int sum = PER_META_LEADER;
         for (StreamAssignment stream : state.streams()) {
             sum += forLeader(stream.group());
@@ -116,7 +117,7 @@ final class SubscriptionCounter {
 
     /** Returns the subscriptions of a group's leader. An unreplicated asset has only one, for info requests. */
     private int forLeader(GroupAssignment group) {
-        if (!group.cluster().equals(api.spec.cluster())) {
+        if (!group.cluster().equals(status.spec().cluster())) {
             return 0;
         }
         return group.isReplicated() ? PER_GROUP_LEADER : 1;
@@ -124,10 +125,10 @@ final class SubscriptionCounter {
 
     /** Returns an account's count: its imports, and the subscriptions of its streams and consumers in this cluster. */
     int count(String account) {
-        MetaState state = api.meta.state();
+        MetaState state = status.assignments();
         int sum = PER_ACCOUNT;
         for (StreamAssignment stream : state.streams(account)) {
-            if (stream.group().cluster().equals(api.spec.cluster())) {
+            if (stream.group().cluster().equals(status.spec().cluster())) {
                 StreamConfig config = stream.config();
                 int direct = (config.allowDirect() ? PER_DIRECT_REPLICA : 0)
                         + (config.mirrorDirect() ? PER_DIRECT_REPLICA : 0);

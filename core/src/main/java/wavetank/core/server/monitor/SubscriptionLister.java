@@ -5,9 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import wavetank.core.api.monitor.ConnectionList;
 import wavetank.core.api.subject.Subjects;
+import wavetank.core.server.env.AccountConfig;
 import wavetank.core.server.env.ServerSockets;
-import wavetank.core.server.handler.ApiContext;
-import wavetank.core.server.handler.ApiDispatcher;
 import wavetank.core.server.replica.HostedConsumer;
 import wavetank.core.server.replica.HostedStream;
 
@@ -16,7 +15,7 @@ import wavetank.core.server.replica.HostedStream;
  * Raft and server-to-server traffic are counted ({@link SubscriptionCounter}) but not listed.
  */
 final class SubscriptionLister {
-    private final ApiContext api;
+    private final ServerStatus status;
     private final String testSubject;
     private final List<ConnectionList.Subscription> result = new ArrayList<>();
 
@@ -24,13 +23,13 @@ final class SubscriptionLister {
     private long internalClientId;
 
     /** Creates a lister for subscriptions that match {@code testSubject}, or for all if it is empty. */
-    private SubscriptionLister(ApiContext api, String testSubject) {
-        this.api = api;
+    private SubscriptionLister(ServerStatus status, String testSubject) {
+        this.status = status;
         this.testSubject = testSubject;
     }
 
-    static List<ConnectionList.Subscription> list(ApiContext api, Iterable<String> accounts, String testSubject) {
-        SubscriptionLister lister = new SubscriptionLister(api, testSubject);
+    static List<ConnectionList.Subscription> list(ServerStatus status, Iterable<String> accounts, String testSubject) {
+        SubscriptionLister lister = new SubscriptionLister(status, testSubject);
         for (String account : accounts) {
             lister.internalClientId++;
             lister.addServices(account);
@@ -42,10 +41,10 @@ final class SubscriptionLister {
 
     private void addServices(String account) {
         List<String> subjects = new ArrayList<>();
-        if (account.equals(ApiContext.SYSTEM_ACCOUNT)) {
-            for (String service : ApiDispatcher.SERVICES) {
-                subjects.add(ApiDispatcher.SERVER_PREFIX + "PING." + service);
-                subjects.add(ApiDispatcher.SERVER_PREFIX + api.spec.id() + "." + service);
+        if (account.equals(AccountConfig.SYSTEM_ACCOUNT)) {
+            for (String service : MonitorService.SERVICES) {
+                subjects.add(MonitorService.SERVER_PREFIX + "PING." + service);
+                subjects.add(MonitorService.SERVER_PREFIX + status.spec().id() + "." + service);
             }
             subjects.add("$JS.API.>");
         } else {
@@ -56,16 +55,17 @@ final class SubscriptionLister {
     }
 
     private void addStreams(String account) {
-        for (HostedStream stream : api.streamManager.streams()) {
-            if (!stream.assignment.account().equals(account)) {
+        for (HostedStream stream : status.streams()) {
+            if (!stream.assignment().account().equals(account)) {
                 continue;
             }
-            if (stream.node.isLeader()) {
-                addInternal(account, stream.assignment.config().subjects());
+            if (stream.node().isLeader()) {
+                addInternal(account, stream.assignment().config().subjects());
             }
-            for (HostedConsumer consumer : stream.consumers.values()) {
-                if (consumer.node.isLeader()) {
-                    String name = stream.assignment.name() + "." + consumer.assignment.name();
+            for (HostedConsumer consumer : stream.consumers().values()) {
+                if (consumer.node().isLeader()) {
+                    String name = stream.assignment().name() + "."
+                            + consumer.assignment().name();
                     addInternal(
                             account, List.of("$JS.ACK." + name + ".*.*.*.*.*", "$JS.API.CONSUMER.MSG.NEXT." + name));
                 }
@@ -83,7 +83,7 @@ final class SubscriptionLister {
     }
 
     private void addClients(String account) {
-        for (ServerSockets.Client client : api.runtime.sockets().clients()) {
+        for (ServerSockets.Client client : status.sockets().clients()) {
             if (client.account().equals(account)) {
                 client.subscriptions().forEach(subscription -> add(account, subscription, client.id()));
             }

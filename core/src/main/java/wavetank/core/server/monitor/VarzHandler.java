@@ -11,10 +11,10 @@ import wavetank.core.api.monitor.DataStats;
 import wavetank.core.api.monitor.ServerVariables;
 import wavetank.core.kernel.Micros;
 import wavetank.core.kernel.NameHash;
-import wavetank.core.raft.RaftMember;
+import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.AccountConfig;
 import wavetank.core.server.env.ServerSockets;
 import wavetank.core.server.env.ServerSpec;
-import wavetank.core.server.handler.ApiContext;
 
 /** Handler for VARZ. Values that are not simulated (memory, CPU, build versions) are those of a small idle server. */
 final class VarzHandler {
@@ -41,20 +41,20 @@ final class VarzHandler {
             TIMEOUT_SECONDS,
             10 * Micros.SECOND * NANOS_PER_MICRO);
 
-    private final ApiContext api;
+    private final ServerStatus status;
     private final ServerReporter reporter;
     private final AddressResolver addresses;
 
-    VarzHandler(ApiContext api, ServerReporter reporter) {
-        this.api = api;
+    VarzHandler(ServerStatus status, ServerReporter reporter) {
+        this.status = status;
         this.reporter = reporter;
-        this.addresses = new AddressResolver(api);
+        this.addresses = new AddressResolver(status);
     }
 
     ServerVariables variables() {
-        ServerSpec spec = api.spec;
-        RaftMember meta = api.meta.memberOrNull();
-        Instant now = api.env.clock().at(api.env.now());
+        ServerSpec spec = status.spec();
+        RaftView meta = status.metaNode();
+        Instant now = status.wallTime();
         return new ServerVariables(
                 spec.id(),
                 spec.name(),
@@ -82,17 +82,17 @@ final class VarzHandler {
                 spec.started(),
                 "sha256:" + NameHash.digest(spec.toString()),
                 spec.tags(),
-                ApiContext.SYSTEM_ACCOUNT);
+                AccountConfig.SYSTEM_ACCOUNT);
     }
 
     private ServerVariables.Cluster cluster() {
-        if (!api.spec.isClustered()) {
+        if (!status.spec().isClustered()) {
             return ServerVariables.Cluster.NONE;
         }
-        String cluster = api.spec.cluster();
+        String cluster = status.spec().cluster();
         return new ServerVariables.Cluster(
                 cluster,
-                api.spec.host(),
+                status.spec().host(),
                 AddressResolver.CLUSTER_PORT,
                 TIMEOUT_SECONDS,
                 addresses.clusterUrls(cluster, AddressResolver.CLUSTER_PORT),
@@ -110,8 +110,8 @@ final class VarzHandler {
         return gateways.size() < 2
                 ? ServerVariables.Gateway.NONE
                 : new ServerVariables.Gateway(
-                        api.spec.cluster(),
-                        api.spec.host(),
+                        status.spec().cluster(),
+                        status.spec().host(),
                         AddressResolver.GATEWAY_PORT,
                         TIMEOUT_SECONDS,
                         TIMEOUT_SECONDS,
@@ -119,10 +119,10 @@ final class VarzHandler {
     }
 
     private ServerVariables.Counters counters() {
-        ServerSockets sockets = api.runtime.sockets();
+        ServerSockets sockets = status.sockets();
         int remotes = 0;
         for (ServerSockets.Peer peer : sockets.peers()) {
-            remotes += addresses.clusterOf(peer.index()).equals(api.spec.cluster()) ? 1 : 0;
+            remotes += addresses.clusterOf(peer.index()).equals(status.spec().cluster()) ? 1 : 0;
         }
         DataStats in = received(sockets);
         DataStats out = sent(sockets);
@@ -136,7 +136,7 @@ final class VarzHandler {
                 out,
                 out,
                 0,
-                new SubscriptionCounter(api).total());
+                new SubscriptionCounter(status).total());
     }
 
     /** Returns the traffic received from clients. Traffic between servers is not counted. */

@@ -7,11 +7,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import wavetank.core.api.ServerContext;
 import wavetank.core.api.monitor.ApiStats;
 import wavetank.core.api.stream.Storage;
-import wavetank.core.server.env.ApiCounters;
-import wavetank.core.server.env.ServerRuntime;
+import wavetank.core.server.env.ServerDisk;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.server.env.SystemMessage;
 
 /**
@@ -24,26 +23,23 @@ import wavetank.core.server.env.SystemMessage;
 public final class AccountUsageTracker {
     private static final long BROADCAST_DELAY = 250 * MILLISECOND;
 
-    private final ServerContext env;
-    private final ServerRuntime runtime;
-    private final StreamManager streamManager;
-    private final ApiCounters counters;
+    private final ServerServices server;
+    private final ReplicaRegistry replicas;
+    private final MetaProposer meta;
     private final SortedMap<Integer, SystemMessage.AccountUsage> remoteUsage = new TreeMap<>();
     private boolean broadcastScheduled;
 
-    public AccountUsageTracker(
-            ServerContext env, ServerRuntime runtime, StreamManager streamManager, ApiCounters counters) {
-        this.env = env;
-        this.runtime = runtime;
-        this.streamManager = streamManager;
-        this.counters = counters;
+    public AccountUsageTracker(ServerServices server, ReplicaRegistry replicas, MetaProposer meta) {
+        this.server = server;
+        this.replicas = replicas;
+        this.meta = meta;
     }
 
     /** Schedules a broadcast of the local usage. */
     public void onChanged() {
         if (!broadcastScheduled) {
             broadcastScheduled = true;
-            env.scheduler().schedule(BROADCAST_DELAY, this::broadcast);
+            server.env().scheduler().schedule(BROADCAST_DELAY, this::broadcast);
         }
     }
 
@@ -51,12 +47,12 @@ public final class AccountUsageTracker {
         broadcastScheduled = false;
         SystemMessage.AccountUsage local = localUsage();
         if (!local.calls().isEmpty()) {
-            runtime.broadcast(local);
+            server.runtime().broadcast(local);
         }
     }
 
-    public void onRemoteUsage(int server, SystemMessage.AccountUsage usage) {
-        remoteUsage.put(server, usage);
+    public void onRemoteUsage(int peer, SystemMessage.AccountUsage usage) {
+        remoteUsage.put(peer, usage);
     }
 
     /**
@@ -64,26 +60,50 @@ public final class AccountUsageTracker {
      * {@code sendClusterUsageUpdate}).
      */
     private SystemMessage.AccountUsage localUsage() {
-        SortedMap<String, Long> memory = streamManager.bytes(Storage.MEMORY);
-        SortedMap<String, Long> storage = streamManager.bytes(Storage.FILE);
+        SortedMap<String, Long> memory = bytesByAccount(Storage.MEMORY);
+        SortedMap<String, Long> storage = bytesByAccount(Storage.FILE);
         SortedSet<String> accounts = new TreeSet<>(memory.keySet());
         accounts.addAll(storage.keySet());
         remoteUsage.values().forEach(usage -> accounts.addAll(usage.calls().keySet()));
         SortedMap<String, ApiStats> calls = new TreeMap<>();
-        accounts.forEach(account -> calls.put(account, counters.accountStats(account)));
+        accounts.forEach(account -> calls.put(account, server.responder().accountStats(account)));
         return new SystemMessage.AccountUsage(memory, storage, Collections.unmodifiableSortedMap(calls));
+    }
+
+    private SortedMap<String, Long> bytesByAccount(Storage storage) {
+        return storage == Storage.FILE && isAwaitingAssignments()
+                ? server.disk().bytes()
+                : replicas.bytes(storage);
+    }
+
+    private boolean isAwaitingAssignments() {
+        return meta.isRecovering() && replicas.streams().isEmpty();
+    }
+
+    /**
+     * Returns the totals of the streams that a restarted server has loaded from disk, until it has recovered their
+     * assignments and created their replicas. Returns zeros afterwards (NATS {@code EnableJetStream}).
+     */
+    public ServerDisk.DiskSummary awaitingAssignments() {
+        return isAwaitingAssignments() ? server.disk().summary() : ServerDisk.DiskSummary.EMPTY;
+    }
+
+    /** Returns whether storing {@code bytes} more would exceed the account's limit. */
+    boolean exceedsLimit(String account, Storage storage, long bytes) {
+        long limit = server.limits(account).max(storage);
+        return limit >= 0 && accountBytes(account, storage) + bytes > limit;
     }
 
     /** Returns the bytes stored on this server by all accounts. */
     public long localBytes(Storage storage) {
-        return streamManager.bytes(storage).values().stream()
+        return bytesByAccount(storage).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }
 
     /** Returns the bytes stored by an account on all servers. */
     public long accountBytes(String account, Storage storage) {
-        long sum = streamManager.bytes(storage).getOrDefault(account, 0L);
+        long sum = bytesByAccount(storage).getOrDefault(account, 0L);
         for (SystemMessage.AccountUsage usage : remoteUsage.values()) {
             sum += (storage == Storage.FILE ? usage.storage() : usage.memory()).getOrDefault(account, 0L);
         }
@@ -96,7 +116,7 @@ public final class AccountUsageTracker {
      * @param level API level to report
      */
     public ApiStats apiStats(String account, int level) {
-        ApiStats local = counters.accountStats(account);
+        ApiStats local = server.responder().accountStats(account);
         long total = local.total();
         long errors = local.errors();
         for (SystemMessage.AccountUsage usage : remoteUsage.values()) {

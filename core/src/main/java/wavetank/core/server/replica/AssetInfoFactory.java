@@ -10,6 +10,7 @@ import wavetank.core.api.ApiRequest;
 import wavetank.core.api.ServerContext;
 import wavetank.core.api.common.ClientInfo;
 import wavetank.core.api.common.ClusterInfo;
+import wavetank.core.api.common.PeerInfo;
 import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.consumer.ConsumerInfo;
 import wavetank.core.api.consumer.SequenceInfo;
@@ -43,6 +44,11 @@ public final class AssetInfoFactory {
 
     public ClusterInfoFactory clusters() {
         return clusters;
+    }
+
+    /** Returns a group's members as advisories list them, or an empty list for an unreplicated asset. */
+    List<PeerInfo> members(@Nullable RaftMember member) {
+        return member == null ? List.of() : clusters.members(member.view());
     }
 
     /** Returns the info for a list response, which omits the server's version and API level metadata. */
@@ -90,8 +96,8 @@ public final class AssetInfoFactory {
                 state,
                 "",
                 cluster(hosted),
-                SourceManager.mirrorInfo(hosted),
-                SourceManager.sourceInfos(hosted),
+                hosted.mirrorInfo(),
+                hosted.sourceInfos(),
                 List.of(),
                 env.clock().at(env.now()));
     }

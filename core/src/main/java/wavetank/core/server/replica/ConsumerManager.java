@@ -1,7 +1,6 @@
 package wavetank.core.server.replica;
 
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import wavetank.core.api.Advisory;
 import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
@@ -21,7 +20,7 @@ import wavetank.core.meta.GroupAssignment;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
-import wavetank.core.server.meta.MetaController;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.source.SourceOutbox;
 
 /**
@@ -33,33 +32,41 @@ public final class ConsumerManager implements ConsumerListener {
     /** Status description sent to waiting pull requests when their consumer is deleted. */
     public static final String CONSUMER_DELETED = "Consumer Deleted";
 
-    private final StreamManager.ReplicaHost server;
-    private final StreamManager streamManager;
+    private final ServerServices server;
+    private final ReplicaRegistry replicas;
+    private final MetaProposer meta;
+    private final AssetInfoFactory infos;
+    private final RaftNodeManager raftNodes;
     private final MigrationDriver migration;
-    private final QuorumLossReporter quorumReporter;
     private final RetentionEnforcer retention;
-    private @Nullable InactiveConsumerReaper inactiveReaper;
+    private final SourceManager sources;
+    private final QuorumLossReporter quorumReporter;
+    private final InactiveConsumerReaper inactiveReaper;
 
     ConsumerManager(
-            StreamManager.ReplicaHost server,
-            StreamManager streamManager,
+            ServerServices server,
+            ReplicaRegistry replicas,
+            MetaProposer meta,
+            AssetInfoFactory infos,
+            RaftNodeManager raftNodes,
             MigrationDriver migration,
-            QuorumLossReporter quorumReporter,
-            RetentionEnforcer retention) {
+            RetentionEnforcer retention,
+            SourceManager sources) {
         this.server = server;
-        this.streamManager = streamManager;
+        this.replicas = replicas;
+        this.meta = meta;
+        this.infos = infos;
+        this.raftNodes = raftNodes;
         this.migration = migration;
-        this.quorumReporter = quorumReporter;
         this.retention = retention;
-    }
-
-    void connect(MetaController meta) {
-        inactiveReaper = new InactiveConsumerReaper(server.env(), server.world(), streamManager, meta);
+        this.sources = sources;
+        this.quorumReporter = new QuorumLossReporter(server.runtime());
+        this.inactiveReaper = new InactiveConsumerReaper(server.env(), server.runtime(), replicas, meta);
     }
 
     /** Applies a new or changed assignment of a consumer to this server. */
     public void assign(ConsumerAssignment assignment, boolean recovering) {
-        HostedStream stream = streamManager.stream(assignment.account(), assignment.stream());
+        HostedStream stream = replicas.stream(assignment.account(), assignment.stream());
         if (stream == null) {
             return;
         }
@@ -77,11 +84,10 @@ public final class ConsumerManager implements ConsumerListener {
     }
 
     private void logCreationFailure(ConsumerAssignment assignment, ApiError creationError) {
-        server.world()
-                .log(
-                        LogLevel.WARN,
-                        "Consumer create failed for '" + assignment.account() + " > " + assignment.stream() + " > "
-                                + assignment.name() + "': " + creationError);
+        server.log(
+                LogLevel.WARN,
+                "Consumer create failed for '" + assignment.account() + " > " + assignment.stream() + " > "
+                        + assignment.name() + "': " + creationError);
     }
 
     private void create(HostedStream stream, ConsumerAssignment assignment, boolean recovering) {
@@ -89,11 +95,12 @@ public final class ConsumerManager implements ConsumerListener {
         if (!recovering && assignment.state() instanceof ConsumerSnapshot initialState) {
             state.restore(initialState);
         }
-        SourceOutbox feed =
-                assignment.config().sourcing() ? streamManager.sources().newOutbox(assignment) : null;
+        SourceOutbox sourceOutbox = assignment.config().sourcing() ? sources.newOutbox(assignment) : null;
         ServerContext env = server.env();
         ConsumerNode node = new ConsumerNode(
-                feed == null ? env : new ServerContext(env.server(), env.scheduler(), env.clock(), env.random(), feed),
+                sourceOutbox == null
+                        ? env
+                        : new ServerContext(env.server(), env.scheduler(), env.clock(), env.random(), sourceOutbox),
                 assignment.account(),
                 assignment.stream(),
                 assignment.name(),
@@ -102,24 +109,21 @@ public final class ConsumerManager implements ConsumerListener {
                 stream.files.store(),
                 state,
                 this);
-        HostedConsumer hosted = new HostedConsumer(assignment, node, feed, recovering);
+        HostedConsumer hosted = new HostedConsumer(assignment, node, sourceOutbox, recovering);
         stream.consumers.put(assignment.name(), hosted);
         if (assignment.group().isReplicated()) {
-            node.attach(streamManager.startMember(assignment.group(), recovering, node));
-            hosted.sendStateWhenLeader =
-                    assignment.group().bootstrapPeer() == server.env().server();
+            node.attach(raftNodes.start(assignment.group(), recovering, node));
+            hosted.sendStateWhenLeader = assignment.group().bootstrapPeer() == server.self();
         } else {
             if (ConsumerPlanner.replicas(assignment.config(), stream.assignment.config()) > 1) {
                 node.forceStartAtFirstSeq();
             }
-            streamManager.whenMetaCurrent(() -> leadUnreplicated(hosted));
+            meta.whenCurrent(() -> leadUnreplicated(hosted));
         }
     }
 
     private void leadUnreplicated(HostedConsumer hosted) {
-        ConsumerAssignment assignment = hosted.assignment;
-        if (streamManager.consumer(assignment.account(), assignment.stream(), assignment.name()) == hosted
-                && !assignment.group().isReplicated()) {
+        if (replicas.contains(hosted) && !hosted.assignment.group().isReplicated()) {
             hosted.node.leadUnreplicated();
         }
     }
@@ -149,7 +153,7 @@ public final class ConsumerManager implements ConsumerListener {
             }
         } else if (member == null) {
             hosted.sendStateWhenLeader = true;
-            hosted.node.attach(streamManager.startMember(after, recovering, hosted.node));
+            hosted.node.attach(raftNodes.start(after, recovering, hosted.node));
         } else {
             if (member.view().desiredPeers() != after.peerSet()) {
                 member.updateKnownPeers(after.peerSet());
@@ -162,7 +166,7 @@ public final class ConsumerManager implements ConsumerListener {
         if (hosted.node.isLeader()) {
             respond(hosted);
             migration.schedule(hosted);
-            streamManager.sources().announce(hosted);
+            sources.announce(hosted);
         }
     }
 
@@ -171,18 +175,18 @@ public final class ConsumerManager implements ConsumerListener {
      * cluster (NATS {@code clearResponded}).
      */
     private boolean isAnnouncedAgain(GroupAssignment before, GroupAssignment after) {
-        return server.isClustered() && !before.isReplicated() && !after.isReplicated();
+        return server.spec().isClustered() && !before.isReplicated() && !after.isReplicated();
     }
 
     private void respond(HostedConsumer hosted) {
         Inbox reply = hosted.assignment.reply();
         if (!hosted.responded && !reply.isNone()) {
-            streamManager.afterLeaderStartup(() -> {
-                server.respond(
-                        hosted.assignment.account(),
-                        reply,
-                        new ApiResponse.Consumer(
-                                "consumer_create_response", server.infos().newConsumer(hosted)));
+            raftNodes.afterLeaderStartup(() -> {
+                server.responder()
+                        .respondIfRequested(
+                                hosted.assignment.account(),
+                                reply,
+                                new ApiResponse.Consumer("consumer_create_response", infos.newConsumer(hosted)));
                 if (!hosted.announced) {
                     hosted.announced = true;
                     publishAdvisory(hosted, Advisory.ActionType.CREATE);
@@ -204,7 +208,7 @@ public final class ConsumerManager implements ConsumerListener {
      * @param status description sent to waiting pull requests, or empty to send none
      */
     public void delete(String account, String stream, String consumer, String status) {
-        HostedStream hosted = streamManager.stream(account, stream);
+        HostedStream hosted = replicas.stream(account, stream);
         HostedConsumer found = hosted == null ? null : hosted.consumers.get(consumer);
         if (hosted != null && found != null) {
             remove(hosted, found, RaftView.NO_PEER, status);
@@ -220,7 +224,7 @@ public final class ConsumerManager implements ConsumerListener {
      * @param preferred peer to transfer leadership to
      */
     public void release(String account, String stream, String consumer, int preferred) {
-        HostedStream hosted = streamManager.stream(account, stream);
+        HostedStream hosted = replicas.stream(account, stream);
         HostedConsumer found = hosted == null ? null : hosted.consumers.get(consumer);
         if (hosted != null && found != null) {
             remove(hosted, found, preferred, "");
@@ -240,7 +244,7 @@ public final class ConsumerManager implements ConsumerListener {
         }
         stream.consumers.remove(name);
         consumer.node.stop(status);
-        streamManager.leaveGroup(consumer.node.memberOrNull(), preferred);
+        raftNodes.leave(consumer.node.memberOrNull(), preferred);
         stream.files.remove(name);
     }
 
@@ -254,7 +258,7 @@ public final class ConsumerManager implements ConsumerListener {
 
     @Override
     public void onLeaderChanged(ConsumerNode node, boolean leader) {
-        HostedConsumer hosted = streamManager.consumer(node.account(), node.stream(), node.name());
+        HostedConsumer hosted = replicas.consumer(node.account(), node.stream(), node.name());
         if (hosted == null) {
             return;
         }
@@ -269,20 +273,18 @@ public final class ConsumerManager implements ConsumerListener {
                             + "' has NO quorum, stalled.",
                     () -> server.advisories()
                             .consumerQuorumLost(
-                                    node.account(), node.stream(), node.name(), () -> streamManager.members(member)));
+                                    node.account(), node.stream(), node.name(), () -> infos.members(member)));
             return;
         }
         if (member != null || hosted.assignment.config().isDurable()) {
-            server.world()
-                    .log(
-                            LogLevel.INFO,
-                            "JetStream cluster new consumer leader for '" + node.account() + " > " + node.stream()
-                                    + " > " + node.name() + "'");
+            server.log(
+                    LogLevel.INFO,
+                    "JetStream cluster new consumer leader for '" + node.account() + " > " + node.stream() + " > "
+                            + node.name() + "'");
         }
         if (member != null) {
             server.advisories()
-                    .consumerLeaderElected(
-                            node.account(), node.stream(), node.name(), () -> streamManager.members(member));
+                    .consumerLeaderElected(node.account(), node.stream(), node.name(), () -> infos.members(member));
         }
         if (hosted.sendStateWhenLeader && member != null) {
             hosted.sendStateWhenLeader = false;
@@ -290,12 +292,12 @@ public final class ConsumerManager implements ConsumerListener {
         }
         respond(hosted);
         migration.schedule(hosted);
-        streamManager.sources().announce(hosted);
+        sources.announce(hosted);
     }
 
     @Override
     public void onAcknowledged(ConsumerNode node, long streamSeq) {
-        HostedStream hosted = streamManager.stream(node.account(), node.stream());
+        HostedStream hosted = replicas.stream(node.account(), node.stream());
         if (hosted != null) {
             retention.onAcknowledged(hosted, streamSeq);
         }
@@ -303,10 +305,9 @@ public final class ConsumerManager implements ConsumerListener {
 
     @Override
     public void onInactive(ConsumerNode node) {
-        HostedConsumer hosted = streamManager.consumer(node.account(), node.stream(), node.name());
-        InactiveConsumerReaper reaper = inactiveReaper;
-        if (hosted != null && reaper != null) {
-            reaper.remove(hosted);
+        HostedConsumer hosted = replicas.consumer(node.account(), node.stream(), node.name());
+        if (hosted != null) {
+            inactiveReaper.remove(hosted);
         }
     }
 
@@ -373,18 +374,20 @@ public final class ConsumerManager implements ConsumerListener {
 
     @Override
     public void onReset(ConsumerNode node, ConsumerOp.Reset reset) {
-        HostedConsumer hosted = streamManager.consumer(node.account(), node.stream(), node.name());
+        HostedConsumer hosted = replicas.consumer(node.account(), node.stream(), node.name());
         if (hosted != null && hosted.sourceOutbox != null) {
             hosted.sourceOutbox.onConsumerReset();
         }
         if (hosted != null && !reset.reply().isNone()) {
-            ConsumerInfo info = server.infos().consumer(hosted, true);
-            server.respond(node.account(), reset.reply(), new ApiResponse.ConsumerReset(info, reset.nextSeq()));
+            ConsumerInfo info = infos.consumer(hosted, true);
+            server.responder()
+                    .respondIfRequested(
+                            node.account(), reset.reply(), new ApiResponse.ConsumerReset(info, reset.nextSeq()));
         }
     }
 
     @Override
     public void onClosed(ConsumerNode node) {
-        streamManager.onMemberClosed("");
+        raftNodes.onClosed("");
     }
 }

@@ -9,6 +9,7 @@ import wavetank.core.kernel.RandomStream;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 import wavetank.core.server.env.ApiCall;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.stream.DirectGetHandler;
 
 /**
@@ -20,13 +21,13 @@ public final class DirectGetService {
     private static final int MIN_APPLIED_PERCENT = 90;
     private static final int PERCENT = 100;
 
-    private final StreamManager.ReplicaHost server;
-    private final StreamManager streamManager;
+    private final ServerServices server;
+    private final ReplicaRegistry replicas;
     private long drawCount;
 
-    DirectGetService(StreamManager.ReplicaHost server, StreamManager streamManager) {
+    DirectGetService(ServerServices server, ReplicaRegistry replicas) {
         this.server = server;
-        this.streamManager = streamManager;
+        this.replicas = replicas;
     }
 
     /** Returns whether a local replica of the stream, or of one of its mirrors, serves direct gets. */
@@ -40,12 +41,12 @@ public final class DirectGetService {
      */
     private List<HostedStream> servingReplicas(String account, String stream) {
         List<HostedStream> serving = new ArrayList<>();
-        HostedStream own = streamManager.stream(account, stream);
+        HostedStream own = replicas.stream(account, stream);
         boolean isReady = own != null && (own.node.isLeader() || own.servesDirectGets) && canServeReads(own);
         if (own != null && isReady && own.assignment.config().allowDirect()) {
             serving.add(own);
         }
-        for (HostedStream mirror : streamManager.mirrorsOf(account, stream)) {
+        for (HostedStream mirror : replicas.mirrorsOf(account, stream)) {
             boolean isCaughtUp = mirror.servesDirectGets || hasCaughtUp(mirror);
             if (isCaughtUp && mirror.assignment.config().mirrorDirect() && canServeReads(mirror)) {
                 serving.add(mirror);
@@ -74,7 +75,7 @@ public final class DirectGetService {
 
     private void check(HostedStream stream) {
         stream.directCheckScheduled = false;
-        boolean isHosted = streamManager.stream(stream.assignment.account(), stream.assignment.name()) == stream;
+        boolean isHosted = replicas.contains(stream);
         if (isHosted && isCurrent(stream, stream.node.memberOrNull())) {
             stream.servesDirectGets = true;
         } else if (isHosted) {
@@ -126,8 +127,6 @@ public final class DirectGetService {
     private int choose(int size) {
         return size == 1
                 ? 0
-                : (int) server.env()
-                        .random()
-                        .below(size, RandomStream.QUEUE, server.env().server(), drawCount++, 2);
+                : (int) server.env().random().below(size, RandomStream.QUEUE, server.self(), drawCount++, 2);
     }
 }

@@ -7,8 +7,8 @@ import wavetank.core.source.SourceOutbox;
 
 /** A consumer replica on this server, with its assignment. */
 public final class HostedConsumer {
-    public ConsumerAssignment assignment;
-    public final ConsumerNode node;
+    ConsumerAssignment assignment;
+    final ConsumerNode node;
 
     /** Outbox to the downstream stream if this is a sourcing consumer, otherwise null. */
     final @Nullable SourceOutbox sourceOutbox;
@@ -27,5 +27,13 @@ public final class HostedConsumer {
         this.sourceOutbox = sourceOutbox;
         this.responded = responded;
         this.announced = responded;
+    }
+
+    public ConsumerAssignment assignment() {
+        return assignment;
+    }
+
+    public ConsumerNode node() {
+        return node;
     }
 }

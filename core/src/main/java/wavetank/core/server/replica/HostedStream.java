@@ -2,6 +2,7 @@ package wavetank.core.server.replica;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -9,6 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.common.NameIndex;
+import wavetank.core.api.stream.StreamSource;
+import wavetank.core.api.stream.StreamSourceInfo;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.core.server.env.ServerDisk;
 import wavetank.core.source.DirectConsumerManager;
@@ -17,10 +20,10 @@ import wavetank.core.stream.StreamNode;
 
 /** A stream replica on this server, with its assignment, files and consumer replicas. */
 public final class HostedStream implements NameIndex.Item {
-    public StreamAssignment assignment;
-    public final StreamNode node;
+    StreamAssignment assignment;
+    final StreamNode node;
     final ServerDisk.StreamFiles files;
-    public final SortedMap<String, HostedConsumer> consumers = new TreeMap<>();
+    final SortedMap<String, HostedConsumer> consumers = new TreeMap<>();
 
     /** Original creation time of a stream restored from a backup; null if the assignment's time applies. */
     @Nullable
@@ -67,6 +70,19 @@ public final class HostedStream implements NameIndex.Item {
         return assignment.name();
     }
 
+    public StreamAssignment assignment() {
+        return assignment;
+    }
+
+    public StreamNode node() {
+        return node;
+    }
+
+    /** Returns a read-only view of the local consumer replicas, by name. */
+    public SortedMap<String, HostedConsumer> consumers() {
+        return Collections.unmodifiableSortedMap(consumers);
+    }
+
     public Instant created() {
         Instant restored = restoredCreationTime;
         return restored == null ? assignment.created() : restored;
@@ -75,5 +91,31 @@ public final class HostedStream implements NameIndex.Item {
     /** Returns whether any consumer has to be notified of stored and removed messages. */
     boolean hasConsumers() {
         return !consumers.isEmpty() || directConsumers != null;
+    }
+
+    /** Returns the number of direct consumers, which exist only on this server. */
+    public int directConsumerCount() {
+        DirectConsumerManager direct = directConsumers;
+        return direct == null ? 0 : direct.count();
+    }
+
+    /** Returns the mirror status, or null if this replica is not mirroring. */
+    public @Nullable StreamSourceInfo mirrorInfo() {
+        return node.config().mirror() == null || replicators.isEmpty()
+                ? null
+                : replicators.get(0).info();
+    }
+
+    /** Returns the status of each source, in configuration order. */
+    public List<StreamSourceInfo> sourceInfos() {
+        List<StreamSourceInfo> infos = new ArrayList<>();
+        for (StreamSource source : node.config().sources()) {
+            for (SourceReplicator replicator : replicators) {
+                if (replicator.source().equals(source)) {
+                    infos.add(replicator.info());
+                }
+            }
+        }
+        return List.copyOf(infos);
     }
 }

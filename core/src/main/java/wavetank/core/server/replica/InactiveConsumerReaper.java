@@ -10,7 +10,6 @@ import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.meta.MetaEntry;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.server.env.ServerRuntime;
-import wavetank.core.server.meta.MetaController;
 
 /**
  * Proposes the removal of inactive consumers, and retries with backoff because a forwarded proposal can be lost (NATS
@@ -23,13 +22,13 @@ final class InactiveConsumerReaper {
 
     private final ServerContext env;
     private final ServerRuntime runtime;
-    private final StreamManager streamManager;
-    private final MetaController meta;
+    private final ReplicaRegistry replicas;
+    private final MetaProposer meta;
 
-    InactiveConsumerReaper(ServerContext env, ServerRuntime runtime, StreamManager streamManager, MetaController meta) {
+    InactiveConsumerReaper(ServerContext env, ServerRuntime runtime, ReplicaRegistry replicas, MetaProposer meta) {
         this.env = env;
         this.runtime = runtime;
-        this.streamManager = streamManager;
+        this.replicas = replicas;
         this.meta = meta;
     }
 
@@ -57,9 +56,7 @@ final class InactiveConsumerReaper {
 
     private void retryIfPresent(HostedConsumer consumer, long delay) {
         ConsumerAssignment assignment = consumer.assignment;
-        boolean isHosted =
-                streamManager.consumer(assignment.account(), assignment.stream(), assignment.name()) == consumer;
-        if (!isHosted || !consumer.node.isLeader()) {
+        if (!replicas.contains(consumer) || !consumer.node.isLeader()) {
             return;
         }
         runtime.log(

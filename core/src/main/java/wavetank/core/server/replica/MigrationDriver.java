@@ -3,16 +3,17 @@ package wavetank.core.server.replica;
 import static wavetank.core.kernel.Micros.MILLISECOND;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.IntPredicate;
 import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.meta.ConsumerPlanner;
 import wavetank.core.meta.GroupAssignment;
 import wavetank.core.meta.MetaEntry;
+import wavetank.core.meta.ReassignmentPolicy;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
-import wavetank.core.server.meta.MetaController;
+import wavetank.core.server.env.ServerServices;
 
 /**
  * Drives stream and consumer moves on the asset's leader. An asset with more peers than replicas moves to the last
@@ -22,17 +23,16 @@ import wavetank.core.server.meta.MetaController;
 final class MigrationDriver {
     private static final long PERIOD = 500 * MILLISECOND;
 
-    private final StreamManager.ReplicaHost server;
-    private final StreamManager streamManager;
-    private @Nullable MetaController meta;
+    private final ServerServices server;
+    private final ReplicaRegistry replicas;
+    private final MetaProposer meta;
+    private final ReassignmentPolicy policy;
 
-    MigrationDriver(StreamManager.ReplicaHost server, StreamManager streamManager) {
+    MigrationDriver(ServerServices server, ReplicaRegistry replicas, MetaProposer meta, ReassignmentPolicy policy) {
         this.server = server;
-        this.streamManager = streamManager;
-    }
-
-    void connect(MetaController layer) {
-        meta = layer;
+        this.replicas = replicas;
+        this.meta = meta;
+        this.policy = policy;
     }
 
     void schedule(HostedStream stream) {
@@ -56,11 +56,11 @@ final class MigrationDriver {
 
     private boolean isMigrating(HostedConsumer consumer) {
         return consumer.assignment.group().isInHandoff()
-                || consumer.assignment.group().peers().size() > replicas(consumer.assignment);
+                || consumer.assignment.group().peers().size() > replicaCount(consumer.assignment);
     }
 
-    private int replicas(ConsumerAssignment consumer) {
-        HostedStream stream = streamManager.stream(consumer.account(), consumer.stream());
+    private int replicaCount(ConsumerAssignment consumer) {
+        HostedStream stream = replicas.stream(consumer.account(), consumer.stream());
         return stream == null
                 ? consumer.group().peers().size()
                 : ConsumerPlanner.replicas(consumer.config(), stream.assignment.config());
@@ -69,7 +69,7 @@ final class MigrationDriver {
     private void onTick(HostedStream stream) {
         stream.migrationScheduled = false;
         StreamAssignment assignment = stream.assignment;
-        boolean isHosted = streamManager.stream(assignment.account(), assignment.name()) == stream;
+        boolean isHosted = replicas.contains(stream);
         RaftMember member = stream.node.memberOrNull();
         if (!isHosted || member == null || !stream.node.isLeader() || !isMigrating(assignment)) {
             return;
@@ -85,20 +85,25 @@ final class MigrationDriver {
     private void move(HostedStream stream, RaftMember member) {
         StreamAssignment assignment = stream.assignment;
         List<Integer> target = target(assignment.group(), assignment.config().numReplicas());
-        if (target.contains(server.env().server())) {
+        if (target.contains(server.self())) {
             if (!hasConsumerOutside(assignment, target)) {
-                shrink(stream, member, target);
+                GroupAssignment group = atTarget(assignment.group(), target).withPreferred(server.self());
+                meta.forward(policy.finishMove(member, assignment, group));
             }
         } else {
-            transferLeadership(member, target, peer -> stream.node.catchupLag(peer) == 0, true);
+            int successor = findSuccessor(member.view(), target, peer -> stream.node.catchupLag(peer) == 0);
+            if (successor != RaftView.NO_PEER) {
+                logTransfer(member);
+                policy.beforeLeadershipTransfer(member, target);
+                member.stepDown(successor, server.nodes().online());
+            }
         }
     }
 
     /** Returns whether any consumer of the stream still has a replica outside the target peers. */
     private boolean hasConsumerOutside(StreamAssignment stream, List<Integer> target) {
-        MetaController layer = meta;
-        assert layer != null : stream.name();
-        for (ConsumerAssignment consumer : layer.state().consumers(stream.account(), stream.name())) {
+
+        for (ConsumerAssignment consumer : meta.state().consumers(stream.account(), stream.name())) {
             if (!target.containsAll(consumer.group().peers())
                     || !target.containsAll(consumer.group().leaving())) {
                 return true;
@@ -107,23 +112,9 @@ final class MigrationDriver {
         return false;
     }
 
-    private void shrink(HostedStream stream, RaftMember member, List<Integer> target) {
-        StreamAssignment assignment = stream.assignment;
-        GroupAssignment group =
-                atTarget(assignment.group(), target).withPreferred(server.env().server());
-        if (member.view().profile().changesPeersOnlyThroughLog()) {
-            forward(new MetaEntry.CompleteHandoff(
-                    assignment.account(), assignment.name(), "", assignment.group(), group));
-        } else {
-            member.proposeKnownPeers(group.peerSet());
-            forward(new MetaEntry.UpdateStream(assignment.withGroup(group)));
-        }
-    }
-
     /** Returns the group reduced to its target peers, in this server's cluster. */
     private GroupAssignment atTarget(GroupAssignment group, List<Integer> target) {
-        MetaController layer = meta;
-        return group.withPeers(target).withCluster(layer == null ? group.cluster() : layer.cluster());
+        return group.withPeers(target).withCluster(server.spec().cluster());
     }
 
     /** Proposes the end of a handoff once the group's committed Raft membership equals the assigned peers. */
@@ -131,14 +122,13 @@ final class MigrationDriver {
         if (view.peers() != group.peerSet() || view.hasPendingChange()) {
             return;
         }
-        forward(new MetaEntry.CompleteHandoff(account, stream, consumer, group, group));
+        meta.forward(new MetaEntry.CompleteHandoff(account, stream, consumer, group, group));
     }
 
     private void onTick(HostedConsumer consumer) {
         consumer.migrationScheduled = false;
         ConsumerAssignment assignment = consumer.assignment;
-        boolean isHosted =
-                streamManager.consumer(assignment.account(), assignment.stream(), assignment.name()) == consumer;
+        boolean isHosted = replicas.contains(consumer);
         RaftMember member = consumer.node.memberOrNull();
         if (!isHosted || member == null || !consumer.node.isLeader() || !isMigrating(consumer)) {
             return;
@@ -153,28 +143,20 @@ final class MigrationDriver {
     }
 
     private void move(ConsumerAssignment assignment, RaftMember member) {
-        List<Integer> target = target(assignment.group(), replicas(assignment));
-        if (target.contains(server.env().server())) {
-            GroupAssignment group = atTarget(assignment.group(), target);
-            if (member.view().profile().changesPeersOnlyThroughLog()) {
-                forward(new MetaEntry.CompleteHandoff(
-                        assignment.account(), assignment.stream(), assignment.name(), assignment.group(), group));
-            } else {
-                member.proposeKnownPeers(group.peerSet());
-                forward(new MetaEntry.AssignConsumer(assignment.withGroup(group)));
-            }
+        List<Integer> target = target(assignment.group(), replicaCount(assignment));
+        if (target.contains(server.self())) {
+            meta.forward(policy.finishMove(member, assignment, atTarget(assignment.group(), target)));
         } else {
-            transferLeadership(member, target, peer -> true, false);
+            int successor = findSuccessor(member.view(), target, peer -> true);
+            if (successor != RaftView.NO_PEER) {
+                logTransfer(member);
+                member.stepDown(successor, server.nodes().online());
+            }
         }
     }
 
-    /** Transfers leadership to the first current target peer, once a majority of the target peers is current. */
-    private void transferLeadership(
-            RaftMember member,
-            List<Integer> target,
-            java.util.function.IntPredicate isCaughtUp,
-            boolean restrictPeers) {
-        RaftView view = member.view();
+    /** Returns the first current target peer, or {@link RaftView#NO_PEER} until a majority of them is current. */
+    private int findSuccessor(RaftView view, List<Integer> target, IntPredicate isCaughtUp) {
         int first = RaftView.NO_PEER;
         int current = 0;
         for (int peer : target) {
@@ -183,25 +165,15 @@ final class MigrationDriver {
                 first = first == RaftView.NO_PEER ? peer : first;
             }
         }
-        if (current < target.size() / 2 + 1) {
-            return;
-        }
-        server.world().log(LogLevel.INFO, "Transfer of leader of group '" + member.group() + "'");
-        if (restrictPeers && !view.profile().changesPeersOnlyThroughLog()) {
-            member.proposeKnownPeers(GroupAssignment.toBitSet(target));
-        }
-        member.stepDown(first, server.onlineServers());
+        return current > target.size() / 2 ? first : RaftView.NO_PEER;
     }
 
-    private void forward(MetaEntry entry) {
-        MetaController layer = meta;
-        if (layer != null) {
-            layer.forward(entry);
-        }
+    private void logTransfer(RaftMember member) {
+        server.log(LogLevel.INFO, "Transfer of leader of group '" + member.group() + "'");
     }
 
-    private static List<Integer> target(GroupAssignment group, int replicas) {
+    private static List<Integer> target(GroupAssignment group, int replicaCount) {
         List<Integer> peers = group.peers();
-        return peers.subList(peers.size() - replicas, peers.size());
+        return peers.subList(peers.size() - replicaCount, peers.size());
     }
 }

@@ -15,10 +15,11 @@ import wavetank.core.api.stream.StreamSource;
 import wavetank.core.api.subject.SubjectTree;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.core.server.env.ServerDisk;
+import wavetank.core.stream.store.StorageQuota;
 import wavetank.core.stream.store.StorageUsage;
 
 /** The stream replicas on one server, indexed by name and by subject, with their storage use per account. */
-final class ReplicaRegistry {
+public final class ReplicaRegistry {
     private final SortedMap<String, NameIndex<HostedStream>> accounts = new TreeMap<>();
 
     private final SortedMap<String, SubjectTree<HostedStream>> subjects = new TreeMap<>();
@@ -32,18 +33,32 @@ final class ReplicaRegistry {
     /** Sum of the streams' {@code max_bytes} limits, by storage type. */
     private final Map<Storage, Long> reserved = new EnumMap<>(Storage.class);
 
-    private final StorageLimiter resources;
     private final Runnable reservationChanged;
 
-    ReplicaRegistry(StorageLimiter resources, Runnable reservationChanged) {
-        this.resources = resources;
+    /** Creates an empty registry that runs {@code reservationChanged} whenever the reserved bytes change. */
+    public ReplicaRegistry(Runnable reservationChanged) {
         this.reservationChanged = reservationChanged;
     }
 
-    @Nullable
-    HostedStream get(String account, String stream) {
+    /** Returns the local replica of a stream, or null. */
+    public @Nullable HostedStream stream(String account, String stream) {
         NameIndex<HostedStream> streams = accounts.get(account);
         return streams == null ? null : streams.get(stream);
+    }
+
+    /** Returns the local replica of a consumer, or null. */
+    public @Nullable HostedConsumer consumer(String account, String stream, String consumer) {
+        HostedStream hosted = stream(account, stream);
+        return hosted == null ? null : hosted.consumers.get(consumer);
+    }
+
+    /** Returns whether a replica is still registered, and has not been removed or replaced by one of the same name. */
+    boolean contains(HostedStream hosted) {
+        return stream(hosted.assignment.account(), hosted.assignment.name()) == hosted;
+    }
+
+    boolean contains(HostedConsumer hosted) {
+        return consumer(hosted.assignment.account(), hosted.assignment.stream(), hosted.assignment.name()) == hosted;
     }
 
     /** Returns the local mirrors of a stream in the same account, sorted by name. */
@@ -53,13 +68,14 @@ final class ReplicaRegistry {
     }
 
     /** Returns a snapshot of all stream replicas, sorted by account and name. */
-    List<HostedStream> all() {
+    public List<HostedStream> streams() {
         List<HostedStream> all = new ArrayList<>();
         accounts.values().forEach(streams -> all.addAll(streams.sorted()));
         return all;
     }
 
-    void add(HostedStream hosted) {
+    /** Registers a replica, and charges the bytes that it stores to {@code quota}. */
+    void add(HostedStream hosted, StorageQuota quota) {
         StreamAssignment assignment = hosted.assignment;
         accounts.computeIfAbsent(assignment.account(), account -> new NameIndex<>())
                 .put(hosted);
@@ -67,7 +83,7 @@ final class ReplicaRegistry {
         hosted.node
                 .store()
                 .setUsageTracker(usageByAccount(storage)
-                        .computeIfAbsent(assignment.account(), account -> new StorageUsage(resources.budget(storage))));
+                        .computeIfAbsent(assignment.account(), account -> new StorageUsage(quota)));
         reserve(assignment.config(), 1);
         index(hosted);
     }
@@ -80,7 +96,7 @@ final class ReplicaRegistry {
     }
 
     /** Returns the bytes reserved by streams that have a {@code max_bytes} limit. */
-    long reserved(Storage storage) {
+    public long reserved(Storage storage) {
         return reserved.getOrDefault(storage, 0L);
     }
 
@@ -114,7 +130,7 @@ final class ReplicaRegistry {
     }
 
     void clear() {
-        all().forEach(hosted -> hosted.node.store().setUsageTracker(null));
+        streams().forEach(hosted -> hosted.node.store().setUsageTracker(null));
         accounts.clear();
         subjects.clear();
         mirrors.clear();
@@ -152,8 +168,7 @@ final class ReplicaRegistry {
      * Returns the stream that captures the subject and is led by this server, or null. If several do, returns the first
      * by name.
      */
-    @Nullable
-    HostedStream findLeader(String account, String subject) {
+    public @Nullable HostedStream findLeader(String account, String subject) {
         SubjectTree<HostedStream> tree = subjects.get(account);
         if (tree == null) {
             return null;
@@ -168,7 +183,7 @@ final class ReplicaRegistry {
     }
 
     /** Returns whether a stream led by this server has exactly this subject in its configuration. */
-    boolean hasLiteralInterest(String account, String subject) {
+    public boolean hasLiteralInterest(String account, String subject) {
         SubjectTree<HostedStream> tree = subjects.get(account);
         boolean[] found = new boolean[1];
         if (tree != null) {
@@ -180,8 +195,8 @@ final class ReplicaRegistry {
         return found[0];
     }
 
-    private static boolean isBefore(HostedStream a, HostedStream builder) {
-        return a.assignment.name().compareTo(builder.assignment.name()) < 0;
+    private static boolean isBefore(HostedStream a, HostedStream b) {
+        return a.assignment.name().compareTo(b.assignment.name()) < 0;
     }
 
     /** Returns the bytes stored on this server, by account. */

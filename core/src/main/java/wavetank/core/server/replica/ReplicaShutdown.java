@@ -5,15 +5,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.ServerServices;
 
 /** Stops all replicas on a server when it shuts down or disables JetStream. */
 public final class ReplicaShutdown {
-    private final StreamManager.ReplicaHost server;
-    private final StreamManager streamManager;
+    private final ServerServices server;
+    private final ReplicaRegistry replicas;
+    private final RaftNodeManager raftNodes;
+    private final SourceManager sources;
+    private final RestoreManager restores;
 
-    ReplicaShutdown(StreamManager.ReplicaHost server, StreamManager streamManager) {
+    ReplicaShutdown(
+            ServerServices server,
+            ReplicaRegistry replicas,
+            RaftNodeManager raftNodes,
+            SourceManager sources,
+            RestoreManager restores) {
         this.server = server;
-        this.streamManager = streamManager;
+        this.replicas = replicas;
+        this.raftNodes = raftNodes;
+        this.sources = sources;
+        this.restores = restores;
     }
 
     /**
@@ -21,7 +33,7 @@ public final class ReplicaShutdown {
      * {@code signalPullConsumers}).
      */
     public void terminatePullRequests() {
-        for (HostedStream stream : streamManager.streams()) {
+        for (HostedStream stream : replicas.streams()) {
             for (HostedConsumer consumer : stream.consumers.values()) {
                 if (consumer.assignment.config().numReplicas() <= 1) {
                     consumer.node.terminatePullRequests("Server Shutdown", true);
@@ -35,7 +47,7 @@ public final class ReplicaShutdown {
         boolean anyLeader = false;
         for (RaftMember member : members()) {
             anyLeader |= member.view().isLeader();
-            member.stepDown(RaftView.NO_PEER, server.onlineServers());
+            member.stepDown(RaftView.NO_PEER, server.nodes().online());
             member.setObserver(true);
         }
         return anyLeader;
@@ -46,10 +58,10 @@ public final class ReplicaShutdown {
      * leadership. Files are kept.
      */
     public void disable() {
-        for (HostedStream stream : streamManager.streams()) {
-            streamManager.stopIfRaceLost(ShutdownRace.STREAM_SWITCHED_OFF, stream.node.memberOrNull());
+        for (HostedStream stream : replicas.streams()) {
+            raftNodes.stopIfRaceLost(ShutdownRace.STREAM_ON_DISABLE, stream.node.memberOrNull());
             for (HostedConsumer consumer : stream.consumers.values()) {
-                streamManager.stopIfRaceLost(ShutdownRace.CONSUMER_SWITCHED_OFF, consumer.node.memberOrNull());
+                raftNodes.stopIfRaceLost(ShutdownRace.CONSUMER_ON_DISABLE, consumer.node.memberOrNull());
             }
         }
         transferLeaderships();
@@ -58,22 +70,23 @@ public final class ReplicaShutdown {
 
     /** Stops all replicas and their Raft nodes. Files are kept. */
     public void stop() {
-        for (HostedStream stream : streamManager.streams()) {
+        for (HostedStream stream : replicas.streams()) {
             for (HostedConsumer consumer : stream.consumers.values()) {
                 consumer.node.stop("");
             }
-            streamManager.sources().stop(stream);
+            sources.stop(stream);
             stream.node.stop();
         }
         for (RaftMember member : members()) {
             member.stop();
         }
-        streamManager.clear();
+        restores.stop();
+        replicas.clear();
     }
 
     private List<RaftMember> members() {
         List<RaftMember> members = new ArrayList<>();
-        for (HostedStream stream : streamManager.streams()) {
+        for (HostedStream stream : replicas.streams()) {
             add(members, stream.node.memberOrNull());
             for (HostedConsumer consumer : stream.consumers.values()) {
                 add(members, consumer.node.memberOrNull());

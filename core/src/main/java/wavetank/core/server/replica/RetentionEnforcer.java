@@ -12,6 +12,7 @@ import wavetank.core.api.Inbox;
 import wavetank.core.api.stream.Retention;
 import wavetank.core.consumer.ConsumerNode;
 import wavetank.core.kernel.RandomStream;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.stream.store.StoredMessage;
 import wavetank.core.stream.store.StreamStore;
 
@@ -34,12 +35,12 @@ final class RetentionEnforcer {
     private static final int DELETE_BATCH_SIZE = 10_000;
     private static final long DELETE_BATCH_PAUSE = 100 * MILLISECOND;
 
-    private final StreamManager.ReplicaHost server;
-    private final StreamManager streamManager;
+    private final ServerServices server;
+    private final ReplicaRegistry replicas;
 
-    RetentionEnforcer(StreamManager.ReplicaHost server, StreamManager streamManager) {
+    RetentionEnforcer(ServerServices server, ReplicaRegistry replicas) {
         this.server = server;
-        this.streamManager = streamManager;
+        this.replicas = replicas;
     }
 
     /** Returns whether the filter of any consumer matches the subject. */
@@ -124,17 +125,13 @@ final class RetentionEnforcer {
 
     /** Proposes the deletions in batches, because a leader with 100,000 proposals in flight steps down. */
     private void deleteAll(HostedStream stream, List<Long> sequences) {
-        if (sequences.isEmpty() || !isHosted(stream) || !stream.node.isLeader()) {
+        if (sequences.isEmpty() || !replicas.contains(stream) || !stream.node.isLeader()) {
             return;
         }
         int batchSize = Math.min(DELETE_BATCH_SIZE, sequences.size());
         sequences.subList(0, batchSize).forEach(seq -> delete(stream, seq));
         List<Long> remaining = sequences.subList(batchSize, sequences.size());
         server.env().scheduler().schedule(DELETE_BATCH_PAUSE, () -> deleteAll(stream, remaining));
-    }
-
-    private boolean isHosted(HostedStream stream) {
-        return streamManager.stream(stream.assignment.account(), stream.assignment.name()) == stream;
     }
 
     private static @Nullable StoredMessage firstMessage(StreamStore store) {
@@ -149,9 +146,7 @@ final class RetentionEnforcer {
             stream.interestCheckScheduled = true;
             long now = server.env().now();
             int group = stream.assignment.group().name().hashCode();
-            long jitter = server.env()
-                    .random()
-                    .below(CHECK_JITTER, RandomStream.TICKER, server.env().server(), group, ~now);
+            long jitter = server.env().random().below(CHECK_JITTER, RandomStream.TICKER, server.self(), group, ~now);
             scheduleCheck(stream, CHECK_PERIOD + jitter);
         }
     }
@@ -165,11 +160,11 @@ final class RetentionEnforcer {
                     .below(
                             RECOVERY_JITTER_SECONDS,
                             RandomStream.TICKER,
-                            server.env().server(),
+                            server.self(),
                             group,
                             server.env().now());
             server.env().scheduler().schedule(RECOVERY_DELAY + seconds * SECOND, () -> {
-                if (isHosted(stream)) {
+                if (replicas.contains(stream)) {
                     check(stream);
                 }
             });
@@ -178,7 +173,7 @@ final class RetentionEnforcer {
 
     private void scheduleCheck(HostedStream stream, long period) {
         server.env().scheduler().schedule(period, () -> {
-            if (isHosted(stream)) {
+            if (replicas.contains(stream)) {
                 check(stream);
                 scheduleCheck(stream, period);
             }
@@ -226,7 +221,7 @@ final class RetentionEnforcer {
         Inbox reply = Inbox.NONE;
         if (stream.node.memberOrNull() != null) {
             String account = stream.assignment.account();
-            server.countResponse(account);
+            server.responder().countSuccess(account);
             reply = reply.withAudit(AuditedRequest.internal(account));
         }
         stream.node.deleteMessage(seq, true, reply);

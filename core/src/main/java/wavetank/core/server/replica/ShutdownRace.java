@@ -14,10 +14,10 @@ enum ShutdownRace {
      * A stream leader when JetStream is disabled on a running server: 13 of 20 (NATS {@code monitorStream},
      * {@code shutdownRaftNodes}).
      */
-    STREAM_SWITCHED_OFF(65),
+    STREAM_ON_DISABLE(65),
 
     /** A consumer leader in the same situation: 6 of 20. */
-    CONSUMER_SWITCHED_OFF(30),
+    CONSUMER_ON_DISABLE(30),
 
     /**
      * A consumer leader whose stream moves off the server: 73 of 76 (NATS {@code stopWithFlags},

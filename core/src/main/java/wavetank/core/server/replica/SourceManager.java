@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import wavetank.core.api.ApiRequest;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.common.Headers;
@@ -12,17 +12,17 @@ import wavetank.core.api.consumer.ConsumerConfig;
 import wavetank.core.api.stream.Retention;
 import wavetank.core.api.stream.StreamConfig;
 import wavetank.core.api.stream.StreamSource;
-import wavetank.core.api.stream.StreamSourceInfo;
 import wavetank.core.consumer.AckKind;
 import wavetank.core.consumer.Acknowledgment;
+import wavetank.core.consumer.ConsumerListener;
 import wavetank.core.consumer.ConsumerNode;
 import wavetank.core.consumer.ConsumerState;
 import wavetank.core.meta.ConsumerAssignment;
 import wavetank.core.meta.MetaEntry;
 import wavetank.core.meta.StreamAssignment;
 import wavetank.core.server.env.ServerRuntime;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.server.env.SystemMessage;
-import wavetank.core.server.meta.MetaController;
 import wavetank.core.source.DirectConsumerManager;
 import wavetank.core.source.SourceChannel;
 import wavetank.core.source.SourceMessage;
@@ -34,17 +34,21 @@ import wavetank.core.source.SourceReplicator;
  * upstream streams, and the messages between the two.
  */
 public final class SourceManager {
-    private final StreamManager.ReplicaHost server;
-    private final StreamManager streamManager;
-    private @Nullable MetaController meta;
+    private final ServerServices server;
+    private final ReplicaRegistry replicas;
+    private final MetaProposer meta;
+    private final Supplier<ConsumerListener> consumerListener;
 
-    SourceManager(StreamManager.ReplicaHost server, StreamManager streamManager) {
+    /** Creates the manager. The listener for direct consumers is supplied lazily because it depends on this manager. */
+    SourceManager(
+            ServerServices server,
+            ReplicaRegistry replicas,
+            MetaProposer meta,
+            Supplier<ConsumerListener> consumerListener) {
         this.server = server;
-        this.streamManager = streamManager;
-    }
-
-    void connect(MetaController layer) {
-        meta = layer;
+        this.replicas = replicas;
+        this.meta = meta;
+        this.consumerListener = consumerListener;
     }
 
     // ---- downstream side: local streams that mirror or source others
@@ -84,39 +88,16 @@ public final class SourceManager {
         return upstreams;
     }
 
-    /** Returns the mirror status, or null if this replica is not mirroring. */
-    public static @Nullable StreamSourceInfo mirrorInfo(HostedStream hosted) {
-        return hosted.node.config().mirror() == null || hosted.replicators.isEmpty()
-                ? null
-                : hosted.replicators.get(0).info();
-    }
-
-    /** Returns the status of each source, in configuration order. */
-    public static List<StreamSourceInfo> sourceInfos(HostedStream hosted) {
-        List<StreamSourceInfo> infos = new ArrayList<>();
-        for (StreamSource source : hosted.node.config().sources()) {
-            for (SourceReplicator replicator : hosted.replicators) {
-                if (replicator.source().equals(source)) {
-                    infos.add(replicator.info());
-                }
-            }
-        }
-        return List.copyOf(infos);
-    }
-
     /** Removes the durable consumers that a deleted stream had on its upstreams. */
     void removeSourcingConsumers(StreamAssignment downstream) {
         upstreams(downstream.config()).forEach(source -> removeSourcingConsumers(downstream, source));
     }
 
     private void removeSourcingConsumers(StreamAssignment downstream, StreamSource source) {
-        MetaController layer = meta;
-        if (layer == null) {
-            return;
-        }
-        for (ConsumerAssignment consumer : List.copyOf(layer.state().consumers(downstream.account(), source.name()))) {
+
+        for (ConsumerAssignment consumer : List.copyOf(meta.state().consumers(downstream.account(), source.name()))) {
             if (consumer.config().sourcing() && downstream.name().equals(downstreamName(consumer))) {
-                layer.forward(new MetaEntry.RemoveConsumer(
+                meta.forward(new MetaEntry.RemoveConsumer(
                         consumer.client(),
                         consumer.stream(),
                         consumer.name(),
@@ -140,7 +121,7 @@ public final class SourceManager {
 
     /** Notifies the downstream stream that its sourcing consumer has a new leader or deliver subject. */
     void announce(HostedConsumer consumer) {
-        HostedStream upstream = streamManager.stream(consumer.assignment.account(), consumer.assignment.stream());
+        HostedStream upstream = replicas.stream(consumer.assignment.account(), consumer.assignment.stream());
         if (consumer.sourceOutbox != null && upstream != null) {
             channel(consumer.assignment.account(), downstreamName(consumer.assignment))
                     .sendToAll(new SourceMessage.ConsumerCreated(
@@ -200,17 +181,10 @@ public final class SourceManager {
     private DirectConsumerManager directConsumers(HostedStream hosted) {
         DirectConsumerManager direct = hosted.directConsumers;
         if (direct == null) {
-            direct = new DirectConsumerManager(server.env(), hosted.node, streamManager.consumers());
+            direct = new DirectConsumerManager(server.env(), hosted.node, consumerListener.get());
             hosted.directConsumers = direct;
         }
         return direct;
-    }
-
-    /** Returns the number of direct consumers of a stream. They exist only on this server. */
-    public int directConsumerCount(String account, String stream) {
-        HostedStream hosted = streamManager.stream(account, stream);
-        DirectConsumerManager direct = hosted == null ? null : hosted.directConsumers;
-        return direct == null ? 0 : direct.count();
     }
 
     /** Applies an action to each direct consumer of a stream. */
@@ -233,7 +207,7 @@ public final class SourceManager {
 
     /** Stops deliveries to a server that has become unreachable. */
     public void onPeerDisconnected(int peer) {
-        for (HostedStream hosted : streamManager.streams()) {
+        for (HostedStream hosted : replicas.streams()) {
             DirectConsumerManager direct = hosted.directConsumers;
             if (direct != null) {
                 direct.onServerLost(peer);
@@ -249,7 +223,7 @@ public final class SourceManager {
     // ---- messages between the two sides
 
     public void onMessage(int from, SystemMessage.Source envelope) {
-        HostedStream hosted = streamManager.stream(envelope.account(), envelope.stream());
+        HostedStream hosted = replicas.stream(envelope.account(), envelope.stream());
         if (hosted == null) {
             return;
         }
@@ -293,7 +267,7 @@ public final class SourceManager {
 
     /** Returns a channel to the named stream on any server. */
     private SourceChannel channel(String account, String stream) {
-        ServerRuntime runtime = server.world();
+        ServerRuntime runtime = server.runtime();
         return new SourceChannel() {
             @Override
             public void send(int peer, SourceMessage message) {
@@ -306,7 +280,7 @@ public final class SourceManager {
             @Override
             public void sendToAll(SourceMessage message) {
                 runtime.broadcast(new SystemMessage.Source(account, stream, message));
-                send(server.env().server(), message);
+                send(server.self(), message);
                 if (message instanceof SourceMessage.CreateConsumer request) {
                     runtime.onSourceConsumerRequested(
                             account, new ApiRequest.ConsumerCreate(stream, observedConsumerConfig(request), "", false));
@@ -315,7 +289,7 @@ public final class SourceManager {
 
             @Override
             public boolean isStreamMissing(String name) {
-                return !server.isClustered() && streamManager.stream(account, name) == null;
+                return !server.spec().isClustered() && replicas.stream(account, name) == null;
             }
         };
     }

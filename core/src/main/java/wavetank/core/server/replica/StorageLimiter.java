@@ -12,19 +12,21 @@ import wavetank.core.api.stream.Storage;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.stream.store.StorageQuota;
 
 /**
  * Enforces the server's memory and file storage limits. While a limit is exceeded, all Raft nodes with that storage
  * type ignore messages and do not campaign, and a leader that needs to store a message steps down.
  */
-public final class StorageLimiter {
+final class StorageLimiter {
     /** Minimum interval between log messages (NATS {@code resourcesExceededError}). */
     private static final long ALERT_INTERVAL = 10 * SECOND;
 
-    private final StreamManager.ReplicaHost server;
-    private final StreamManager streamManager;
-    private final Map<Storage, StorageQuota> budgets = new EnumMap<>(Storage.class);
+    private final ServerServices server;
+    private final ReplicaRegistry replicas;
+    private final MetaProposer meta;
+    private final Map<Storage, StorageQuota> quotas = new EnumMap<>(Storage.class);
 
     /** Storage types whose Raft nodes have been marked as out of resources. */
     private final Set<Storage> exceeded = EnumSet.noneOf(Storage.class);
@@ -32,18 +34,19 @@ public final class StorageLimiter {
     private boolean updateScheduled;
     private long alertedAt = -ALERT_INTERVAL;
 
-    StorageLimiter(StreamManager.ReplicaHost server, StreamManager streamManager) {
+    StorageLimiter(ServerServices server, ReplicaRegistry replicas, MetaProposer meta) {
         this.server = server;
-        this.streamManager = streamManager;
+        this.replicas = replicas;
+        this.meta = meta;
         for (Storage storage : Storage.values()) {
-            budgets.put(storage, new StorageQuota(server.limit(storage), this::onLimitCrossed));
+            quotas.put(storage, new StorageQuota(server.spec().maxBytes(storage), this::onLimitCrossed));
         }
     }
 
-    public StorageQuota budget(Storage storage) {
-        StorageQuota budget = budgets.get(storage);
-        assert budget != null : storage;
-        return budget;
+    StorageQuota quota(Storage storage) {
+        StorageQuota quota = quotas.get(storage);
+        assert quota != null : storage;
+        return quota;
     }
 
     /** Defers the update to the end of the current event, because usage may drop below the limit again immediately. */
@@ -56,12 +59,27 @@ public final class StorageLimiter {
 
     private void updateMembers() {
         updateScheduled = false;
-        budgets.forEach((storage, budget) -> {
-            boolean isExceeded = budget.isExceeded();
+        quotas.forEach((storage, quota) -> {
+            boolean isExceeded = quota.isExceeded();
             if (isExceeded ? exceeded.add(storage) : exceeded.remove(storage)) {
-                streamManager.forEachMember(storage, member -> member.setOutOfResources(isExceeded));
+                setOutOfResources(storage, isExceeded);
             }
         });
+    }
+
+    private void setOutOfResources(Storage storage, boolean isExceeded) {
+        for (HostedStream stream : replicas.streams()) {
+            RaftMember streamMember = stream.node.memberOrNull();
+            if (streamMember != null && stream.assignment.group().storage() == storage) {
+                streamMember.setOutOfResources(isExceeded);
+            }
+            for (HostedConsumer consumer : stream.consumers.values()) {
+                RaftMember consumerMember = consumer.node.memberOrNull();
+                if (consumerMember != null && consumer.assignment.group().storage() == storage) {
+                    consumerMember.setOutOfResources(isExceeded);
+                }
+            }
+        }
     }
 
     /** Marks a new Raft node as out of resources if its storage limit is exceeded. */
@@ -73,12 +91,12 @@ public final class StorageLimiter {
 
     /** Returns whether more may be stored. If not, logs an error and steps {@code node} down. */
     boolean checkCapacity(Storage storage, @Nullable RaftMember node) {
-        if (!budget(storage).isExceeded()) {
+        if (!quota(storage).isExceeded()) {
             return true;
         }
         alert(storage);
         if (node != null) {
-            node.stepDown(RaftView.NO_PEER, server.onlineServers());
+            node.stepDown(RaftView.NO_PEER, server.nodes().online());
         }
         return false;
     }
@@ -87,12 +105,10 @@ public final class StorageLimiter {
         long now = server.env().now();
         if (now - alertedAt >= ALERT_INTERVAL) {
             alertedAt = now;
-            server.world()
-                    .log(
-                            LogLevel.ERROR,
-                            "JetStream " + storage.name().toLowerCase(Locale.ROOT)
-                                    + " resource limits exceeded for server");
-            server.yieldMetaLeadership();
+            server.log(
+                    LogLevel.ERROR,
+                    "JetStream " + storage.name().toLowerCase(Locale.ROOT) + " resource limits exceeded for server");
+            meta.yieldLeadership();
         }
     }
 }

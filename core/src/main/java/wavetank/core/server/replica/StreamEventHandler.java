@@ -1,12 +1,16 @@
 package wavetank.core.server.replica;
 
 import java.util.function.Consumer;
+import wavetank.core.api.Advisory;
+import wavetank.core.api.ApiResponse;
+import wavetank.core.api.Inbox;
 import wavetank.core.api.stream.Storage;
 import wavetank.core.consumer.ConsumerNode;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftView;
 import wavetank.core.server.env.ServerDisk;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.source.SourceReplicator;
 import wavetank.core.stream.StreamListener;
 import wavetank.core.stream.StreamNode;
@@ -18,34 +22,59 @@ import wavetank.core.stream.store.StoredMessage;
  * responses, advisories and log lines.
  */
 final class StreamEventHandler implements StreamListener {
-    private final StreamManager.ReplicaHost server;
-    private final StreamManager streamManager;
+    /** Recreates a replica from its assignment. */
+    interface ReplicaResetter {
+        void reset(HostedStream hosted, boolean dropMessages);
+    }
+
+    private final ServerServices server;
+    private final ReplicaRegistry replicas;
+    private final AssetInfoFactory infos;
+    private final AccountUsageTracker usage;
+    private final StorageLimiter limiter;
+    private final RaftNodeManager raftNodes;
     private final MigrationDriver migration;
-    private final QuorumLossReporter quorumReporter;
     private final RetentionEnforcer retention;
+    private final SourceManager sources;
+    private final DirectGetService directGets;
+    private final ReplicaResetter resetter;
+    private final QuorumLossReporter quorumReporter;
 
     StreamEventHandler(
-            StreamManager.ReplicaHost server,
-            StreamManager streamManager,
+            ServerServices server,
+            ReplicaRegistry replicas,
+            AssetInfoFactory infos,
+            AccountUsageTracker usage,
+            StorageLimiter limiter,
+            RaftNodeManager raftNodes,
             MigrationDriver migration,
-            QuorumLossReporter quorumReporter,
-            RetentionEnforcer retention) {
+            RetentionEnforcer retention,
+            SourceManager sources,
+            DirectGetService directGets,
+            ReplicaResetter resetter) {
         this.server = server;
-        this.streamManager = streamManager;
+        this.replicas = replicas;
+        this.infos = infos;
+        this.usage = usage;
+        this.limiter = limiter;
+        this.raftNodes = raftNodes;
         this.migration = migration;
-        this.quorumReporter = quorumReporter;
         this.retention = retention;
+        this.sources = sources;
+        this.directGets = directGets;
+        this.resetter = resetter;
+        this.quorumReporter = new QuorumLossReporter(server.runtime());
     }
 
     @Override
     public void onLeaderChanged(StreamNode node, boolean leader) {
-        HostedStream hosted = streamManager.stream(node.account(), node.name());
+        HostedStream hosted = replicas.stream(node.account(), node.name());
         if (hosted == null) {
             return;
         }
-        streamManager.directGets().onLeaderChanged(hosted, leader);
-        streamManager.sources().reconcile(hosted);
-        server.world().onInterestChanged(node.account(), node.config().subjects());
+        directGets.onLeaderChanged(hosted, leader);
+        sources.reconcile(hosted);
+        server.runtime().onInterestChanged(node.account(), node.config().subjects());
         RaftMember member = node.memberOrNull();
         if (!leader) {
             if (member != null && member.view().leader() != RaftView.NO_PEER) {
@@ -55,15 +84,14 @@ final class StreamEventHandler implements StreamListener {
                     member,
                     "stream '" + node.account() + " > " + node.name() + "' has NO quorum, stalled",
                     () -> server.advisories()
-                            .streamQuorumLost(node.account(), node.name(), () -> streamManager.members(member)));
+                            .streamQuorumLost(node.account(), node.name(), () -> infos.members(member)));
             return;
         }
-        server.world()
-                .log(
-                        LogLevel.INFO,
-                        "JetStream cluster new stream leader for '" + node.account() + " > " + node.name() + "'");
+        server.log(
+                LogLevel.INFO,
+                "JetStream cluster new stream leader for '" + node.account() + " > " + node.name() + "'");
         if (member != null) {
-            server.advisories().streamLeaderElected(node.account(), node.name(), () -> streamManager.members(member));
+            server.advisories().streamLeaderElected(node.account(), node.name(), () -> infos.members(member));
         }
         if (hosted.sendStateWhenLeader && member != null) {
             hosted.sendStateWhenLeader = false;
@@ -71,32 +99,31 @@ final class StreamEventHandler implements StreamListener {
         }
         if (!hosted.responded) {
             hosted.responded = true;
-            streamManager.afterLeaderStartup(
-                    () -> streamManager.respondWithInfo(hosted, "stream_create_response", true));
+            raftNodes.afterLeaderStartup(() -> respondWithInfo(hosted, "stream_create_response", true));
         }
         migration.schedule(hosted);
     }
 
     @Override
     public boolean checkStorageAvailable(StreamNode node) {
-        return streamManager.resources().checkCapacity(node.config().storage(), node.memberOrNull());
+        return limiter.checkCapacity(node.config().storage(), node.memberOrNull());
     }
 
     @Override
     public boolean exceedsAccountLimit(StreamNode node, long bytes) {
-        return server.isAccountFull(
+        return usage.exceedsLimit(
                 node.account(), node.config().storage(), bytes * node.config().numReplicas());
     }
 
     @Override
     public boolean hasInterest(StreamNode node, String subject) {
-        HostedStream hosted = streamManager.stream(node.account(), node.name());
+        HostedStream hosted = replicas.stream(node.account(), node.name());
         return hosted != null && RetentionEnforcer.hasInterest(hosted, subject);
     }
 
     @Override
     public void onStored(StreamNode node, StoredMessage message) {
-        HostedStream hosted = streamManager.stream(node.account(), node.name());
+        HostedStream hosted = replicas.stream(node.account(), node.name());
         if (hosted != null) {
             if (hosted.hasConsumers()) {
                 notifyConsumers(hosted, consumer -> consumer.onStored(message));
@@ -104,17 +131,17 @@ final class StreamEventHandler implements StreamListener {
             hosted.replicators.forEach(SourceReplicator::onStored);
             retention.onStored(hosted, message.seq());
         }
-        server.usageChanged();
+        usage.onChanged();
     }
 
     @Override
     public void onRemoved(StreamNode node) {
-        server.usageChanged();
+        usage.onChanged();
     }
 
     @Override
     public void onRemoved(StreamNode node, StoredMessage message) {
-        HostedStream hosted = streamManager.stream(node.account(), node.name());
+        HostedStream hosted = replicas.stream(node.account(), node.name());
         if (hosted != null && hosted.hasConsumers()) {
             notifyConsumers(hosted, consumer -> consumer.onRemoved(message));
         }
@@ -122,7 +149,7 @@ final class StreamEventHandler implements StreamListener {
 
     @Override
     public void onPurged(StreamNode node, String filter, PurgeResult purged) {
-        HostedStream hosted = streamManager.stream(node.account(), node.name());
+        HostedStream hosted = replicas.stream(node.account(), node.name());
         if (hosted != null) {
             notifyConsumers(hosted, consumer -> consumer.onPurged(filter, purged));
         }
@@ -131,12 +158,12 @@ final class StreamEventHandler implements StreamListener {
     /** Applies an action to every consumer of a stream, including direct consumers. */
     private void notifyConsumers(HostedStream hosted, Consumer<ConsumerNode> action) {
         hosted.consumers.values().forEach(consumer -> action.accept(consumer.node));
-        streamManager.sources().notifyConsumers(hosted, action);
+        sources.notifyConsumers(hosted, action);
     }
 
     @Override
     public void onRecovered(StreamNode node) {
-        HostedStream hosted = streamManager.stream(node.account(), node.name());
+        HostedStream hosted = replicas.stream(node.account(), node.name());
         if (hosted != null) {
             retention.onRecovered(hosted);
         }
@@ -148,15 +175,12 @@ final class StreamEventHandler implements StreamListener {
      */
     @Override
     public void onResetNeeded(StreamNode node, String reason, boolean dropMessages) {
-        HostedStream hosted = streamManager.stream(node.account(), node.name());
+        HostedStream hosted = replicas.stream(node.account(), node.name());
         if (hosted == null) {
             return;
         }
-        server.world()
-                .log(
-                        LogLevel.WARN,
-                        "Resetting stream cluster state for '" + node.account() + " > " + node.name() + "'");
-        server.env().scheduler().schedule(0, () -> streamManager.reset(hosted, dropMessages));
+        server.log(LogLevel.WARN, "Resetting stream cluster state for '" + node.account() + " > " + node.name() + "'");
+        server.env().scheduler().schedule(0, () -> resetter.reset(hosted, dropMessages));
     }
 
     @Override
@@ -167,29 +191,47 @@ final class StreamEventHandler implements StreamListener {
     @Override
     public void onHalted(StreamNode node, String reason) {
         String stream = "'" + node.account() + " > " + node.name() + "'";
-        server.world().log(LogLevel.ERROR, "Error applying entries to " + stream + ": " + reason);
-        server.world().log(LogLevel.ERROR, "JetStream stream " + stream + " critical write error: " + reason);
+        server.log(LogLevel.ERROR, "Error applying entries to " + stream + ": " + reason);
+        server.log(LogLevel.ERROR, "JetStream stream " + stream + " critical write error: " + reason);
     }
 
     @Override
     public boolean isWritable(StreamNode node) {
-        HostedStream hosted = streamManager.stream(node.account(), node.name());
+        HostedStream hosted = replicas.stream(node.account(), node.name());
         if (hosted == null || node.config().storage() != Storage.FILE) {
             return true;
         }
         hosted.writeFailed |= server.disk().isFull();
         if (hosted.writeFailed) {
-            server.world()
-                    .log(
-                            LogLevel.ERROR,
-                            "JetStream failed to store a msg on stream '" + node.account() + " > " + node.name() + "': "
-                                    + ServerDisk.NO_SPACE);
+            server.log(
+                    LogLevel.ERROR,
+                    "JetStream failed to store a msg on stream '" + node.account() + " > " + node.name() + "': "
+                            + ServerDisk.NO_SPACE);
         }
         return !hosted.writeFailed;
     }
 
     @Override
     public void onClosed(StreamNode node) {
-        streamManager.onMemberClosed(node.name());
+        raftNodes.onClosed(node.name());
+    }
+
+    /** Sends the stream's info to the client that requested it, and publishes the advisory if it was {@code created}. */
+    void respondWithInfo(HostedStream hosted, String type, boolean created) {
+        Inbox reply = hosted.assignment.reply();
+        if (!reply.isNone()) {
+            server.responder()
+                    .respondIfRequested(
+                            hosted.assignment.account(),
+                            reply,
+                            new ApiResponse.Stream(type, infos.forCreateOrUpdate(hosted), created, null));
+        }
+        if (created) {
+            publishAdvisory(hosted, Advisory.ActionType.CREATE);
+        }
+    }
+
+    void publishAdvisory(HostedStream hosted, Advisory.ActionType action) {
+        server.advisories().streamAction(hosted.assignment.account(), hosted.assignment.name(), action);
     }
 }

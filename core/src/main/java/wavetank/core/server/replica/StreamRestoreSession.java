@@ -3,6 +3,7 @@ package wavetank.core.server.replica;
 import static wavetank.core.kernel.Micros.SECOND;
 
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.Advisory;
 import wavetank.core.api.ApiErrors;
@@ -20,9 +21,7 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.StateMachine;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.storage.RaftSnapshot;
-import wavetank.core.server.env.AdvisoryPublisher;
-import wavetank.core.server.env.TransferSubjects;
-import wavetank.core.server.handler.ApiContext;
+import wavetank.core.server.env.ServerServices;
 import wavetank.core.stream.StreamNode;
 import wavetank.core.stream.store.StoredMessage;
 
@@ -32,6 +31,13 @@ import wavetank.core.stream.store.StoredMessage;
  * {@code processStreamRestore}, {@code monitorStream}).
  */
 final class StreamRestoreSession implements StateMachine {
+    /** Listener for the end of a restore. Neither method is called if the restore is cancelled. */
+    interface OutcomeListener {
+        void onRestored(StreamAssignment stream, List<StreamBackup.Consumer> consumers);
+
+        void onFailed(StreamAssignment stream, ApiError error);
+    }
+
     private static final String TYPE = "stream_create_response";
     private static final String CHUNK_SUBJECT_PREFIX = "$JS.SNAPSHOT.RESTORE.";
 
@@ -44,11 +50,14 @@ final class StreamRestoreSession implements StateMachine {
      */
     private static final long MAX_SPAN = 1L << 25;
 
-    private final ApiContext api;
-    private final AdvisoryPublisher advisories;
-    private final StreamManager.ReplicaHost server;
-    private final TransferSubjects transferSubjects;
-    private final RestoreManager restores;
+    private final ServerServices server;
+    private final MetaProposer meta;
+    private final AssetInfoFactory infos;
+    private final StorageLimiter limiter;
+    private final RaftNodeManager raftNodes;
+    private final ReplicaFactory factory;
+    private final OutcomeListener listener;
+
     private final BackupFormat.Reader reader;
     private StreamAssignment assignment;
 
@@ -67,27 +76,31 @@ final class StreamRestoreSession implements StateMachine {
     private @Nullable StreamNode node;
 
     StreamRestoreSession(
-            ApiContext api,
-            AdvisoryPublisher advisories,
-            StreamManager.ReplicaHost server,
-            TransferSubjects transferSubjects,
-            RestoreManager restores,
+            ServerServices server,
+            MetaProposer meta,
+            AssetInfoFactory infos,
+            StorageLimiter limiter,
+            RaftNodeManager raftNodes,
+            ReplicaFactory factory,
+            OutcomeListener listener,
             StreamAssignment assignment) {
-        this.api = api;
-        this.advisories = advisories;
         this.server = server;
-        this.transferSubjects = transferSubjects;
-        this.restores = restores;
+        this.meta = meta;
+        this.infos = infos;
+        this.limiter = limiter;
+        this.raftNodes = raftNodes;
+        this.factory = factory;
+        this.listener = listener;
         this.assignment = assignment;
-        this.reader = api.runtime.backupFormat().reader(api.env.clock());
+        this.reader = server.runtime().backupFormat().reader(server.env().clock());
     }
 
     void start() {
         if (assignment.group().isReplicated()) {
-            member = api.streamManager.startMember(assignment.group(), false, this);
+            member = raftNodes.start(assignment.group(), false, this);
         } else {
             isLeader = true;
-            api.streamManager.whenMetaCurrent(this::subscribe);
+            meta.whenCurrent(this::subscribe);
         }
     }
 
@@ -103,22 +116,29 @@ final class StreamRestoreSession implements StateMachine {
             return;
         }
         start = now();
-        advisories.publish(
-                assignment.account(),
-                new Advisory.BackupStarted(assignment.name(), null, assignment.client(), api.spec.domain()));
-        subject = CHUNK_SUBJECT_PREFIX + assignment.name() + "." + advisories.nextId();
-        transferSubjects.subscribe(assignment.account(), subject, this::onChunk);
-        server.respond(assignment.account(), assignment.reply(), new ApiResponse.Restore(subject));
+        server.advisories()
+                .publish(
+                        assignment.account(),
+                        new Advisory.BackupStarted(
+                                assignment.name(),
+                                null,
+                                assignment.client(),
+                                server.spec().domain()));
+        subject = CHUNK_SUBJECT_PREFIX + assignment.name() + "."
+                + server.advisories().nextId();
+        server.transferSubjects().subscribe(assignment.account(), subject, this::onChunk);
+        server.responder()
+                .respondIfRequested(assignment.account(), assignment.reply(), new ApiResponse.Restore(subject));
         scheduleChunkTimeout();
     }
 
     private Instant now() {
-        return api.env.clock().at(api.env.now());
+        return server.env().clock().at(server.env().now());
     }
 
     private void scheduleChunkTimeout() {
         long seen = chunks;
-        api.env.scheduler().schedule(CHUNK_TIMEOUT, () -> {
+        server.env().scheduler().schedule(CHUNK_TIMEOUT, () -> {
             if (!closed && seen == chunks) {
                 abandon(ApiErrors.restoreFailed("restore for stream " + displayName() + " is stalled"));
             }
@@ -139,7 +159,7 @@ final class StreamRestoreSession implements StateMachine {
             String error = reader.accept(payload.toBytes());
             if (error.isEmpty()) {
                 bytes += payload.size();
-                api.env.outbox().reply(reply, new ApiResponse.Success(""));
+                server.env().outbox().reply(reply, new ApiResponse.Success(""));
                 scheduleChunkTimeout();
             } else {
                 fail(error, reply);
@@ -149,15 +169,15 @@ final class StreamRestoreSession implements StateMachine {
 
     private void onLastChunk(Inbox reply) {
         BackupFormat.Content content = reader.finish();
-        if (content instanceof BackupFormat.Content.Corrupt damaged) {
-            fail(damaged.error(), reply);
+        if (content instanceof BackupFormat.Content.Corrupt corrupt) {
+            fail(corrupt.error(), reply);
             return;
         }
         StreamBackup backup = ((BackupFormat.Content.Valid) content).backup();
         if (!backup.config().name().equals(assignment.name())) {
             fail("stream names do not match", reply);
         } else if (backup.span() > MAX_SPAN) {
-            fail("a simulated stream has room for " + MAX_SPAN + " sequences, not for " + backup.span(), reply);
+            fail("backup spans " + backup.span() + " sequences; the simulator supports at most " + MAX_SPAN, reply);
         } else if (!isLeader) {
             fail("not leader", reply);
         } else if (!fitsStorageLimit(backup)) {
@@ -177,41 +197,45 @@ final class StreamRestoreSession implements StateMachine {
         for (StoredMessage message : backup.messages()) {
             size += message.size(storage);
         }
-        return api.streamManager.resources().budget(storage).hasCapacityFor(size);
+        return limiter.quota(storage).hasCapacityFor(size);
     }
 
     // ---- success
 
     private void restore(StreamBackup backup, Inbox reply) {
         close();
-        restores.onFinished(assignment);
+
         server.disk()
-                .open(assignment, api.env::now)
+                .open(assignment, server.env()::now)
                 .store()
                 .restore(backup.messages(), backup.lastSeq(), backup.lastTimeMicros());
-        HostedStream hosted = api.streamManager.openReplica(assignment, true);
+        HostedStream hosted = factory.open(assignment);
         hosted.restoredCreationTime = ApiTime.isZero(backup.created()) ? null : backup.created();
         publishCompleteAdvisory();
-        server.respond(
-                assignment.account(),
-                reply,
-                new ApiResponse.Stream(
-                        TYPE, api.infos.forRestore(hosted, backup.consumers().size()), false, null));
+        server.responder()
+                .respondIfRequested(
+                        assignment.account(),
+                        reply,
+                        new ApiResponse.Stream(
+                                TYPE,
+                                infos.forRestore(hosted, backup.consumers().size()),
+                                false,
+                                null));
         startReplica(hosted);
-        advisories.streamAction(assignment.account(), assignment.name(), Advisory.ActionType.CREATE);
-        restores.assignConsumers(assignment, backup.consumers());
+        server.advisories().streamAction(assignment.account(), assignment.name(), Advisory.ActionType.CREATE);
+        listener.onRestored(assignment, backup.consumers());
     }
 
     private void startReplica(HostedStream hosted) {
         RaftMember raft = member;
         node = hosted.node;
-        api.streamManager.activate(hosted);
+        factory.activate(hosted);
         if (raft == null) {
             hosted.node.leadUnreplicated();
         } else {
             hosted.node.attach(raft);
             hosted.sendStateWhenLeader = true;
-            hosted.node.onLeadershipChange(api.env.now(), true, term);
+            hosted.node.onLeadershipChange(server.env().now(), true, term);
         }
     }
 
@@ -223,20 +247,20 @@ final class StreamRestoreSession implements StateMachine {
 
     private void fail(ApiError error, Inbox reply) {
         publishCompleteAdvisory();
-        server.respond(assignment.account(), reply, new ApiResponse.Failed(TYPE, error, null));
+        server.responder().respondIfRequested(assignment.account(), reply, new ApiResponse.Failed(TYPE, error, null));
         abandon(error);
     }
 
     private void abandon(ApiError error) {
-        restores.onFinished(assignment);
+
         leave();
-        restores.abandon(assignment, error);
+        listener.onFailed(assignment, error);
     }
 
     /** Stops receiving chunks and leaves the Raft group. */
     void leave() {
         close();
-        api.streamManager.leaveGroup(member, RaftView.NO_PEER);
+        raftNodes.leave(member, RaftView.NO_PEER);
     }
 
     void stop() {
@@ -249,14 +273,20 @@ final class StreamRestoreSession implements StateMachine {
 
     private void close() {
         closed = true;
-        transferSubjects.unsubscribe(assignment.account(), subject);
+        server.transferSubjects().unsubscribe(assignment.account(), subject);
     }
 
     private void publishCompleteAdvisory() {
-        advisories.publish(
-                assignment.account(),
-                new Advisory.BackupCompleted(
-                        assignment.name(), start, now(), bytes, assignment.client(), api.spec.domain()));
+        server.advisories()
+                .publish(
+                        assignment.account(),
+                        new Advisory.BackupCompleted(
+                                assignment.name(),
+                                start,
+                                now(),
+                                bytes,
+                                assignment.client(),
+                                server.spec().domain()));
     }
 
     // ---- state machine

@@ -14,6 +14,7 @@ import wavetank.core.kernel.RandomSource;
 import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftMember;
 import wavetank.core.raft.RaftOptions;
+import wavetank.core.raft.RaftProfile;
 import wavetank.core.raft.RaftTimings;
 import wavetank.core.raft.StateMachine;
 import wavetank.core.raft.node.RaftNode;
@@ -135,6 +136,11 @@ final class ServerProcess implements ServerRuntime {
     }
 
     // ---- messaging
+
+    @Override
+    public RaftProfile profile() {
+        return host.profile();
+    }
 
     @Override
     public void broadcast(SystemMessage message) {

@@ -272,7 +272,7 @@ public final class SimCluster {
 
     private @Nullable ServerProcess process(SimServer host) {
         JetStreamServer server = host.serverOrNull();
-        return server == null ? null : (ServerProcess) server.world();
+        return server == null ? null : (ServerProcess) server.runtime();
     }
 
     /** Returns the injector for crashes in the middle of a step. */

@@ -90,11 +90,11 @@ class ClusterMutantsTest {
                     "        state.applyAck(ack,",
                     "        if (isLeader() || !" + isActive("acked on the leader") + ") state.applyAck(ack,")
             .with(
-                    "server.meta.AssignmentApplier",
+                    "server.meta.MetaController",
                     "            state.put(op.assignment());\n            applyToStreamReplica(op.assignment(), false);",
                     "            state.put(" + isActive("assigned by each")
                             + " ? op.assignment().withGroup(op.assignment().group()"
-                            + ".withPreferred(self)) : op.assignment());\n            applyToStreamReplica(op.assignment(), false);")
+                            + ".withPreferred(server.self())) : op.assignment());\n            applyToStreamReplica(op.assignment(), false);")
             .with(
                     "server.meta.LeaderClusterView",
                     "        return override.servers().isEmpty() ? servers : filterByOverride(servers);",

@@ -187,7 +187,7 @@ final class StreamBackupRestoreTest {
                         0)
                 .forEachRemaining(archive::writeBytes);
         assertThat(new BackupClient(clusterOf(3)).restore("SHOP", metaWithReplicas(3), archive.toByteArray()))
-                .contains("10062", "a simulated stream has room for 33554432 sequences");
+                .contains("10062", "the simulator supports at most 33554432");
     }
 
     @Test
