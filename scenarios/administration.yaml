@@ -1,14 +1,13 @@
-# JetStream cluster administration, in the order of the NATS documentation page of that name.
-scenario: Administration of one cluster of five servers
-about: >
-  Walks the documentation page on administering a JetStream cluster: a stream is made, reported on, led by
-  another server; the meta group is looked at and led by another server; a server dies and is removed; a
-  replica is moved off a server.
+scenario: Administration of a five-server cluster
+about: >-
+  Follows the NATS page "JetStream clustering administration": create a stream, view its reports, step down the
+  stream, consumer and meta leaders, remove a failed server, and move a replica to another server.
 clusters: [{name: C1, servers: 5}]
 epoch: 2021-02-05T11:07:00Z
 zone: Europe/Berlin
 
-# With one seed in a hundred the consumer's members fall back on an older peer set, as on real servers (docs/fidelity.md).
+# In about 1% of the seeds the consumer reverts to an older peer set, as real servers can
+# (docs/reference/known-differences.md).
 allow: [M2]
 
 streams:
@@ -19,7 +18,7 @@ streams:
   - {name: ORDERS_0, subjects: [orders0.>], replicas: 3, messages: 1561 x 9300B}
 
 timeline:
-  # what there is before: the summary and the meta group
+  # The initial state: the JetStream summary and the meta group
   - show: nats server report jetstream --user admin --password s3cr3t!
 
   # Creating clustered streams
@@ -47,7 +46,7 @@ timeline:
   # Forcing meta group leader election
   - run: nats server cluster step-down --user admin --password s3cr3t!
 
-  # Evicting a peer: n4-c1 stops for good
+  # Evicting a peer: n4-c1 stops permanently
   - {after: 2s, stop: 'n4-c1'}
   - after: 12s
     run: nats server cluster peer-remove n4-c1 --user admin --password s3cr3t!
@@ -55,7 +54,7 @@ timeline:
   - {when: n4-c1 holds no replica and ORDERS has 3 replicas and ORDERS is current, within: 60s}
   - show: nats server report jetstream --user admin --password s3cr3t!
 
-  # Removing a replica from a server that stays
+  # Removing a replica from a running server
   - run: nats stream cluster peer-remove ORDERS
     answers: ['${one follower of ORDERS}']
   - {after: 200ms, show: nats stream info ORDERS}

@@ -1,4 +1,4 @@
-# Five servers and a hundred streams of three replicas: how long until the first report?
+# Measures the time to the first report for five servers and 100 R3 streams.
 scenario: A hundred streams
 clusters: [{name: C1, servers: 5}]
 streams:

@@ -1,5 +1,5 @@
 scenario: The leader of ORDERS is killed under load
-about: "Documented: election and fail-over. The followers wait 4 to 9 s for a heartbeat that does not come."
+about: The followers elect a new leader after 4 to 9 s without a heartbeat.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 workload: [{publish: {to: orders.new, rate: 100/s, publishers: 3}}]

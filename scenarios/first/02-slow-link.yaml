@@ -1,7 +1,7 @@
 scenario: n3 falls behind on a slow link and catches up
 about: >-
-  The documentation's page on lag and outdated replicas. The link from n1, which leads, to n3 lets through 1 MB a second; 8 MB come. The other two
-  replicas are a quorum, so that publishers notice nothing.
+  The link from the leader n1 to n3 carries 1 MB/s while clients publish 8 MB/s. Replica n3 becomes outdated. The
+  other two replicas form a quorum, so publishers are not affected.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 workload: [{publish: {to: orders.new, rate: 250/s, size: 32KiB}}]

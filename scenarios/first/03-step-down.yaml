@@ -1,5 +1,5 @@
-scenario: Operators move leaders by hand
-about: "Documented: leaders of streams and consumers are moved by hand, without an election round of seconds."
+scenario: An operator steps down a stream leader and a consumer leader
+about: A step-down transfers leadership in milliseconds, without waiting for an election timeout.
 servers: 3
 streams:
   - name: ORDERS

@@ -1,5 +1,5 @@
 scenario: The meta leader moves to n2 before maintenance
-about: "Issue 4079. The meta leader is moved to a chosen server before maintenance."
+about: An operator transfers meta leadership to a chosen server (nats-server issue 4079).
 servers: 3
 meta leader: n1
 timeline:

@@ -1,5 +1,5 @@
 scenario: A replica is removed from ORDERS and placed on a free server
-about: "Documented: a replica is removed from a stream and placed on a free server."
+about: A stream peer-remove replaces one replica with a new replica on another server.
 servers: 5
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1, n2, n3], leader: n1}]
 workload: [{publish: {to: orders.new, rate: 100/s}}]

@@ -1,5 +1,5 @@
 scenario: A minority leader cannot acknowledge anything
-about: "A leader on the wrong side of a partition takes messages in, but cannot acknowledge them."
+about: A leader on the minority side of a partition accepts messages but cannot commit or acknowledge them.
 servers: 5
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 5, leader: n1}]
 workload: [{publish: {to: orders.new, rate: 100/s, publishers: 5}}]

@@ -1,5 +1,5 @@
 scenario: Rolling restart without losing quorum
-about: "Documented: lame-duck mode hands leadership over before a server ends."
+about: A server in lame duck mode transfers its leaderships before it exits.
 servers: 3
 streams:
   - {name: ORDERS, subjects: [orders.>], replicas: 3}

@@ -1,10 +1,12 @@
 scenario: Coordinated power failure with the default sync interval
-about: Jepsen on NATS 2.12.1, issue 7564. Acknowledged messages live in the page cache of all replicas for up to two minutes.
+about: >-
+  From the Jepsen analysis of NATS 2.12.1 (nats-server issue 7564). Acknowledged messages can remain in the page cache
+  of every replica for up to two minutes.
 seed: 1..5
 servers: 5
 config: {sync_interval: 2m}
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5}]
-workload: [{publish: {to: jepsen.0, rate: 20/s, publishers: 15}}]   # few enough for no RAFT snapshot before the failure
+workload: [{publish: {to: jepsen.0, rate: 20/s, publishers: 15}}]   # too slow to trigger a snapshot
 timeline:
   - at: 60s
     power off: {target: all, within: 1s}

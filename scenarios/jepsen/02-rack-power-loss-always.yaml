@@ -1,5 +1,7 @@
-scenario: The same power failure with every write synced
-about: Jepsen on NATS 2.12.1, issue 7564. What sync_interval always costs in latency, it gives back here.
+scenario: Coordinated power failure with every write synced
+about: >-
+  From the Jepsen analysis of NATS 2.12.1 (nats-server issue 7564). With sync_interval set to always, publishes are
+  slower but survive the power failure.
 servers: 5
 config: {sync_interval: always}
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5}]

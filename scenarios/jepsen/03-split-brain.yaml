@@ -1,8 +1,10 @@
 scenario: A single power failure loses acknowledged messages
-about: Jepsen on NATS 2.12.1, issue 7567. One server loses what it had not synced, two were paused, two are paused now; the three elect a leader that lacks what was acknowledged.
+about: >-
+  From the Jepsen analysis of NATS 2.12.1 (nats-server issue 7567). One server loses its unsynced writes and forms a
+  quorum with two servers that were paused. They elect a leader that lacks acknowledged messages.
 server: 2.12.1
 servers: 5
-config: {sync_interval: 30s, ping_interval: 5s}   # n3 must have synced once: a log that is empty cannot vote alone
+config: {sync_interval: 30s, ping_interval: 5s}   # n3 must sync once, or its empty log restricts its vote
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5, leader: n4}]
 workload: [{publish: {to: jepsen.0, rate: 20/s, publishers: 15}}]
 timeline:

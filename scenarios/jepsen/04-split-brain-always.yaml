@@ -1,8 +1,10 @@
 scenario: The same pauses and power failure with every write synced
-about: Jepsen on NATS 2.12.1, issue 7567. The server that lost power still has the longest log and leads.
+about: >-
+  From the Jepsen analysis of NATS 2.12.1 (nats-server issue 7567). The server that lost power still has the longest
+  log and becomes the leader.
 server: 2.12.1
 servers: 5
-config: {sync_interval: always, ping_interval: 5s}   # n3 must have synced once: a log that is empty cannot vote alone
+config: {sync_interval: always, ping_interval: 5s}   # n3 must sync once, or its empty log restricts its vote
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5, leader: n4}]
 workload: [{publish: {to: jepsen.0, rate: 20/s, publishers: 15}}]
 timeline:

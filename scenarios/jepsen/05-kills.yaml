@@ -1,5 +1,7 @@
-scenario: Processes are killed again and again
-about: Jepsen on NATS 2.12.1. A kill loses nothing that was acknowledged; the page cache outlives the process.
+scenario: Processes are killed repeatedly
+about: >-
+  From the Jepsen analysis of NATS 2.12.1. Killing a process loses no acknowledged message, because the page cache
+  outlives the process.
 servers: 5
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5}]
 workload: [{publish: {to: jepsen.0, rate: 20/s, publishers: 5}}]

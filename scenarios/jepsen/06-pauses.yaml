@@ -1,5 +1,7 @@
-scenario: Processes freeze and thaw
-about: Jepsen on NATS 2.12.1. A frozen leader wakes up believing that it leads, and acknowledges nothing.
+scenario: Processes are paused and resumed
+about: >-
+  From the Jepsen analysis of NATS 2.12.1. A paused leader still considers itself the leader when it resumes, but
+  cannot acknowledge anything.
 servers: 5
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5, leader: n1}]
 workload: [{publish: {to: jepsen.0, rate: 20/s, publishers: 5}}]

@@ -1,5 +1,7 @@
-scenario: The network is cut in every way
-about: Jepsen on NATS 2.12.1. Halves, a bridge, a ring of majorities, one way only.
+scenario: Network partitions of several shapes
+about: >-
+  From the Jepsen analysis of NATS 2.12.1. Applies a split into halves, a bridge, a ring of majorities and one-way
+  partitions.
 servers: 5
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5, leader: n1}]
 workload: [{publish: {to: jepsen.0, rate: 20/s, publishers: 5}}]

@@ -1,5 +1,7 @@
 scenario: A minority loses its disks
-about: Jepsen on NATS 2.12.1. Two of five come back empty; nothing is lost, for a majority still holds all.
+about: >-
+  From the Jepsen analysis of NATS 2.12.1. Two of five servers restart with empty disks. Nothing is lost, because a
+  majority still has every message.
 servers: 5
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5, leader: n1}]
 workload: [{publish: {to: jepsen.0, rate: 20/s, publishers: 5}}]

@@ -1,7 +1,8 @@
-scenario: A few bits flip in the message files of a minority
+scenario: Bit flips in the message files of a minority
 about: >-
-  Jepsen on NATS 2.12.1, issue 7549. A server that starts over a damaged file keeps what lies before the damage, and nobody compares it with the others: messages are missing on
-  it, and for everybody once it leads.
+  From the Jepsen analysis of NATS 2.12.1 (nats-server issue 7549). A server that starts with a corrupt file keeps the
+  records before the corruption, and replicas are not compared. Clients miss the lost messages once that server
+  becomes the leader.
 server: 2.12.1
 servers: 5
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5}]

@@ -1,6 +1,5 @@
-scenario: The same damage to message files, where damaged replicas are given up
-about: >-
-  What RAFT allows. A member that finds damage counts for nothing until the others have brought it up to date.
+scenario: Bit flips in message files with the textbook profile
+about: A peer that detects corruption does not count toward a quorum until the other peers have restored it.
 server: textbook
 servers: 5
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5}]

@@ -1,14 +1,15 @@
-scenario: A few bits flip in the snapshots of a minority
+scenario: Bit flips in the snapshots of a minority
 about: >-
-  Jepsen on NATS 2.12.1, issue 7556. A server that cannot read its snapshot goes on with the log alone, and votes with it; one that cannot read the snapshot
-  of the meta group takes streams for orphans and deletes them.
+  From the Jepsen analysis of NATS 2.12.1 (nats-server issue 7556). A server that cannot read its snapshot continues
+  and votes with its log alone. If the meta group snapshot is unreadable, the server treats its streams as orphans and
+  deletes them.
 server: 2.12.1
 servers: 5
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5}]
 run for: 4m
 workload: [{publish: {to: jepsen.0, rate: 10/s, publishers: 5}}]
 timeline:
-  - {at: 145s, api: {subject: $JS.API.STREAM.CREATE.LATER, body: {name: LATER, subjects: [later], num_replicas: 3}}, note: the log goes on after the snapshot}
+  - {at: 145s, api: {subject: $JS.API.STREAM.CREATE.LATER, body: {name: LATER, subjects: [later], num_replicas: 3}}, note: adds an entry after the snapshot}
   - {at: 150s, flip bits: {servers: minority, file: raft snapshot}, as: damaged}
   - flip bits: {servers: $damaged, file: meta snapshot}
   - {after: 1s, kill: all}

@@ -1,5 +1,5 @@
-scenario: Links are slow, narrow, lossy or stall, by chance
-about: "Jepsen on NATS 2.12.1, delay faults. A late message is an election or a repetition, never a loss."
+scenario: Random latency, bandwidth limits, packet loss and stalls
+about: The delay faults of the Jepsen analysis of NATS 2.12.1. Delays cause elections and retries, but no data loss.
 servers: 5
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5}]
 workload: [{publish: {to: jepsen.0, rate: 10/s, publishers: 5}}]

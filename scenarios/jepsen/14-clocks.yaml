@@ -1,5 +1,7 @@
-scenario: Wall clocks jump and swing, by chance
-about: "Jepsen on NATS 2.12.1, clock faults. Elections go by timers that know nothing of the wall clock; messages are only dated wrongly."
+scenario: Random wall-clock jumps and oscillations
+about: >-
+  The clock faults of the Jepsen analysis of NATS 2.12.1. Elections use monotonic timers, so only message timestamps
+  are affected.
 servers: 5
 streams: [{name: jepsen-stream, subjects: [jepsen.*], replicas: 5}]
 workload: [{publish: {to: jepsen.0, rate: 10/s, publishers: 5}}]

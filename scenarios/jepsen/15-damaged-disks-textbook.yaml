@@ -1,7 +1,8 @@
-scenario: Disks of a minority do whatever disks do, and RAFT loses nothing
+scenario: Random disk faults on a minority with the textbook profile
 about: >-
-  What the papers on storage faults ask of RAFT (Alagappan and others, 2018): a member that finds something damaged or missing gives up its log, and neither votes nor acknowledges until it has everything again.
-  Try it with server: 2.14.5, which goes on with what is left.
+  Protocol-aware recovery (Alagappan et al., 2018): a peer that finds corrupt or missing data discards its log, and
+  neither votes nor acknowledges until it has caught up. Change the server to 2.14.5, which continues with the
+  remaining data, to compare.
 server: textbook
 servers: 5
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 5}]

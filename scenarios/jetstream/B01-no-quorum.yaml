@@ -1,5 +1,5 @@
-scenario: A stream of two loses one, the meta group two of three
-about: Failure scenario 1 of the clustered layer. Two replicas tolerate no failure; a meta group of three tolerates one.
+scenario: An R2 stream loses one replica, and the meta group loses two of three peers
+about: Two replicas tolerate no failure. A meta group of three tolerates one.
 servers: 3
 meta leader: n1
 streams:

@@ -1,5 +1,5 @@
-scenario: A server that stops in good order is offline at once, and back at once
-about: Failure scenario 2. The last message of a server that stops says so; compare B03.
+scenario: A server that shuts down gracefully is reported offline immediately
+about: A server announces a graceful shutdown to the others. Compare B03-crash-is-noticed-late.
 servers: 5
 meta leader: n1
 timeline:

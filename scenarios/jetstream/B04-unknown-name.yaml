@@ -1,5 +1,7 @@
-scenario: After a restart of all, a server that stays away has no name
-about: Failure scenarios 4 and 5. Names are learnt from the servers themselves; one that has not spoken since is known by its id alone, and can be removed by that only.
+scenario: After a full restart, a server that stays down has no name
+about: >-
+  Servers learn names from each other at run time. A server that has not connected since the restart is known only by
+  its peer ID.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3}]
 timeline:

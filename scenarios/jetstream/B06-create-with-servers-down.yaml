@@ -1,5 +1,5 @@
-scenario: A stream of three can be made while one of three servers is down, not while two are
-about: Failure scenario 6. The meta leader that is alone still answers for a while, and has nobody to choose.
+scenario: An R3 stream can be created with one of three servers down, but not with two
+about: With two servers down, the meta leader still responds for a while but has too few peers for the placement.
 servers: 3
 meta leader: n1
 timeline:

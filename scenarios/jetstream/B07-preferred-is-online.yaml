@@ -1,5 +1,7 @@
-scenario: A new stream is never led by a server that is away
-about: Failure scenario 7. The server that is chosen to lead is one that is online, so that each stream has a leader at once and not after an election time-out.
+scenario: The preferred leader of a new stream is always online
+about: >-
+  The meta leader chooses an online server as the preferred leader, so each stream has a leader without waiting for an
+  election timeout.
 servers: 3
 meta leader: n1
 timeline:

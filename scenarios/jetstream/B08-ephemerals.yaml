@@ -1,5 +1,5 @@
-scenario: Ephemeral consumers are made on the servers that are there
-about: Failure scenario 8. An ephemeral consumer has one replica, on a server of its stream that is online.
+scenario: Ephemeral consumers are placed on online servers
+about: An ephemeral consumer has one replica, on an online server that hosts its stream.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, messages: 10 x 100B}]
 timeline:

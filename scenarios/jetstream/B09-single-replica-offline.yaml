@@ -1,5 +1,5 @@
-scenario: A stream of one replica is as available as its server
-about: Failure scenarios 9 and 10. Whoever asks is told that it is offline; it can be deleted, not changed.
+scenario: An R1 stream is unavailable while its server is down
+about: Requests for the stream fail with "stream is offline". The stream can be deleted but not updated.
 servers: 5
 meta leader: n1
 streams: [{name: ONE, subjects: [one.*], replicas: 1, placed on: [n5], consumers: [{name: D}]}]

@@ -1,5 +1,5 @@
-scenario: A consumer of one replica is as available as its server
-about: Failure scenario 10. The stream has three replicas and goes on; its consumer with one is told to be offline, and cannot be changed.
+scenario: An R1 consumer is unavailable while its server is down
+about: The R3 stream stays available. Its R1 consumer is reported offline and cannot be updated.
 servers: 3
 meta leader: n1
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, consumers: [{name: ONE, ack: explicit, replicas: 1}]}]

@@ -1,5 +1,5 @@
-scenario: All of a cluster of a supercluster is lost
-about: Failure scenario 11. Streams of the lost cluster are listed as missing; they can be deleted while they are away.
+scenario: A supercluster loses one whole cluster
+about: Streams of the lost cluster are listed as missing and can be deleted while the cluster is down.
 clusters: [{name: C1, servers: 3}, {name: C2, servers: 3}, {name: C3, servers: 3}]
 meta leader: n1-c1
 streams:

@@ -1,5 +1,5 @@
-scenario: A server is removed, a spare takes its replicas
-about: Failure scenario 12. Five servers, a stream of three; the removed one runs and holds a replica.
+scenario: A server is removed and a spare server takes its replica
+about: The cluster has five servers and an R3 stream. The removed server is running and holds a replica.
 servers: 5
 meta leader: n1
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n2, n3, n4], leader: n2, messages: 100 x 100B}]

@@ -1,5 +1,5 @@
-scenario: A server is removed and nobody can take its place, until a new one joins
-about: Failure scenario 13. Without a spare the stream goes on with two replicas; a server that is added to the cluster gets the third.
+scenario: A server is removed and has no replacement until a new server joins
+about: Without a spare server the stream continues with two replicas. A server that joins later receives the third.
 servers: 3
 meta leader: n1
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, messages: 100 x 100B}]

@@ -1,5 +1,5 @@
-scenario: A removed server that comes back is taken back
-about: Failure scenario 14. It joins the meta group again when it has caught up.
+scenario: A removed server restarts and rejoins
+about: The server rejoins the meta group after it has caught up.
 servers: 5
 meta leader: n1
 timeline:

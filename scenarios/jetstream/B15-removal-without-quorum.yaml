@@ -1,5 +1,5 @@
-scenario: A removal that the meta group cannot decide
-about: Failure scenario 15. It stays in flight; a second one is refused; with the quorum back it goes through.
+scenario: A server removal without a meta quorum
+about: The removal stays in flight and a second removal is rejected. The first commits when the quorum returns.
 servers: 5
 meta leader: n1
 timeline:

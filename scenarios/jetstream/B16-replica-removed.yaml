@@ -1,5 +1,5 @@
 scenario: A replica of a stream with consumers is removed
-about: Failure scenario 16. The durables lose that server as well and get the same new one, an ephemeral consumer that lived there is gone.
+about: Durable consumers move to the same replacement server. An ephemeral consumer on the removed server is deleted.
 servers: 5
 streams:
   - name: ORDERS

@@ -1,5 +1,5 @@
-scenario: The only replica cannot be removed when nobody else can hold it
-about: Failure scenario 17. Refused with 10075, nothing is touched.
+scenario: The only replica cannot be removed when no other server is eligible
+about: The request fails with error 10075 and the stream is unchanged.
 servers: [{name: n1, tags: [big]}, n2, n3]
 streams: [{name: ONE, subjects: [one.>], replicas: 1, placement: {tags: [big]}, messages: 10 x 100B}]
 timeline:

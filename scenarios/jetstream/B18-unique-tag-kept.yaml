@@ -1,5 +1,7 @@
-scenario: A replica that is replaced stays in its zone's stead
-about: Failure scenario 18. Nine servers in three zones; with unique_tag each of five replacements comes from the zone of the one that left (rule M3 sees to it).
+scenario: A replacement replica stays in the same zone
+about: >-
+  Nine servers are spread over three zones. With unique_tag, each of five replacements comes from the zone of the
+  removed replica. Invariant M3 checks this.
 config: {unique_tag: 'az:'}
 servers:
   - {name: a1, tags: ['az:a']}

@@ -1,5 +1,7 @@
-scenario: A zone is lost and its place stays empty
-about: Failure scenario 19. Three servers in three zones; the removal is answered with 10075 and the stream goes on with two.
+scenario: A removed replica has no replacement in its zone
+about: >-
+  Three servers are spread over three zones. The peer-remove fails with error 10075, but the stream continues with
+  only two replicas.
 config: {unique_tag: 'az:'}
 servers: [{name: a, tags: ['az:a']}, {name: b, tags: ['az:b']}, {name: c, tags: ['az:c']}]
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [a, b, c], leader: a}]

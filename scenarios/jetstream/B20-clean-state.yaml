@@ -1,5 +1,5 @@
-scenario: A server that left a stream and comes back to it starts from nothing
-about: Failure scenario 20. Remove A, B joins; remove B, A joins again; A holds the same as the others.
+scenario: A server that rejoins a stream starts with empty state
+about: n4 replaces n3, then n3 replaces n4. At the end n3 holds the same messages as the other replicas.
 servers: 4
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1, n2, n3], leader: n1, messages: 2000 x 100B}]
 timeline:

@@ -1,5 +1,7 @@
-scenario: A replica that is removed does not hear of it
-about: Failure scenario 21. Its server is late with what the meta group decides, so it goes on acknowledging; the stream's members are the assigned three nevertheless.
+scenario: A removed replica learns of its removal late
+about: >-
+  n3 applies meta entries late, so it keeps acknowledging appends. The stream still has exactly the three assigned
+  peers.
 servers: 4
 meta leader: n1
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1, n2, n3], leader: n1, messages: 50 x 100B}]

@@ -1,5 +1,5 @@
-scenario: A stopped server is removed, stream and consumer agree on who is left
-about: Failure scenario 22. Four servers, a stream and a consumer of three.
+scenario: A stream and its consumer agree on their peers after a server is removed
+about: The cluster has four servers, an R3 stream and an R3 consumer. The removed server is stopped.
 servers: 4
 meta leader: n1
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1, n2, n4], leader: n1, consumers: [{name: D}]}]

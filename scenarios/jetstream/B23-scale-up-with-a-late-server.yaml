@@ -1,5 +1,7 @@
-scenario: A stream grows while one of its new servers is late
-about: Failure scenario 23. One target has not heard of its new replica yet; the old one leads on and takes messages, and later all three are equal.
+scenario: A stream scales up while one of its new servers is slow
+about: >-
+  n3 has not applied its assignment yet. The original replica stays the leader and accepts messages, and all three
+  replicas converge.
 servers: 3
 meta leader: n1
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 1, placed on: [n1], messages: 50 x 100B}]

@@ -1,5 +1,7 @@
-scenario: New replicas that lose their disks elect nobody without the old one
-about: Failure scenario 24. After R1 to R3 the leader stops and both followers are wiped; only with the old leader there is one again.
+scenario: New replicas with wiped disks cannot elect a leader without the original replica
+about: >-
+  After scaling from R1 to R3, all servers stop and both followers are wiped. The stream has a leader again only when
+  the original replica returns.
 servers: 3
 meta leader: n2
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 1, placed on: [n1], messages: 50 x 100B}]
@@ -9,7 +11,7 @@ timeline:
   - {after: 70s, stop: all}
   - {after: 5s, wipe: [n2, n3]}
   - {start: [n2, n3]}
-  - {after: 40s, mark: the wiped ones are alone}
+  - {after: 40s, mark: only the wiped servers are running}
   - {when: ORDERS has no leader, within: 1s}
   - {start: n1}
   - {when: ORDERS is current, within: 120s}

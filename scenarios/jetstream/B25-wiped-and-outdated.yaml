@@ -1,5 +1,5 @@
-scenario: A wiped server and an outdated one elect nobody
-about: Failure scenario 25. The third has what they miss, and is waited for.
+scenario: A wiped server and an outdated server cannot elect a leader
+about: The two servers wait for the third, which has the entries that they lack.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, messages: 20 x 100B}]
 timeline:
@@ -9,7 +9,7 @@ timeline:
   - {after: 1s, stop: [n1, n2]}
   - {after: 5s, wipe: n2}
   - {start: [n2, n3]}
-  - {after: 40s, mark: a wiped and an outdated one}
+  - {after: 40s, mark: one wiped and one outdated server are running}
   - {when: ORDERS has no leader, within: 1s}
   - {start: n1}
   - {when: ORDERS is current, within: 120s}

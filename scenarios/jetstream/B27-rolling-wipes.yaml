@@ -1,5 +1,5 @@
-scenario: Disks are replaced one after the other
-about: Failure scenario 27. Each server is healthy again before the next is wiped, and nothing is lost.
+scenario: Disks are replaced one at a time
+about: Each server catches up before the next is wiped, and no message is lost.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, messages: 200 x 100B}]
 timeline:

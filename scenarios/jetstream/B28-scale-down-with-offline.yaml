@@ -1,7 +1,7 @@
-scenario: A stream of five shrinks to three while three of them are away
+scenario: A stream scales from five replicas to three while three servers are down
 about: >-
-  Failure scenario 28. Exactly three peers stay, the two that are online among them. The third may believe in five members when it returns,
-  until the next leader: seen on a real server, too (1 of 17 replicas).
+  Three peers remain, including the two that are online. When the third returns, it may use the old five-peer set
+  until the next leader is elected. This was also observed on real servers (1 of 17 replicas).
 servers: 7
 meta leader: n6
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 5, placed on: [n1, n2, n3, n4, n5], leader: n5}]

@@ -1,5 +1,5 @@
-scenario: A stream of two shrinks to one while its leader is cut off
-about: Failure scenario 29. After the network heals it has a leader.
+scenario: An R2 stream scales to one replica while its leader is isolated
+about: The stream has a leader after the partition heals.
 servers: 3
 meta leader: n1
 streams: [{name: PAIR, subjects: [pair.>], replicas: 2, placed on: [n2, n3], leader: n3}]

@@ -1,5 +1,5 @@
-scenario: A stream shrinks while one of its servers is off
-about: Failure scenario 30. The server that returns finds that it holds nothing any more.
+scenario: A stream scales down while one of its servers is stopped
+about: The server deletes its replica when it returns.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, messages: 10 x 100B}]
 timeline:

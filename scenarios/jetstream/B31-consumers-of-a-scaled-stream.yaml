@@ -1,5 +1,7 @@
 scenario: Consumers follow their stream from five replicas to three
-about: Failure scenario 31. Those without a number of their own shrink with it; one of three keeps three, one of one keeps one.
+about: >-
+  Consumers that inherit the replica count scale down with the stream. Consumers configured with three replicas or one
+  keep that count.
 servers: 5
 streams:
   - name: ORDERS

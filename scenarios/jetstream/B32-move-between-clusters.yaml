@@ -1,5 +1,7 @@
 scenario: A stream moves to another cluster
-about: Failure scenario 32. While it moves it has twice its peers; at the end the leader and all replicas are in the new cluster, consumers with it.
+about: >-
+  During the move the stream has twice as many peers. At the end its leader, replicas and consumers are all in the new
+  cluster.
 clusters: [{name: C1, servers: 3}, {name: C2, servers: 3}]
 streams:
   - {name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1-c1, n2-c1, n3-c1], messages: 50 x 100B, consumers: [{name: FULL}, {name: ONE, replicas: 1}]}

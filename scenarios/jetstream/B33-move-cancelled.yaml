@@ -1,5 +1,5 @@
-scenario: A move of a stream is called off
-about: Failure scenario 33. The stream keeps the servers that it had; once a move is over there is nothing to call off (10129).
+scenario: A stream move is cancelled
+about: The stream keeps its original servers. When no move is in progress, the request fails with error 10129.
 clusters: [{name: C1, servers: 3}, {name: C2, servers: 3}]
 meta leader: n1-c1
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1-c1, n2-c1, n3-c1], leader: n1-c1, messages: 50 x 100B}]

@@ -1,5 +1,5 @@
-scenario: A server is emptied stream by stream
-about: Failure scenario 34. A move that names a server takes the stream's replica from it to another one; the others stay.
+scenario: A server is evacuated one stream at a time
+about: A move request that names a server moves only that server's replica.
 servers: 4
 meta leader: n1
 streams:

@@ -1,5 +1,7 @@
-scenario: A stream that does not fit at home goes to another cluster
-about: Failure scenario 36. Three clusters, 2 GiB on each server; asked for by name the full cluster refuses, otherwise the stream spills over, and a small one still goes home.
+scenario: A stream that does not fit in the local cluster is placed in another
+about: >-
+  Three clusters have 2 GiB per server. A request that names the full cluster fails. Without a placement the stream
+  overflows to another cluster, and a smaller stream still fits in the local one.
 clusters:
   - {name: C1, servers: [{name: a1, max_file: 2GiB}, {name: a2, max_file: 2GiB}, {name: a3, max_file: 2GiB}]}
   - {name: C2, servers: [{name: b1, max_file: 2GiB}, {name: b2, max_file: 2GiB}, {name: b3, max_file: 2GiB}]}

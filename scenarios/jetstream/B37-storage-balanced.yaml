@@ -1,5 +1,5 @@
-scenario: Reservations are spread over the servers until there is no room
-about: Failure scenario 37. Five servers of 2 GiB; five streams of two replicas of 1 GiB fit, the sixth does not.
+scenario: Storage reservations are spread until the servers are full
+about: Five servers have 2 GiB each. Five R2 streams of 1 GiB fit, and the sixth does not.
 servers:
   - {name: n1, max_file: 2GiB}
   - {name: n2, max_file: 2GiB}

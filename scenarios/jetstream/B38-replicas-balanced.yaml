@@ -1,5 +1,5 @@
-scenario: Ten streams of three replicas on five servers
-about: Failure scenario 38. Whoever holds least gets the next replica, so that each server ends with six.
+scenario: Ten R3 streams on five servers
+about: The servers with the fewest replicas receive the next ones, so each server ends with six.
 servers: 5
 timeline:
   - {at: 1s, run: nats stream add T1 --subjects t1 --replicas 3 --defaults}

@@ -1,5 +1,7 @@
-scenario: Tags say where a stream may go
-about: Failure scenario 39. A tag with an exclamation mark keeps a stream away, an unknown one matches nobody, letters may be large or small, no two replicas share a zone, and a server that is tagged !jetstream gets nothing.
+scenario: Tags control stream placement
+about: >-
+  Tags are case-insensitive. A tag that starts with an exclamation mark excludes servers, and an unknown tag matches
+  none. No two replicas share a zone, and a server tagged !jetstream receives no replica.
 config: {unique_tag: 'az:'}
 servers:
   - {name: n1, tags: ['az:a', ssd]}

@@ -1,5 +1,7 @@
 scenario: A limit on replicated streams and consumers
-about: Failure scenario 40. Two are allowed on each server, the meta group among them; the third stream does not fit, nor another durable consumer. An ephemeral one has no group and does.
+about: >-
+  With max_ha_assets set to 2, the third replicated stream is rejected, and so is another durable consumer. An
+  ephemeral consumer has no Raft group and is accepted.
 servers: 3
 config: {max_ha_assets: 2}
 timeline:

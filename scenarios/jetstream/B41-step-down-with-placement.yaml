@@ -1,5 +1,6 @@
-scenario: The meta leader moves to where it is wanted
-about: Failure scenario 41. By cluster, by tag, by name; with errors for what does not exist and for the leader itself.
+scenario: The meta leader steps down to a chosen server
+about: >-
+  The successor is chosen by cluster, name or tag. Requests for an unknown target, or for the current leader, fail.
 clusters: [{name: C1, servers: 3}, {name: C2, servers: [{name: w1, tags: [ssd]}, w2, w3]}]
 meta leader: n1-c1
 timeline:

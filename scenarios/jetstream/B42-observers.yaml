@@ -1,5 +1,5 @@
-scenario: Two of three servers only observe the meta group
-about: Failure scenario 42. Observers store what is decided and never stand; the third server leads, whoever did before.
+scenario: Two of three servers are observers in the meta group
+about: Observers replicate the log but never campaign, so the third server becomes the leader.
 servers: 3
 meta leader: n1
 timeline:

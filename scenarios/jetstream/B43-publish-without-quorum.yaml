@@ -1,5 +1,7 @@
-scenario: What a leader without quorum took in, the next leader does not know
-about: Failure scenario 43. The message that nobody acknowledged gives its sequence to the next one; the old leader throws it away.
+scenario: A message accepted without a quorum is discarded
+about: >-
+  The next leader assigns the sequence number of the unacknowledged message to a new message, and the old leader
+  truncates its log.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 timeline:

@@ -1,5 +1,5 @@
-scenario: A server in lame-duck mode leads nothing and gets nothing
-about: Failure scenario 44. It hands over what it leads, is offline to all others, and no new stream is placed there.
+scenario: A server in lame duck mode gives up its leaderships and receives no new streams
+about: The server transfers its leaderships and is reported offline to the other servers.
 servers: 4
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1, n2, n3], leader: n1}]
 timeline:

@@ -1,5 +1,5 @@
-scenario: A pull waits at a server that stops
-about: Failure scenario 45. Whoever waits is told so and does not wait for nothing.
+scenario: A server stops while a pull request is waiting
+about: The client receives a status message and does not wait for the request to expire.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, consumers: [{name: D, ack: explicit, leader: n1}]}]
 workload: [{consume: {stream: ORDERS, consumer: D}}, {publish: {to: orders.new, rate: 10/s}}]

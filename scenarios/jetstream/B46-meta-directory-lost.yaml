@@ -1,5 +1,5 @@
-scenario: A server loses what it knew of the cluster, not its streams
-about: Failure scenario 46. Only the directory of the meta group is gone; when the server has caught up there, its streams are as they were and none is taken for an orphan.
+scenario: A server loses its meta group directory but keeps its streams
+about: After the server has caught up with the meta group, its streams are unchanged and none is deleted as an orphan.
 servers: 3
 meta leader: n1
 streams:

@@ -1,5 +1,7 @@
 scenario: The disk of a server is full
-about: Failure scenario 47, the half that comes by itself. JetStream goes off there when a replica cannot be written, and keeps what it has; with room again and after a restart the server goes on where it was.
+about: >-
+  The server disables JetStream when a write fails, and keeps its data. It resumes after space is freed and it
+  restarts.
 servers: 3
 meta leader: n1
 streams:

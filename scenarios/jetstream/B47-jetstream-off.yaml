@@ -1,5 +1,6 @@
-scenario: A server is removed while it runs
-about: Failure scenario 47, the half that an operator causes. JetStream is switched off there and its place in the meta group is forgotten, while the server goes on serving clients; started again, it joins anew.
+scenario: A server is removed while it is running
+about: >-
+  The server disables JetStream and leaves the meta group, but continues to serve clients. It rejoins after a restart.
 servers: 4
 meta leader: n1
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1, n2, n4], leader: n1, messages: 50 x 100B}]

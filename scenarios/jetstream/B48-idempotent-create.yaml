@@ -1,5 +1,7 @@
-scenario: A stream is made twice
-about: Failure scenario 48. The same configuration is a success, another one a refusal; beyond the account's number of streams there is none.
+scenario: A stream is created twice
+about: >-
+  Creating a stream again with the same configuration succeeds, and with a different one fails. The account's stream
+  limit is enforced.
 servers: 3
 accounts: [{name: APP, users: [{user: app, password: app}], limits: {max_streams: 2}}]
 timeline:

@@ -1,5 +1,7 @@
-scenario: A Key-Value bucket is read while nobody leads it
-about: "Documented: replicas answer direct gets. Every nats kv command first asks the leader what the bucket is; a program does so once."
+scenario: A key-value bucket is read while it has no leader
+about: >-
+  Replicas respond to direct gets. Every nats kv command first requests the bucket's stream info, which needs the
+  leader; an application does that only once.
 servers: 3
 streams:
   - {name: KV_CFG, subjects: [$KV.CFG.>], replicas: 3, leader: n3, max_msgs_per_subject: 5, allow_direct: true}
@@ -8,7 +10,7 @@ timeline:
   - run: nats kv watch CFG
   - {after: 1s, kill: leader of KV_CFG, as: victim}
   - {run: nats kv get CFG port --timeout 1s, expect: [command fails: deadline exceeded]}
-  - {run: nats request $JS.API.DIRECT.GET.KV_CFG.$KV.CFG.port '', note: what a program sends that knows the bucket already}
+  - {run: nats request $JS.API.DIRECT.GET.KV_CFG.$KV.CFG.port '', note: the request of an application that has already bound the bucket}
   - {when: KV_CFG leader changed, within: 20s}
   - run: nats kv put CFG port 4223
   - {after: 30s, start: $victim}

@@ -1,8 +1,8 @@
-scenario: A consumer goes on with three of five replicas after a crash
+scenario: A consumer continues with three of five replicas after a crash
 about: >-
-  Found by letting real and simulated servers fail side by side; seen on real servers of 2.14.5. A stream shrinks to three replicas and grows to five again, its consumer with it. All servers are killed
-  before the consumer's group has written anything more. Its members read in their logs that it had shrunk, but not whether it had grown: who leads next goes by three, and tells the others. The meta group
-  has five on its list and sees nothing wrong. It stays so until the stream is edited again, or forever.
+  Observed on real 2.14.5 servers. A stream and its consumer scale to three replicas and back to five. All servers are
+  killed before the consumer's group writes another entry. Its log records the scale-down but not the scale-up, so the
+  next leader uses three peers, although the meta group assigns five. This lasts until the stream is edited again.
 servers: 5
 seed: 3
 streams:

@@ -1,8 +1,8 @@
-scenario: A consumer of three replicas forgets where it was when its stream shrinks
-about: >
-  Found by this simulator, then seen on real servers of 2.14.5 (2 of 5 cases with one replica left). The stream goes from five replicas to three; a
-  consumer with replicas of its own gets three of those that stay, at random. When two of them are new they may elect each other before the
-  third speaks, and begin at the first message. Let consumers have the number of their stream, or scale them down first.
+scenario: An R3 consumer loses its position when its stream scales down
+about: >-
+  Also observed on real 2.14.5 servers (2 of the 5 cases in which one old replica remained). The stream scales from
+  five replicas to three, and a consumer with its own replica count is assigned to the remaining servers. Two new
+  replicas can elect a leader without the old one and restart from the first message.
 servers: 5
 seed: 44
 streams:

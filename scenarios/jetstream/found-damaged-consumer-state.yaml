@@ -1,7 +1,8 @@
-scenario: A consumer without replicas forgets its place when its file is damaged
+scenario: An R1 consumer loses its position when its state file is corrupt
 about: >-
-  Seen on real servers of 2.14.5. A consumer's state has no checksum: a file that cannot be read is given up, and all messages are new again; with replicas the RAFT log brings the state back. The same
-  damage to the stream's configuration changes nothing in a cluster, where the meta group has it, too.
+  Observed on real 2.14.5 servers. The consumer state file has no checksum. The server discards an unreadable file and
+  delivers all messages again; a replicated consumer recovers its state from the Raft log. A corrupt stream
+  configuration has no effect in a cluster, because the meta group also stores it.
 servers: 3
 streams:
   - {name: ALONE, subjects: [alone.>], replicas: 1, placed on: [n2], messages: 20 x 100B, consumers: [{name: WORK, ack: explicit}]}

@@ -1,8 +1,8 @@
-scenario: A delete that failed deletes the message later, on one replica
-about: >
-  Found by this simulator, then seen on real servers of 2.14.5. Somebody asks for a message to be deleted that is not there yet, and is told so. The order stays in
-  the log all the same. The message comes; a replica is killed and started, goes through its log again, and now finds what to delete. From then on the
-  replicas differ, and who reads depends on who leads.
+scenario: A failed delete removes the message later, on one replica
+about: >-
+  Also observed on real 2.14.5 servers. A request to delete a message that does not exist yet fails, but its entry
+  stays in the Raft log. After the message is published, a restarted replica replays its log and deletes it. The
+  replicas then differ, and reads depend on which one is the leader.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 workload: [{publish: {to: orders.new, rate: 1/s}}]

@@ -1,7 +1,7 @@
-scenario: All replicas of a stream are replaced in one go, and its messages are gone
-about: >
-  Nothing waits for a new replica to have copied the messages before an old one is dropped. So on real servers of 2.14.5, too: in 8 of 8 cases the three new
-  replicas led each other with nothing in them; with 0.3 s between the removals nothing was lost in 6 of 6.
+scenario: Replacing all replicas of a stream at once loses its messages
+about: >-
+  The server drops an old replica without waiting for the new one to catch up. On real 2.14.5 servers the new replicas
+  elected an empty leader in 8 of 8 cases; with 0.3 s between the removals, nothing was lost in 6 of 6.
 servers: 6
 seed: 5
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1, n2, n3], leader: n1, messages: 200 x 1KB}]

@@ -1,8 +1,9 @@
-scenario: A removed replica's server comes back, and the stream stops at the next failure
-about: >
-  Found by this simulator, then seen on real servers of 2.14.5. A dead server's replica is replaced; the server returns and, before it hears that it holds the
-  stream no more, asks the leader for what it missed. That makes it a fourth member of the RAFT group, which then needs three: two of the
-  three replicas are no longer enough. It shows in `nats server request raft`, not in the stream's information.
+scenario: A replaced replica rejoins and raises the quorum size
+about: >-
+  Also observed on real 2.14.5 servers. The replica of a dead server is replaced. The server returns and requests a
+  catch-up before it learns of its removal, which makes it a fourth peer of the Raft group. Two of the three assigned
+  replicas are then no longer a quorum. The extra peer appears in `nats server request raft`, but not in the stream
+  info.
 servers: 5
 seed: 1
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, placed on: [n1, n2, n3], leader: n1}]

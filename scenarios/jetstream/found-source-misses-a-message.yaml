@@ -1,7 +1,8 @@
-scenario: A stream never gets a message that its source took while it changed leaders
-about: >
-  Found by comparing this simulator with real servers of 2.14.5, where it happened 12 of 12 times. A new leader goes on behind the newest message that the stream has of its source. When all of those are gone
-  (purged, or too old), it asks for what is not older than the stream's own last message. What the source took while nobody copied is lost if something else has been stored since.
+scenario: A sourcing stream misses a message published during its leader change
+about: >-
+  Observed on real 2.14.5 servers in 12 of 12 cases. A new leader resumes after the newest stored message from each
+  source. If all of those were purged or expired, it resumes from the timestamp of the stream's own last message, and
+  skips older messages that it has not sourced yet.
 servers: 3
 streams:
   - {name: ORDERS, subjects: [orders.>], replicas: 3}

@@ -1,8 +1,8 @@
-scenario: Two of three disks are lost, and the two servers wait for the third
-about: >
-  Found by this simulator, then seen on real servers of 2.14.5. Servers whose logs are empty elect one of them only if all servers vote: the one that is away may
-  know what they have lost. Two of three are a quorum, and yet nobody leads the meta group until the third is back; then all is there again. (A stream that
-  was made a moment before, of which the meta group has no snapshot yet, may come back empty.)
+scenario: Two servers with wiped disks wait for the third
+about: >-
+  Also observed on real 2.14.5 servers. A candidate with an empty log needs the votes of all peers, because the
+  missing peer may have the data. The meta group has no leader until the third server returns, and then all data is
+  restored. A stream created after the last meta snapshot may come back empty.
 servers: 3
 seed: 1
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, messages: 100 x 100B}]

@@ -1,7 +1,8 @@
-scenario: Acknowledgments are lost, and nothing is stored twice
-about: >
-  Who hears nothing cannot know whether the message was stored. The publishers here send it again after 5 s with the same `Nats-Msg-Id`, and the stream, which remembers ids for
-  2 min, acknowledges the one that it has. Rule H3 watches that each id is stored once.
+scenario: Publish acknowledgments are lost, and no message is stored twice
+about: >-
+  A publisher that receives no acknowledgment cannot know whether the message was stored. These publishers retry after
+  5 s with the same `Nats-Msg-Id`, and the stream deduplicates IDs for 2 minutes. Invariant H3 checks that each ID is
+  stored once.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3}]
 workload: [{publish: {to: orders.new, rate: 50/s, publishers: 3}}]

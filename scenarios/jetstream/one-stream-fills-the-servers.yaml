@@ -1,5 +1,8 @@
 scenario: One stream fills the servers
-about: The servers may store 2 MiB in files. A stream without a limit of its own takes all of it, and its leader hands over to nobody. The next message for any other stream ends that one's leadership, too, and idle consumers lose their leaders with them. It is over when messages have expired. So it was on three servers of 2.14.5.
+about: >-
+  Each server may store 2 MiB in files. A stream without limits uses all of it, and its leader steps down without a
+  successor. Other file streams lose their leaders at their next publish, and so do idle consumers. The streams
+  recover when messages expire. Observed on three real 2.14.5 servers.
 servers: [{name: n1, max_file: 2MiB}, {name: n2, max_file: 2MiB}, {name: n3, max_file: 2MiB}]
 meta leader: n1
 streams:

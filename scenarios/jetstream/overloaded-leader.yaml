@@ -1,12 +1,13 @@
-scenario: An overloaded server answers late, and leads on
+scenario: An overloaded leader responds slowly but is not replaced
 about: >-
-  A server with too much to do takes what comes one thing after the other. Its heartbeats still go out, so nobody replaces it: the stream is slow until somebody moves its leader, or the load is gone.
+  An overloaded server queues its work but still sends heartbeats, so no election starts. The stream is slow until an
+  operator steps the leader down or the load ends.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 workload: [{publish: {to: orders.new, rate: 20/s}}]
 timeline:
   - {at: 5s, overload: {target: n1, factor: 300}, for: 40s}
-  - {at: 20s, mark: still the same, expect: [ORDERS leader changed: 0]}
+  - {at: 20s, mark: leader unchanged, expect: [ORDERS leader changed: 0]}
   - {run: nats request orders.new hello}
   - {run: nats stream cluster step-down ORDERS}
   - {when: ORDERS leader changed, within: 20s}

@@ -1,7 +1,8 @@
-scenario: A leader that has been replaced answers readers with what was
-about: >
-  Leaders look up messages without asking their group, so one that is cut off goes on answering until it notices that it has no quorum, or no meta leader. Who reads
-  there misses what the next leader has acknowledged; so on real servers of 2.14.5, too. With `server: textbook` a leader asks its log first, and rule H1 finds nothing.
+scenario: A deposed leader serves stale reads
+about: >-
+  A leader serves reads without confirming its leadership, so an isolated leader responds until it detects the loss of
+  its quorum or of the meta leader. Its readers miss messages that the new leader has acknowledged. Also observed on
+  real 2.14.5 servers. The textbook profile confirms each read through the log, and invariant H1 holds.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 workload:

@@ -1,7 +1,8 @@
-scenario: A server that starts with its clock two hours ahead deletes what the others keep
+scenario: A server that starts with its clock two hours ahead expires messages early
 about: >-
-  Each replica lets go of old messages by its own wall clock, at the start at once (NATS filestore.go, expireMsgsOnRecover). Nobody compares what is left, so that the
-  stream is empty for whoever asks the server with the wrong clock, and for everybody when it leads. By the server's rules; not seen on a real cluster.
+  Each replica expires messages by its own wall clock, including at startup (NATS expireMsgsOnRecover). Replicas are
+  not compared, so the stream appears empty once that server is the leader. Derived from the server's source; not
+  observed on a real cluster.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, max_age: 1h}]
 workload: [{publish: {to: orders.new, rate: 10/s}, to time: 20s}]

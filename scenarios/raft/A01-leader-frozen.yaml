@@ -1,5 +1,7 @@
-scenario: A frozen leader is replaced and steps down when it wakes up
-about: Appendix A of the RAFT notes. Heartbeats stop, the followers elect within 4 to 9 s; the old leader learns of the higher term from the first message.
+scenario: A paused leader is replaced and steps down when it resumes
+about: >-
+  The followers elect a new leader after 4 to 9 s without heartbeats. The old leader steps down at the first message
+  with a higher term.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 workload: [{publish: {to: orders.new, rate: 50/s, publishers: 3}}]

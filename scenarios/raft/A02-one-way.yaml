@@ -1,5 +1,5 @@
-scenario: A leader that is not heard, but hears
-about: Appendix A of the RAFT notes. Its followers elect another; it is told and follows.
+scenario: A leader can receive but cannot send
+about: The followers elect a new leader. The old leader receives its messages and becomes a follower.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 workload: [{publish: {to: orders.new, rate: 50/s, publishers: 3}}]

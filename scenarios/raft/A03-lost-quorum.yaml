@@ -1,5 +1,5 @@
-scenario: A leader without followers gives up
-about: Appendix A of the RAFT notes, A49. It answers nothing for 10 to 20 s, then steps down and says so.
+scenario: A leader without followers steps down
+about: The leader commits nothing for 10 to 20 s, then steps down and publishes a quorum-lost advisory.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 timeline:

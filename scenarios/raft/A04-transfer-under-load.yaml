@@ -1,5 +1,5 @@
-scenario: Leadership is handed over under load, again and again
-about: Appendix A of the RAFT notes. A transfer takes milliseconds where an election takes seconds.
+scenario: Repeated leadership transfers under load
+about: A leadership transfer takes milliseconds, whereas an election after a failure takes seconds.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 workload: [{publish: {to: orders.new, rate: 100/s, publishers: 3}}]

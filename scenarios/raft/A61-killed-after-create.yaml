@@ -1,5 +1,5 @@
-scenario: All servers are killed right after a stream was made
-about: Appendix A of the RAFT notes, A61. The stream is there after the restart.
+scenario: All servers are killed immediately after a stream is created
+about: The stream exists after the restart.
 servers: 3
 timeline:
   - {at: 1s, run: nats stream add ORDERS --subjects orders.> --replicas 3 --defaults}

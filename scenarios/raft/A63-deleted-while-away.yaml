@@ -1,5 +1,5 @@
-scenario: A consumer and a stream are deleted while a server is away
-about: Appendix A of the RAFT notes, A63. They are gone there, too, when it is back.
+scenario: A consumer and a stream are deleted while a server is down
+about: The server deletes its replicas when it returns.
 servers: 3
 streams:
   - {name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, messages: 20 x 100B, consumers: [{name: D}]}

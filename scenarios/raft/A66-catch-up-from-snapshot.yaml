@@ -1,5 +1,5 @@
-scenario: A server that was away for long catches up from a snapshot
-about: Appendix A of the RAFT notes. What it misses is no longer in the leader's log.
+scenario: A server catches up from a snapshot after a long outage
+about: The leader has compacted the log entries that the server lacks.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1, max_msgs: 500}]
 workload: [{publish: {to: orders.new, rate: 200/s, publishers: 3}}]

@@ -1,5 +1,7 @@
-scenario: Two clusters lose sight of each other
-about: A supercluster has one meta group. The side with the majority of servers goes on; the other serves its streams, but makes no new ones.
+scenario: The gateway between two clusters is cut
+about: >-
+  A supercluster has one meta group. The side with the majority of servers keeps it. The other side serves its
+  existing streams but cannot create new ones.
 clusters: [{name: C1, servers: 3}, {name: C2, servers: 2}]
 meta leader: n1-c1
 streams: [{name: HOME, subjects: [home.>], replicas: 3, placement: {cluster: C1}}, {name: AWAY, subjects: [away.>], replicas: 2, placement: {cluster: C2}}]

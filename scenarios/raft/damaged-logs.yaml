@@ -1,18 +1,19 @@
-scenario: Damaged logs of RAFT are cut short, and fetched again from those who have the rest
+scenario: Corrupt Raft logs are truncated and restored from other peers
 about: >-
-  A record that cannot be read is noticed at the next start only: the log ends before it, and the member goes on with the shorter one, votes included (NATS raft.go initRaftNode; issue 7549). While a majority
-  has the entries that costs nothing. It is the same whether bits have flipped, the end is gone or a write went elsewhere.
+  A server detects an unreadable record only at startup. It truncates the log there and continues to vote with the
+  shorter log (NATS initRaftNode; nats-server issue 7549). Nothing is lost while a majority has the entries. Bit
+  flips, truncation and misdirected writes have the same effect.
 servers: 5
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 5, leader: n1}]
 workload: [{publish: {to: orders.new, rate: 50/s}}]
-disk: {budget: recoverable}   # a majority keeps what it has
+disk: {budget: recoverable}   # never corrupt a majority
 timeline:
   - {at: 5s, flip bits: {servers: n4, file: raft log}}
   - {truncate: {servers: n5, file: raft log}}
-  - {misdirect: {servers: n3, file: raft log}, note: one too many}
+  - {misdirect: {servers: n3, file: raft log}, note: exceeds the disk fault budget}
   - {after: 1s, kill: [n4, n5], for: 2s}
   - {when: ORDERS is current, within: 60s}
-  - {after: 5s, misdirect: {servers: n3, file: raft log}, note: now it may be}
+  - {after: 5s, misdirect: {servers: n3, file: raft log}, note: now within the budget}
   - {after: 1s, kill: n3, for: 2s}
   - {when: ORDERS is current, within: 60s}
 expect: [lost: 0, 'replicas of ORDERS: equal']

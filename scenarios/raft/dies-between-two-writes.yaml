@@ -1,7 +1,7 @@
-scenario: Servers die between two writes, and nothing that was acknowledged is lost
+scenario: Servers crash between two writes, and no acknowledged message is lost
 about: >-
-  Crash points, after the ALICE and TigerBeetle schools: a process ends between two things that it does to its disk. The leader has the message in its log and has told nobody, so the next
-  one does not know it and the client sends it again; a vote that was written counts, one that was not is given anew.
+  A crash point kills a process between two disk operations. A leader that crashes after appending a message has not
+  replicated it, so the client retries with the next leader. A persisted vote stays valid after a restart.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
 workload: [{publish: {to: orders.new, rate: 50/s, publishers: 3}}]

@@ -1,7 +1,7 @@
-scenario: Disks that lie about a sync lose what was acknowledged, with each write synced
+scenario: Disks that ignore fsync lose acknowledged messages despite sync_interval always
 about: >-
-  sync_interval always has the server wait for the disk. A disk with a cache that a power failure empties, and that says "written" before that, takes the last messages all the same: here on all
-  servers, as in a rack of one make.
+  A disk with a volatile write cache confirms a sync before the data is durable. A power failure of all servers then
+  loses the most recent messages.
 servers: 3
 config: {sync_interval: always}
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3}]

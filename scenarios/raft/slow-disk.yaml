@@ -1,7 +1,7 @@
-scenario: A slow disk slows everybody while its server leads, and nobody once it follows
+scenario: A slow disk affects publishers only while its server is the leader
 about: >-
-  With each write synced, the leader writes before it sends, and a majority of acknowledgments is enough: the slowest disk of three counts only at the head. Measured as the time from a publish to its
-  acknowledgment.
+  With every write synced, the leader writes before it replicates and then needs only a majority. The publish latency
+  shows the effect.
 servers: 3
 config: {sync_interval: always}
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]

@@ -1,7 +1,7 @@
-scenario: A rack loses power when snapshots have been taken
+scenario: A rack loses power after snapshots were taken
 about: >-
-  Jepsen does not tell of this one; seen on real servers of 2.14.5. Snapshots of the stream's group are always on disk, the messages that they speak of are not:
-  each replica waits for a leader that has them.
+  Observed on real 2.14.5 servers; not part of the Jepsen analysis. Raft snapshots are always synced, but the messages
+  that they refer to are not. Each replica waits for a leader that has those messages.
 servers: 3
 config: {sync_interval: 10m}   # nothing is synced before the failure
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3}]

@@ -1,9 +1,9 @@
-"""nats.py at a served cluster: publishes, pulls and acknowledges while the stream's leader is killed.
+"""Publishes, pulls and acknowledges messages with nats.py while the stream leader is killed.
 
     ./wavetank serve --topology C1:3 --port 15222 &
     python3 sim/conformance/clients/leader_kill.py 127.0.0.1:15222 127.0.0.1:15223 127.0.0.1:15224
 
-Each message whose storing was acknowledged must come, in the order of the stream, and none may stay open. Needs the package nats-py.
+Every acknowledged message must be delivered in stream order, and none may remain pending. Requires nats-py.
 """
 
 import asyncio
@@ -21,13 +21,13 @@ PATIENCE = 20.0
 
 
 async def publish(js, order, leader):
-    """Stores all messages, each as often as it takes; its id keeps a second try from being a second message."""
+    """Publishes all messages, retrying each with the same ID until it is acknowledged."""
     acks = []
     for number in range(MESSAGES):
         if number == KILL_AT:
-            await order(f"kill {leader}")
+            await control(f"kill {leader}")
         if number == START_AT:
-            await order(f"start {leader}")
+            await control(f"start {leader}")
         while True:
             try:
                 ack = await js.publish(
@@ -41,7 +41,7 @@ async def publish(js, order, leader):
 
 
 async def pull(js):
-    """Takes messages and acknowledges them until all have come."""
+    """Pulls and acknowledges messages until all have arrived."""
     subscription = await js.pull_subscribe_bind("WORK", "ORDERS")
     seen = {}
     while len(seen) < MESSAGES:
@@ -55,33 +55,33 @@ async def pull(js):
     return seen
 
 
-async def told(error):
-    """Connections break here on purpose: a line will do."""
+async def log_error(error):
+    """Logs a connection error in one line; such errors are expected here."""
     print(f"client: {error}")
 
 
 async def main(servers):
     urls = [f"nats://{server}" for server in servers]
-    options = {"max_reconnect_attempts": -1, "reconnect_time_wait": 0.1, "error_cb": told}
+    options = {"max_reconnect_attempts": -1, "reconnect_time_wait": 0.1, "error_cb": log_error}
     app = await nats.connect(servers=urls, user="app", password="app", **options)
     js = app.jetstream(timeout=PATIENCE)
     stream = await js.add_stream(StreamConfig(name="ORDERS", subjects=["orders.>"], num_replicas=3))
     await js.add_consumer("ORDERS", ConsumerConfig(durable_name="WORK", ack_policy="explicit", ack_wait=2))
 
-    # Who orders its own server's death hears no answer. Servers are n1-c1, n2-c1, ... in the order of their ports.
+    # Send the command through another server, or the response is lost. Servers n1-c1, n2-c1, ... are in port order.
     leader = stream.cluster.leader
     others = [url for number, url in enumerate(urls, 1) if not leader.startswith(f"n{number}-")]
     admin = await nats.connect(servers=others, user="admin", password="s3cr3t!", **options)
 
-    # Who takes the messages loses its server, too.
+    # Connect the consumer to the server that is killed, so that it must reconnect too.
     first = [url for url in urls if url not in others]
     worker = await nats.connect(servers=first + others, dont_randomize=True, user="app", password="app", **options)
 
-    async def order(line):
-        answer = json.loads((await admin.request("$WAVETANK.CTL.DO", line.encode(), timeout=PATIENCE)).data)
-        if "ok" not in answer:
-            raise SystemExit(f"FAIL {line}: {answer}")
-        print(answer["ok"].strip())
+    async def control(line):
+        response = json.loads((await admin.request("$WAVETANK.CTL.DO", line.encode(), timeout=PATIENCE)).data)
+        if "ok" not in response:
+            raise SystemExit(f"FAIL {line}: {response}")
+        print(response["ok"].strip())
 
     acks, seen = await asyncio.wait_for(asyncio.gather(publish(js, order, leader), pull(worker.jetstream(timeout=PATIENCE))), PATIENCE)
     if acks != sorted(acks):

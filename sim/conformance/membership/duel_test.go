@@ -13,14 +13,14 @@ const (
 	duelMembers = 7
 	duelFor     = 60 * time.Second
 
-	// A link's delay, one way.
+	// One-way delay of a link.
 	duelNear = 300 * time.Millisecond
 	duelFar  = 500 * time.Millisecond
 )
 
-// duelLine is what is under way in one group whose nodes run by themselves. What one node sends another arrives in order.
+// duelLine holds the in-flight messages of one group of running nodes. Each link delivers in order.
 type duelLine struct {
-	net *gapNet
+	net *manualNet
 
 	mu   sync.Mutex
 	sent []duelMsg
@@ -28,12 +28,12 @@ type duelLine struct {
 }
 
 type duelMsg struct {
-	gapMsg
+	manualMsg
 	to *raft
 	at time.Time
 }
 
-func (d *duelLine) send(m gapMsg) {
+func (d *duelLine) send(m manualMsg) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, to := range d.net.nodes {
@@ -50,7 +50,7 @@ func (d *duelLine) send(m gapMsg) {
 	}
 }
 
-// due takes out what has arrived.
+// due removes and returns the messages that have arrived.
 func (d *duelLine) due(now time.Time) (due []duelMsg) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -65,7 +65,8 @@ func (d *duelLine) due(now time.Time) (due []duelMsg) {
 	return due
 }
 
-// live starts the nodes' goroutines, with election timers as after a restart, and an upper layer that applies at once.
+// live starts the nodes' goroutines, with election timers as after a restart and a state machine that applies
+// immediately.
 func (d *duelLine) live() {
 	for _, n := range d.net.nodes {
 		n.stepdown(noLeader)
@@ -85,7 +86,7 @@ func (d *duelLine) live() {
 	}
 }
 
-// leaderWithin is how long it takes until one leads and a quorum has its first entry; false if that takes too long.
+// leaderWithin returns the time until a quorum has a leader's first entry, or false on timeout.
 func (d *duelLine) leaderWithin(most time.Duration) (time.Duration, bool) {
 	d.live()
 	defer func() {
@@ -95,7 +96,7 @@ func (d *duelLine) leaderWithin(most time.Duration) (time.Duration, bool) {
 	}()
 	for start := time.Now(); time.Since(start) < most; time.Sleep(time.Millisecond) {
 		for _, m := range d.due(time.Now()) {
-			d.net.hand(m.gapMsg, m.to)
+			d.net.hand(m.manualMsg, m.to)
 		}
 		if slices.ContainsFunc(d.net.nodes, (*raft).Leader) {
 			return time.Since(start), true
@@ -104,9 +105,9 @@ func (d *duelLine) leaderWithin(most time.Duration) (time.Duration, bool) {
 	return most, false
 }
 
-// L1, L2. Over links that take longer there and back than the 0.1 to 0.8 s after which a member stands that has refused its vote to a shorter log, two members with the
-// longest logs unseat each other, and each term of office makes the log of its leader longer.
-func TestGapDuelOverSlowLinks(t *testing.T) {
+// L1, L2. A peer that rejects a candidate with a shorter log campaigns 0.1 to 0.8 s later. If the round-trip time
+// is longer than that, the two peers with the longest logs depose each other repeatedly.
+func TestDefectDuelOverSlowLinks(t *testing.T) {
 	c := createJetStreamClusterExplicit(t, "DUEL", 3)
 	t.Cleanup(c.shutdown)
 	var mu sync.Mutex
@@ -114,7 +115,7 @@ func TestGapDuelOverSlowLinks(t *testing.T) {
 	var took []time.Duration
 	var terms []uint64
 	for range duelGroups {
-		net := newGapNetOn(t, c, duelMembers, duelMembers)
+		net := newManualNetOn(t, c, duelMembers, duelMembers)
 		net.elected()
 		net.write(net.nodes[0], "alone")
 		net.lose()

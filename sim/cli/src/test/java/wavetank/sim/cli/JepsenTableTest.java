@@ -61,10 +61,9 @@ final class JepsenTableTest {
         assertThat(row(rows, "A single power failure loses acknowledged messages")
                         .lossyRuns())
                 .isEqualTo(RUNS);
-        assertThat(row(rows, "A few bits flip in the message files of a minority")
-                        .divergentRuns())
+        assertThat(row(rows, "Bit flips in the message files of a minority").divergentRuns())
                 .isEqualTo(RUNS);
-        assertThat(row(rows, "A few bits flip in the snapshots of a minority").divergentRuns())
+        assertThat(row(rows, "Bit flips in the snapshots of a minority").divergentRuns())
                 .isEqualTo(RUNS);
         assertThat(harmless).hasSize(rows.size() - 4);
     }

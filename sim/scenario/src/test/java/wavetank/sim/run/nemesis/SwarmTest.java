@@ -46,7 +46,7 @@ final class SwarmTest {
     }
 
     private static void assertInvariantsHold(long from, long to) throws InterruptedException, ExecutionException {
-        Scenario scenario = RunResources.scenario("first/10-chance.yaml");
+        Scenario scenario = RunResources.scenario("first/10-random-faults.yaml");
         ExecutorService workers = Executors.newFixedThreadPool(WORKERS);
         long faults = 0;
         try {
@@ -59,7 +59,7 @@ final class SwarmTest {
                 Run run = future.get();
                 assertThat(run.result().verdict())
                         .as(
-                                "./wavetank run scenarios/first/10-chance.yaml --seed %d: %s",
+                                "./wavetank run scenarios/first/10-random-faults.yaml --seed %d: %s",
                                 run.result().seed(), run.failures())
                         .isEqualTo(RunResult.Verdict.PASS);
                 faults += run.result().faults();

@@ -37,7 +37,7 @@ final class StreamSettingsTest {
             ClusterFixture.start("scenario: settings\nclusters: [{name: C1, servers: 3}]\n", 4);
     private final CapturedResponseChecker checker = new CapturedResponseChecker(fixture);
 
-    /** Lines are as {@code sim/conformance/answers/capture.py} says. */
+    /** Lines are as {@code sim/conformance/api/capture.py} says. */
     @ParameterizedTest
     @ValueSource(
             strings = {

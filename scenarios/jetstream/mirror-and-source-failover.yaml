@@ -1,5 +1,7 @@
-scenario: A mirror and a sourcing stream keep up while servers die
-about: Seen on three real servers of 2.14.5. A copy that hears nothing for more than 10 s asks whoever leads its origin by then.
+scenario: A mirror and a sourcing stream keep up while servers are killed
+about: >-
+  Observed on three real 2.14.5 servers. A mirror or source that receives nothing for more than 10 s creates a new
+  consumer on the current leader of its origin.
 servers: 3
 streams:
   - {name: ORDERS, subjects: [orders.>], replicas: 3}

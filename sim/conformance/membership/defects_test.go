@@ -1,9 +1,9 @@
 package server
 
-// Gaps of the membership changes of nats-server v2.14.5, shown on its own code. See README.md.
+// Known membership defects of nats-server v2.14.5, reproduced on its own Raft code. See README.md.
 //
-// Each test drives real nodes of RAFT by hand: none of their goroutines runs, no timer decides. A message that a node publishes waits until
-// the test delivers it; what the test does not deliver is lost, as by a cut link. Each test asserts what the code does, not what it should do.
+// Each test steps real Raft nodes manually, without their goroutines or timers. A published message is queued
+// until the test delivers or drops it. The tests assert the actual behavior, not the correct one.
 
 import (
 	"fmt"
@@ -14,48 +14,48 @@ import (
 	"time"
 )
 
-const gapGroup = "GAP"
+const manualGroup = "GAP"
 
-// gapCandidacy is how long a candidate that does not win waits. All votes are there before it counts the first.
-const gapCandidacy = 2 * time.Second
+// manualCandidacy is how long a losing candidate waits. All votes arrive before it counts the first.
+const manualCandidacy = 2 * time.Second
 
-// gapNet carries messages between nodes, where the test lets it.
-type gapNet struct {
+// manualNet delivers messages between nodes under the control of the test.
+type manualNet struct {
 	t     *testing.T
 	nodes []*raft
 
 	mu     sync.Mutex
-	queue  []gapMsg
+	queue  []manualMsg
 	linked func(from, to *raft) bool
 
-	// live, if there is one, takes all that nodes publish, once they run by themselves.
-	live func(m gapMsg)
+	// live, if set, receives every published message once the nodes run on their own.
+	live func(m manualMsg)
 }
 
-type gapMsg struct {
+type manualMsg struct {
 	from           *raft
 	subject, reply string
 	msg            []byte
 }
 
-// gapTransport is the transport of one node.
-type gapTransport struct {
-	net  *gapNet
+// manualTransport is the transport of one node.
+type manualTransport struct {
+	net  *manualNet
 	node *raft
 	acc  *Account
 	subs map[string]*subscription
 }
 
-func (g *gapTransport) Node() RaftNode    { return g.node }
-func (g *gapTransport) Account() *Account { return g.acc }
-func (g *gapTransport) Close()            { g.net.mu.Lock(); clear(g.subs); g.net.mu.Unlock() }
+func (g *manualTransport) Node() RaftNode    { return g.node }
+func (g *manualTransport) Account() *Account { return g.acc }
+func (g *manualTransport) Close()            { g.net.mu.Lock(); clear(g.subs); g.net.mu.Unlock() }
 
-func (g *gapTransport) Reset(acc *Account) {
+func (g *manualTransport) Reset(acc *Account) {
 	g.Close()
 	g.acc = acc
 }
 
-func (g *gapTransport) Subscribe(subject string, cb msgHandler) (*subscription, error) {
+func (g *manualTransport) Subscribe(subject string, cb msgHandler) (*subscription, error) {
 	sub := &subscription{subject: []byte(subject), icb: cb}
 	g.net.mu.Lock()
 	g.subs[subject] = sub
@@ -63,7 +63,7 @@ func (g *gapTransport) Subscribe(subject string, cb msgHandler) (*subscription, 
 	return sub, nil
 }
 
-func (g *gapTransport) Unsubscribe(sub *subscription) {
+func (g *manualTransport) Unsubscribe(sub *subscription) {
 	if sub != nil {
 		g.net.mu.Lock()
 		delete(g.subs, string(sub.subject))
@@ -71,16 +71,16 @@ func (g *gapTransport) Unsubscribe(sub *subscription) {
 	}
 }
 
-// Publish holds a message back. Votes go through at once, since a candidate waits for them. Heartbeats are lost, since some are sent by
-// goroutines of their own; gapNet.beat sends one.
-func (g *gapTransport) Publish(subject, reply string, msg []byte) {
-	m := gapMsg{g.node, subject, reply, slices.Clone(msg)}
+// Publish queues a message. Votes are delivered immediately, because a candidate blocks on them. Heartbeats are
+// dropped, because background goroutines send some; manualNet.beat sends one explicitly.
+func (g *manualTransport) Publish(subject, reply string, msg []byte) {
+	m := manualMsg{g.node, subject, reply, slices.Clone(msg)}
 	switch {
 	case g.net.live != nil:
 		g.net.live(m)
 	case subject == g.node.vsubj || g.net.isVote(subject):
 		g.net.deliver(m)
-	case subject == g.node.asubj && gapIsHeartbeat(msg):
+	case subject == g.node.asubj && manualIsHeartbeat(msg):
 	default:
 		g.net.mu.Lock()
 		g.net.queue = append(g.net.queue, m)
@@ -88,42 +88,41 @@ func (g *gapTransport) Publish(subject, reply string, msg []byte) {
 	}
 }
 
-// isVote tells whether a candidate waits at that subject.
-func (g *gapNet) isVote(subject string) bool {
+// isVote reports whether the subject is a vote subject.
+func (g *manualNet) isVote(subject string) bool {
 	return slices.ContainsFunc(g.nodes, func(n *raft) bool { return n.vreply == subject })
 }
 
-func gapIsHeartbeat(msg []byte) bool {
+func manualIsHeartbeat(msg []byte) bool {
 	ae, err := decodeAppendEntry(msg, nil, _EMPTY_)
 	return err == nil && len(ae.entries) == 0
 }
 
-// newGapNet makes nodes A, B, C and so on, with all their state; the first members of them are the group. They share a server, whose own
-// business they do not touch.
-func newGapNet(t *testing.T, nodes, members int) *gapNet {
+// newManualNet creates nodes A, B, C, ... on one server. The first `members` nodes form the group.
+func newManualNet(t *testing.T, nodes, members int) *manualNet {
 	t.Helper()
 	c := createJetStreamClusterExplicit(t, "GAPS", 3)
 	t.Cleanup(c.shutdown)
-	return newGapNetOn(t, c, nodes, members)
+	return newManualNetOn(t, c, nodes, members)
 }
 
-func newGapNetOn(t *testing.T, c *cluster, nodes, members int) *gapNet {
+func newManualNetOn(t *testing.T, c *cluster, nodes, members int) *manualNet {
 	t.Helper()
-	net := &gapNet{t: t}
+	net := &manualNet{t: t}
 	net.heal()
 	var ids []string
 	for i := range nodes {
 		ids = append(ids, fmt.Sprintf("member-%c", 'A'+i))
 	}
 	for _, id := range ids {
-		ms, err := newMemStore(&StreamConfig{Name: gapGroup, Storage: MemoryStorage})
+		ms, err := newMemStore(&StreamConfig{Name: manualGroup, Storage: MemoryStorage})
 		require_NoError(t, err)
 		cfg := &RaftConfig{
-			Name:  gapGroup,
+			Name:  manualGroup,
 			Store: t.TempDir(),
 			Log:   ms,
 			NewTransport: func(s *Server, n RaftNode) raftTransport {
-				return &gapTransport{net: net, node: n.(*raft), subs: map[string]*subscription{}}
+				return &manualTransport{net: net, node: n.(*raft), subs: map[string]*subscription{}}
 			}}
 		s := c.servers[0]
 		require_NoError(t, s.bootstrapRaftNode(cfg, ids[:members], true))
@@ -135,15 +134,15 @@ func newGapNetOn(t *testing.T, c *cluster, nodes, members int) *gapNet {
 	return net
 }
 
-// only lets pass what goes between two of these nodes.
-func (g *gapNet) only(nodes ...*raft) {
+// only restricts delivery to messages between the given nodes.
+func (g *manualNet) only(nodes ...*raft) {
 	g.linked = func(from, to *raft) bool { return slices.Contains(nodes, from) && slices.Contains(nodes, to) }
 }
 
-func (g *gapNet) heal() { g.linked = func(from, to *raft) bool { return true } }
+func (g *manualNet) heal() { g.linked = func(from, to *raft) bool { return true } }
 
-// deliver hands a message to those whom it concerns and lets them act on it.
-func (g *gapNet) deliver(m gapMsg) {
+// deliver passes a message to its recipients and lets them process it.
+func (g *manualNet) deliver(m manualMsg) {
 	for _, n := range g.nodes {
 		if n == m.from || !g.linked(m.from, n) {
 			continue
@@ -154,10 +153,10 @@ func (g *gapNet) deliver(m gapMsg) {
 	}
 }
 
-// hand gives a message to a node, if it listens to that subject.
-func (g *gapNet) hand(m gapMsg, to *raft) bool {
+// hand passes a message to a node if the node subscribes to its subject.
+func (g *manualNet) hand(m manualMsg, to *raft) bool {
 	g.mu.Lock()
-	sub := to.t.(*gapTransport).subs[m.subject]
+	sub := to.t.(*manualTransport).subs[m.subject]
 	g.mu.Unlock()
 	if sub != nil {
 		sub.icb(sub, nil, nil, m.subject, m.reply, m.msg)
@@ -165,8 +164,8 @@ func (g *gapNet) hand(m gapMsg, to *raft) bool {
 	return sub != nil
 }
 
-// act lets a node do what its goroutine would do with what it has received; what is committed is applied at once.
-func (g *gapNet) act(n *raft) {
+// act processes a node's queues as its goroutine would, and applies committed entries immediately.
+func (g *manualNet) act(n *raft) {
 	if n.entry.len() > 0 {
 		n.processAppendEntries()
 	}
@@ -183,8 +182,8 @@ func (g *gapNet) act(n *raft) {
 	}
 }
 
-// run delivers what waits, and what comes of it, until nothing waits.
-func (g *gapNet) run() {
+// run delivers messages until the queue is empty.
+func (g *manualNet) run() {
 	for m, ok := g.next(); ok; m, ok = g.next() {
 		g.deliver(m)
 	}
@@ -193,74 +192,74 @@ func (g *gapNet) run() {
 	}
 }
 
-func (g *gapNet) next() (gapMsg, bool) {
+func (g *manualNet) next() (manualMsg, bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if len(g.queue) == 0 {
-		return gapMsg{}, false
+		return manualMsg{}, false
 	}
 	m := g.queue[0]
 	g.queue = g.queue[1:]
 	return m, true
 }
 
-// lose forgets what waits.
-func (g *gapNet) lose() {
+// lose drops all queued messages.
+func (g *manualNet) lose() {
 	g.mu.Lock()
 	g.queue = nil
 	g.mu.Unlock()
 }
 
-// beat sends a leader's heartbeat and delivers what waits.
-func (g *gapNet) beat(n *raft) {
+// beat sends a leader's heartbeat and delivers the queued messages.
+func (g *manualNet) beat(n *raft) {
 	n.Lock()
 	ae := n.buildAppendEntry(nil)
 	buf, err := ae.encode(nil)
 	n.Unlock()
 	require_NoError(g.t, err)
-	g.deliver(gapMsg{n, n.asubj, n.areply, buf})
+	g.deliver(manualMsg{n, n.asubj, n.areply, buf})
 	g.run()
 }
 
-// stand lets a node's election timer run out, and then that of its candidacy, if it does not win.
-func (g *gapNet) stand(n *raft) bool {
+// campaign expires a node's election timer, and then its candidacy if it does not win.
+func (g *manualNet) campaign(n *raft) bool {
 	n.switchToCandidate()
 	if n.State() == Candidate {
 		n.Lock()
-		n.resetElect(gapCandidacy)
+		n.resetElect(manualCandidacy)
 		n.Unlock()
 		n.runAsCandidate()
 	}
 	return n.State() == Leader
 }
 
-// write has a leader append a message.
-func (g *gapNet) write(n *raft, data string) uint64 {
+// write makes a leader append a message.
+func (g *manualNet) write(n *raft, data string) uint64 {
 	n.sendAppendEntry([]*Entry{newEntry(EntryNormal, []byte(data))})
 	return n.pindex
 }
 
-// remove proposes a removal; its leader's goroutine takes it from the queue.
-func (g *gapNet) remove(n, peer *raft) error {
+// remove proposes a peer removal and lets the leader process it.
+func (g *manualNet) remove(n, peer *raft) error {
 	err := n.ProposeRemovePeer(peer.id)
 	g.takeProposals(n)
 	return err
 }
 
-func (g *gapNet) add(n, peer *raft) error {
+func (g *manualNet) add(n, peer *raft) error {
 	err := n.ProposeAddPeer(peer.id)
 	g.takeProposals(n)
 	return err
 }
 
-func (g *gapNet) takeProposals(n *raft) {
+func (g *manualNet) takeProposals(n *raft) {
 	for _, p := range n.prop.pop() {
 		n.sendMembershipChange(p.Entry)
 	}
 }
 
-// peers are the members of the group as a node sees them, as in "ABC".
-func (g *gapNet) peers(n *raft) string {
+// peers returns the peer set of a node, such as "ABC".
+func (g *manualNet) peers(n *raft) string {
 	var names []string
 	for _, id := range n.peerNames() {
 		names = append(names, id[idLen-1:])
@@ -269,8 +268,8 @@ func (g *gapNet) peers(n *raft) string {
 	return strings.Join(names, "")
 }
 
-// changes are the changes of the peer set in a node's log above its commit.
-func (g *gapNet) changes(n *raft) (indexes []uint64) {
+// changes returns the indexes of the uncommitted membership changes in a node's log.
+func (g *manualNet) changes(n *raft) (indexes []uint64) {
 	for index := n.commit + 1; index <= n.pindex; index++ {
 		ae, err := n.loadEntry(index)
 		require_NoError(g.t, err)
@@ -283,8 +282,8 @@ func (g *gapNet) changes(n *raft) (indexes []uint64) {
 	return indexes
 }
 
-// entry is what a node's log has at an index: its term and what it says.
-func (g *gapNet) entry(n *raft, index uint64) string {
+// entry describes the term and content of a log entry.
+func (g *manualNet) entry(n *raft, index uint64) string {
 	ae, err := n.loadEntry(index)
 	require_NoError(g.t, err)
 	e := ae.entries[0]
@@ -294,22 +293,22 @@ func (g *gapNet) entry(n *raft, index uint64) string {
 	return fmt.Sprintf("%d %s", ae.term, e.Type)
 }
 
-func (g *gapNet) seen(format string, args ...any) {
+func (g *manualNet) seen(format string, args ...any) {
 	g.t.Logf("seen: "+format, args...)
 }
 
-// elected makes the first node leader and has all know it: the leader's peer set is committed everywhere.
-func (g *gapNet) elected() {
+// elected makes the first node the leader and commits its peer state on all nodes.
+func (g *manualNet) elected() {
 	g.t.Helper()
-	require_True(g.t, g.stand(g.nodes[0]))
+	require_True(g.t, g.campaign(g.nodes[0]))
 	g.run()
 	g.beat(g.nodes[0])
 }
 
-// S9. A follower that stores a second change learns with it that the first is committed. That commit makes it forget that the second is
-// under way. As leader it admits a third.
-func TestGapSecondChangeWhileFirstIsInFlight(t *testing.T) {
-	net := newGapNet(t, 5, 5)
+// S9. The append that carries a second change also commits the first. That commit clears the follower's record of
+// the change in flight, so as leader it accepts a third.
+func TestDefectSecondChangeWhileFirstIsInFlight(t *testing.T) {
+	net := newManualNet(t, 5, 5)
 	a, b, c, d, e := net.nodes[0], net.nodes[1], net.nodes[2], net.nodes[3], net.nodes[4]
 	net.elected()
 
@@ -320,7 +319,7 @@ func TestGapSecondChangeWhileFirstIsInFlight(t *testing.T) {
 	require_NoError(t, net.remove(a, d))
 	net.run()
 
-	// The leader knows, its follower does not.
+	// The leader tracks the change; the follower does not.
 	require_Equal(t, b.pindex, 3)
 	require_Equal(t, b.commit, 2)
 	require_Len(t, len(net.changes(b)), 1)
@@ -328,7 +327,7 @@ func TestGapSecondChangeWhileFirstIsInFlight(t *testing.T) {
 	require_False(t, b.MembershipChangeInProgress())
 
 	net.only(b, c)
-	require_True(t, net.stand(b))
+	require_True(t, net.campaign(b))
 	require_NoError(t, net.remove(b, c))
 	require_Equal(t, b.commit, 2)
 	require_True(t, slices.Equal(net.changes(b), []uint64{3, 5}))
@@ -337,10 +336,10 @@ func TestGapSecondChangeWhileFirstIsInFlight(t *testing.T) {
 	net.seen("two changes in flight at %v, commit %d; peers by log %s, by leader %s", net.changes(b), b.commit, net.peers(c), net.peers(b))
 }
 
-// S1, S4, S6. The same follower does not undo the change either when it is cut off: it lacks a peer that its log has, until it hears that the
-// new leader's peer set is committed.
-func TestGapChangeThatIsCutStaysInForce(t *testing.T) {
-	net := newGapNet(t, 7, 7)
+// S1, S4, S6. The same follower does not revert the change when it is truncated. Its peer set lacks a peer until
+// the new leader's peer state commits.
+func TestDefectChangeThatIsCutStaysInForce(t *testing.T) {
+	net := newManualNet(t, 7, 7)
 	a, b, c := net.nodes[0], net.nodes[1], net.nodes[2]
 	net.elected()
 
@@ -352,9 +351,10 @@ func TestGapChangeThatIsCutStaysInForce(t *testing.T) {
 	require_Equal(t, net.peers(a), "ABCDE")
 	require_Equal(t, net.peers(b), "ABCDE")
 
-	// C is elected by those whose logs end before the second removal, and overwrites it. Only who has not forgotten it undoes it.
+	// The peers whose logs end before the second removal elect C, which overwrites it. Only nodes that still track the
+	// change revert it.
 	net.only(net.nodes[2:]...)
-	require_True(t, net.stand(c))
+	require_True(t, net.campaign(c))
 	net.heal()
 	net.run()
 	require_Len(t, len(net.changes(a)), 0)
@@ -368,9 +368,9 @@ func TestGapChangeThatIsCutStaysInForce(t *testing.T) {
 	require_Equal(t, net.peers(b), "ABCDEF")
 }
 
-// S6. A removed peer's acknowledgment of an earlier entry counts against the quorum of those who are left.
-func TestGapAcknowledgmentOfARemovedPeerCounts(t *testing.T) {
-	net := newGapNet(t, 6, 6)
+// S6. A removed peer's acknowledgment of an earlier entry counts toward the quorum of the remaining peers.
+func TestDefectAcknowledgmentOfARemovedPeerCounts(t *testing.T) {
+	net := newManualNet(t, 6, 6)
 	a, b, f := net.nodes[0], net.nodes[1], net.nodes[5]
 	net.elected()
 
@@ -383,11 +383,11 @@ func TestGapAcknowledgmentOfARemovedPeerCounts(t *testing.T) {
 	net.run()
 	require_Equal(t, a.qn, 3)
 
-	// B stores x too, late. The removal is lost on the way.
+	// B stores x late. The removal is dropped.
 	buf, err := a.loadEntry(x)
 	require_NoError(t, err)
 	net.only(a, b)
-	net.deliver(gapMsg{a, a.asubj, a.areply, buf.buf})
+	net.deliver(manualMsg{a, a.asubj, a.areply, buf.buf})
 	net.run()
 	require_Equal(t, net.peers(a), "ABCDE")
 	require_Equal(t, a.commit, x)
@@ -401,15 +401,15 @@ func TestGapAcknowledgmentOfARemovedPeerCounts(t *testing.T) {
 	net.seen("entry %d is committed for %s; %s have it, a majority neither of these five nor of the six before", x, net.peers(a), holders)
 }
 
-// S1, S2, S4, S5. A peer set that is committed after a removal was stored takes it back, though the removal is the later entry. The one who
-// then leads sends the wrong set on, but does not follow it itself: all is committed, and leader and followers disagree on who is a member.
-// By the next removal two majorities have nobody in common: two lead in one term, and what both commit differs for ever.
-func TestGapOlderPeerStateTakesAChangeBack(t *testing.T) {
-	net := newGapNet(t, 3, 3)
+// S1, S2, S4, S5. A peer state that commits after a later removal was stored reverts that removal. Leader and
+// followers then disagree on the membership. After one more removal two disjoint majorities exist, and two leaders
+// of one term commit different entries.
+func TestDefectOlderPeerStateTakesAChangeBack(t *testing.T) {
+	net := newManualNet(t, 3, 3)
 	a, b, c := net.nodes[0], net.nodes[1], net.nodes[2]
 
-	// A's first entry, its peer set, is stored by all. That it is committed B hears with the removal of C.
-	require_True(t, net.stand(a))
+	// All nodes store A's peer state. B learns of its commit together with the removal of C.
+	require_True(t, net.campaign(a))
 	net.run()
 	require_Equal(t, a.commit, 1)
 	require_Equal(t, b.commit, 0)
@@ -422,9 +422,9 @@ func TestGapOlderPeerStateTakesAChangeBack(t *testing.T) {
 	require_Equal(t, net.peers(b), "ABC")
 	net.seen("the log of B ends with the removal of C; peers by the leader %s, by B %s", net.peers(a), net.peers(b))
 
-	// B leads next: the removal is committed, and after it the peer set that B took office with.
+	// B becomes the leader and commits the removal, followed by its own peer state.
 	net.only(b, c)
-	require_True(t, net.stand(b))
+	require_True(t, net.campaign(b))
 	net.heal()
 	net.run()
 	net.beat(b)
@@ -438,15 +438,15 @@ func TestGapOlderPeerStateTakesAChangeBack(t *testing.T) {
 	require_Equal(t, net.peers(a), "ABC")
 	net.seen("all is committed; peers by the leader %s, by its follower %s", net.peers(b), net.peers(a))
 
-	// B is cut off, and told to remove A. It is restarted and stands, and so does A.
+	// B is isolated and proposes to remove A. It restarts and campaigns, and so does A.
 	net.only(a, c)
 	require_NoError(t, net.remove(b, a))
 	require_Equal(t, b.commit, 4)
 	require_Equal(t, net.peers(b), "B")
 	b.stepdown(noLeader)
 	net.act(b)
-	require_True(t, net.stand(b))
-	require_True(t, net.stand(a))
+	require_True(t, net.campaign(b))
+	require_True(t, net.campaign(a))
 	require_Equal(t, a.State(), Leader)
 	require_Equal(t, b.State(), Leader)
 	require_Equal(t, a.term, b.term)
@@ -462,7 +462,7 @@ func TestGapOlderPeerStateTakesAChangeBack(t *testing.T) {
 	require_Equal(t, net.entry(a, 6), "3 written through A, too")
 	require_Equal(t, net.entry(b, 6), "3 written through B")
 
-	// Healed: B follows, joins its log to the other and keeps what it has.
+	// After healing, B becomes a follower and keeps its conflicting entries.
 	net.heal()
 	net.write(a, "after healing")
 	net.run()
@@ -474,10 +474,10 @@ func TestGapOlderPeerStateTakesAChangeBack(t *testing.T) {
 	net.seen("committed at 6: %q and %q, also after healing", net.entry(a, 6), net.entry(b, 6))
 }
 
-// L1. Who sees its own removal in its log does not stand, and nobody else can win if its log is the longest: there is no leader, until the
-// one that began it comes back.
-func TestGapOwnRemovalInFlightLeavesNoLeader(t *testing.T) {
-	net := newGapNet(t, 3, 3)
+// L1. A peer with its own removal in its log does not campaign. If its log is the longest, no other peer can win
+// until the former leader returns.
+func TestDefectOwnRemovalInFlightLeavesNoLeader(t *testing.T) {
+	net := newManualNet(t, 3, 3)
 	a, b, c := net.nodes[0], net.nodes[1], net.nodes[2]
 	net.elected()
 
@@ -486,21 +486,21 @@ func TestGapOwnRemovalInFlightLeavesNoLeader(t *testing.T) {
 	net.run()
 	require_Equal(t, b.pindex, 2)
 
-	// A is gone for good. B and C are a majority of the three, and connected.
+	// A is down permanently. B and C are a connected majority.
 	net.only(b, c)
 	const rounds = 3
 	for range rounds {
-		require_False(t, net.stand(c))
-		require_False(t, net.stand(b))
+		require_False(t, net.campaign(c))
+		require_False(t, net.campaign(b))
 		require_Equal(t, b.State(), Follower)
 	}
 	net.seen("%d rounds of election, term %d, no leader: B must not, C has too little", rounds, c.term)
 }
 
-// S1, S10. Two removals that are proposed before the leader takes up the first empty a group of two. Then each of the two wins
-// every election, by no vote at all: as many have voted as there are members.
-func TestGapEmptiedGroupHasLeadersNobodyElected(t *testing.T) {
-	net := newGapNet(t, 2, 2)
+// S1, S10. Two removals that are queued together empty a group of two. Each node then wins every election with
+// zero votes.
+func TestDefectEmptiedGroupHasLeadersNobodyElected(t *testing.T) {
+	net := newManualNet(t, 2, 2)
 	a, b := net.nodes[0], net.nodes[1]
 	net.elected()
 
@@ -515,26 +515,26 @@ func TestGapEmptiedGroupHasLeadersNobodyElected(t *testing.T) {
 	require_Equal(t, a.State(), Leader)
 	net.seen("no peers, cluster size %d, and A leads on", a.csz)
 
-	// Cut off from each other, both stand.
+	// The nodes are partitioned, and both campaign.
 	net.only()
 	a.stepdown(noLeader)
 	net.act(a)
-	require_True(t, net.stand(a))
-	require_True(t, net.stand(b))
+	require_True(t, net.campaign(a))
+	require_True(t, net.campaign(b))
 	require_Equal(t, a.term, b.term)
 	net.seen("two leaders of term %d, for neither of whom anybody's vote counts", a.term)
 	require_False(t, a.shouldCountVoteFromPeer(a.id))
 	require_False(t, b.shouldCountVoteFromPeer(b.id))
 }
 
-// S4. A newcomer counts votes by the peer set that it was started with, even if no log has ever had that set. With a member that lags it is a
-// majority of it.
-func TestGapNewcomerThatNobodyAddedIsElected(t *testing.T) {
-	net := newGapNet(t, 4, 3)
+// S4. A new peer counts votes by its bootstrap peer set, even if no log contains that set. Together with a lagging
+// peer it forms a majority.
+func TestDefectNewcomerThatNobodyAddedIsElected(t *testing.T) {
+	net := newManualNet(t, 4, 3)
 	a, b, c, d := net.nodes[0], net.nodes[1], net.nodes[2], net.nodes[3]
 	d.UpdateKnownPeers([]string{b.id, c.id, d.id})
 	net.linked = func(from, to *raft) bool { return from != d }
-	require_True(t, net.stand(a))
+	require_True(t, net.campaign(a))
 	net.run()
 
 	net.only(a, b)
@@ -543,7 +543,7 @@ func TestGapNewcomerThatNobodyAddedIsElected(t *testing.T) {
 	require_Equal(t, a.commit, x)
 
 	net.only(c, d)
-	require_True(t, net.stand(d))
+	require_True(t, net.campaign(d))
 	net.run()
 	require_Equal(t, net.peers(a), "ABC")
 	require_Equal(t, d.commit, x)
@@ -551,9 +551,9 @@ func TestGapNewcomerThatNobodyAddedIsElected(t *testing.T) {
 	net.seen("committed at %d: %q by %s, %q by %s", x, net.entry(a, x), net.peers(a), net.entry(d, x), net.peers(d))
 }
 
-// S8. A member that is made to start its log anew loses its snapshot, but not that snapshot's index.
-func TestGapResetKeepsTheIndexOfTheSnapshot(t *testing.T) {
-	net := newGapNet(t, 3, 3)
+// S8. A peer that resets its log deletes its snapshot but keeps the snapshot's index.
+func TestDefectResetKeepsTheIndexOfTheSnapshot(t *testing.T) {
+	net := newManualNet(t, 3, 3)
 	a, b := net.nodes[0], net.nodes[1]
 	net.only(a, b)
 	net.elected()
@@ -561,12 +561,12 @@ func TestGapResetKeepsTheIndexOfTheSnapshot(t *testing.T) {
 	net.write(a, "x")
 	net.lose()
 
-	// B has lost what it had not synced. C has never had anything.
+	// B has lost its unsynced entries. C has an empty log.
 	b.Lock()
 	b.resetWAL()
 	b.Unlock()
 	net.only(b, net.nodes[2])
-	require_True(t, net.stand(b))
+	require_True(t, net.campaign(b))
 	net.run()
 
 	net.heal()

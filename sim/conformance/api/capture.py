@@ -1,11 +1,15 @@
 #!/usr/bin/env python3
-"""Asks three real servers what the lines of a file ask, and writes down what they answer.
+"""Sends the requests in a TSV file to real servers and records their responses in the same file.
 
-    capture.py sim/testdata/run/captured/reads.tsv
-    capture.py alone sim/testdata/run/captured/alone.tsv     # asks one server
+    capture.py sim/testdata/run/captured/reads.tsv          # three servers
+    capture.py alone sim/testdata/run/captured/alone.tsv    # one standalone server
 
-Lines are, with tabs between: subject, headers ("A: b|C: d"), body, answer; the answer is written anew. A line "pass<tab>ms" waits. With
-"subject@id.flow.gap.sequence.operation" a message is part of a fast batch, and all that has come since the one before, until 0.3 s later, is its answer. Needs nats-server 2.14.5 on the PATH and nats-py. What depends on the moment is left out of the answers, as StreamSettingsTest does.
+Each line has four tab-separated fields: subject, headers ("A: b|C: d"), body and response. The response is overwritten.
+A line "pass<tab>ms" waits. A subject of the form "subject@id.flow.gap.sequence.operation" sends a message of a fast
+batch; its response is everything received between the previous message and 0.3 s after this one. Values that depend
+on timing are removed, as in StreamSettingsTest.
+
+Requires nats-server 2.14.5 on the PATH, and nats-py.
 """
 
 import asyncio
@@ -32,34 +36,34 @@ system_account: SYS
 """
 
 
-def timeless(part):
+def without_timestamps(part):
     text = json.dumps(part, separators=(",", ":"), ensure_ascii=False)
     return json.loads(re.sub(r'"\d{4}-\d\d-\d\dT[\d:.]+Z"', '"T"', text))
 
 
-def essence(answer):
-    """What does not depend on who leads and when."""
-    kind = answer.get("type", "")
-    if "error" in answer:
-        return answer["error"]
+def normalized(response):
+    """Returns the response without the values that depend on leadership or timing."""
+    kind = response.get("type", "")
+    if "error" in response:
+        return response["error"]
     if kind.endswith("consumer_create_response"):
         return "fine"
     if kind.endswith("stream_info_response"):
-        return timeless(answer["state"])
+        return without_timestamps(response["state"])
     if kind.endswith(("consumer_reset_response", "consumer_info_response")):
-        return timeless([answer["delivered"], answer["ack_floor"], answer["num_pending"]])
-    if "message" in answer:
-        return {key: value for key, value in answer["message"].items() if key != "time"}
-    if "config" in answer:
-        config = answer["config"]
+        return without_timestamps([response["delivered"], response["ack_floor"], response["num_pending"]])
+    if "message" in response:
+        return {key: value for key, value in response["message"].items() if key != "time"}
+    if "config" in response:
+        config = response["config"]
         for key in ("_nats.ver", "_nats.level"):
             config.get("metadata", {}).pop(key, None)
         return config
-    return answer
+    return response
 
 
 class Flow:
-    """The client of fast batches."""
+    """A client that publishes fast batches."""
 
     async def listen(self, client):
         self.client = client
@@ -67,17 +71,17 @@ class Flow:
         self.subscription = await client.subscribe(f"{self.inbox}.>")
 
     async def publish(self, subject, fields, body):
-        """Gives all that it has heard since the message before."""
-        heard = []
+        """Returns the messages received since the previous publish."""
+        received = []
         subject, mark = subject.split("@")
         await self.client.publish(subject, body.encode(), reply=f"{self.inbox}.{mark}.$FI", headers=fields)
         await asyncio.sleep(0.3)
         while self.subscription.pending_msgs:
-            heard.append((await self.subscription.next_msg()).data.decode())
-        return " ".join(heard)
+            received.append((await self.subscription.next_msg()).data.decode())
+        return " ".join(received)
 
 
-async def ask(client, flow, line):
+async def send(client, flow, line):
     parts = line.split("\t")
     if parts[0] == "pass":
         await asyncio.sleep(int(parts[1]) / 1000)
@@ -92,7 +96,7 @@ async def ask(client, flow, line):
         return "\t".join([subject, headers, body, "nobody"])
     except nats.errors.TimeoutError:
         return "\t".join([subject, headers, body, "silence"])
-    told = essence(json.loads(reply.data))
+    told = normalized(json.loads(reply.data))
     if ".STREAM.CREATE." in subject or ".STREAM.UPDATE." in subject:
         await asyncio.sleep(0.3)
     text = told if told == "fine" else json.dumps(told, separators=(",", ":"), ensure_ascii=False)
@@ -100,7 +104,7 @@ async def ask(client, flow, line):
 
 
 def started(store, ports):
-    """Starts a real server for each port, in one cluster if there are several."""
+    """Starts one real server per port. Several servers form a cluster."""
     routes = ", ".join(f'"nats://127.0.0.1:{port + 1000}"' for port in ports)
     for n, port in enumerate(ports, 1):
         config = Path(store) / f"n{n}.conf"
@@ -116,7 +120,7 @@ async def connected():
             client = await nats.connect(f"nats://app:app@127.0.0.1:{PORTS[0]}", allow_reconnect=False)
             await client.jetstream().account_info()
             return client
-        except Exception:  # not yet
+        except Exception:  # the server is not ready
             continue
     raise SystemExit("the servers do not get ready")
 
@@ -129,8 +133,8 @@ async def capture(files, size):
             flow = Flow()
             await flow.listen(client)
             for file in files:
-                answered = [await ask(client, flow, line) for line in Path(file).read_text().splitlines()]
-                Path(file).write_text("".join(line + "\n" for line in answered))
+                recorded = [await send(client, flow, line) for line in Path(file).read_text().splitlines()]
+                Path(file).write_text("".join(line + "\n" for line in recorded))
             await client.close()
         finally:
             for server in servers:

@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
-"""Asks real and simulated servers the same by chance, and prints where their answers differ.
+"""Sends the same random requests to real and simulated servers, and prints the responses that differ.
 
-    chance.py 1..20 150                  # 150 requests for each of these seeds, to three servers; "alone" behind it: to one
-    chance.py --lines 7 150 > FILE.tsv   # the requests of a seed as lines for capture.py
+    fuzz_requests.py 1..20 150                  # 150 requests per seed to three servers; append "alone" for one server
+    fuzz_requests.py --lines 7 150 > FILE.tsv   # the requests of one seed, in the format of capture.py
 
-Needs nats-server 2.14.5 on the PATH, nats-py, and a built ./wavetank. What depends on the moment is left out. A seed ends where one side has something that the other has not.
+Values that depend on timing are masked. A seed ends when one side has a stream or consumer that the other lacks.
+
+Requires nats-server 2.14.5 on the PATH, nats-py, and a built ./wavetank.
 """
 
 import asyncio
@@ -30,7 +32,7 @@ ODD_SUBJECTS = [">", "a..b", "", "x y", "$JS.x", "_INBOX.a", "e.{{partition(3,1)
 SECOND = 10**9
 LATER, EARLIER = "2099-01-01T00:00:00Z", "2020-01-01T00:00:00Z"
 
-# What a mirror or source may say beside its name.
+# Optional fields of a mirror or source.
 TRANSFORMS = [
     [{"src": "a.*", "dest": "t.{{wildcard(1)}}"}],
     [{"src": "a", "dest": ""}, {"src": "b.>", "dest": "b.>"}],
@@ -48,7 +50,7 @@ ORIGIN_SETTINGS = {
     "external": [{"api": "$JS.X.API"}, {"api": "$JS.API"}, {"api": "x.*"}, {"api": "x", "deliver": "d.*"}, {"deliver": "d"}, {}],
 }
 
-# What a configuration may say, and the values that it then has: a list is drawn from.
+# Configuration fields and the values to choose from.
 STREAM_SETTINGS = {
     "max_msgs": [-1, 0, 1, 5, 20],
     "max_bytes": [-1, 0, 100, 1000],
@@ -159,30 +161,30 @@ SCHEDULE = {
 BATCH = {"Nats-Batch-Id": ["b1", "b1", "b1", "b2"], "Nats-Batch-Sequence": ["1", "1", "2", "2", "3", "0", "x"], "Nats-Batch-Commit": ["1", "eob", "x"]}
 PAGES = ["", "", {"offset": 1}, {"offset": -1}, {"subject": "a"}, {"subject": "b.*"}]
 
-# In the place of what is meant.
+# Values of the wrong type, used to make requests malformed.
 WRONG = ["x", "", 1, -1, 1.5, 10**30, True, None, [], [1], ["x"], {}, {"x": 1}]
 ACKS = ["+ACK", "+ACK", "-NAK", "+TERM", "+TERM why", "+WPI", "", None, '-NAK {"delay":100000000000}']
 
-# What capture.py does not ask, or does not know to tell apart from the moment.
+# Timing-dependent fields that capture.py does not mask.
 UNCAPTURED = ["API.INFO", ".MSG.NEXT.", ".DIRECT.", "CONSUMER.INFO", ".NAMES", ".LIST", ".PAUSE.", ".RESET."]
 
 
 class Requests:
-    """What is asked, by a seed."""
+    """Generates the requests of one seed."""
 
     def __init__(self, seed):
-        self.chance = random.Random(seed)
+        self.rng = random.Random(seed)
         self.configs = {}
-        self.first = [self.sound(*each) for each in zip(STREAMS, ["a.>", "b.>", "c.>", "d.*"])]
+        self.first = [self.valid(*each) for each in zip(STREAMS, ["a.>", "b.>", "c.>", "d.*"])]
 
     def one(self, choices):
-        return self.chance.choice(choices)
+        return self.rng.choice(choices)
 
     def some(self, settings, share):
-        return {key: self.one(values) for key, values in settings.items() if self.chance.random() < share}
+        return {key: self.one(values) for key, values in settings.items() if self.rng.random() < share}
 
-    def sound(self, name, subject):
-        """A stream that can be made, so that there is something to begin with."""
+    def valid(self, name, subject):
+        """Returns a valid stream configuration to start from."""
         return {
             "name": name,
             "subjects": [subject],
@@ -194,7 +196,7 @@ class Requests:
         }
 
     def stream(self, name):
-        odd = self.chance.random() < 0.08
+        odd = self.rng.random() < 0.08
         config = {
             "name": name,
             "subjects": [self.one(ODD_SUBJECTS if odd else SUBJECTS) for _ in range(self.one([1, 1, 1, 2]))],
@@ -203,13 +205,13 @@ class Requests:
             "discard": self.one(["old", "new"]),
             "num_replicas": self.one([1, 1, 3, 3, 3, 5, 2, 0]),
         }
-        if self.chance.random() < 0.1:
+        if self.rng.random() < 0.1:
             del config["subjects"]
-        if self.chance.random() < 0.1:
+        if self.rng.random() < 0.1:
             config["sources"] = [self.origin() for _ in range(self.one([1, 1, 2]))]
-        if self.chance.random() < 0.06:
+        if self.rng.random() < 0.06:
             config["mirror"] = self.origin()
-            if self.chance.random() < 0.8:
+            if self.rng.random() < 0.8:
                 config.pop("subjects", None)
         return {**config, **self.some(STREAM_SETTINGS, 0.08)}
 
@@ -217,11 +219,11 @@ class Requests:
         return {"name": self.one([*STREAMS, *STREAMS, "NONE", "", "a.b"]), **self.some(ORIGIN_SETTINGS, 0.15)}
 
     def edited(self, name):
-        """Mostly what was there, but for a setting or two."""
+        """Returns the current configuration with one or two settings changed."""
         new = self.stream(name)
-        if name not in self.configs or self.chance.random() < 0.15:
+        if name not in self.configs or self.rng.random() < 0.15:
             return new
-        changed = self.chance.sample(sorted(new), self.one([1, 1, 2]))
+        changed = self.rng.sample(sorted(new), self.one([1, 1, 2]))
         return {**self.configs[name], **{key: new[key] for key in changed}, "name": name}
 
     def consumer(self, name):
@@ -234,46 +236,46 @@ class Requests:
             "replay_policy": self.one(["instant", "instant", "original"]),
         }
         for key in ["durable_name", "name"]:
-            if self.chance.random() < 0.25:
+            if self.rng.random() < 0.25:
                 del config[key]
         if policy == "by_start_sequence":
             config["opt_start_seq"] = self.one([1, 2, 5, 100, 0])
         if policy == "by_start_time":
             config["opt_start_time"] = self.one([EARLIER, "2030-01-01T00:00:00Z"])
         if "durable_name" not in config:
-            config["inactive_threshold"] = 300 * SECOND  # who goes in the meantime depends on the moment
+            config["inactive_threshold"] = 300 * SECOND  # expiry depends on timing
         return {**config, **self.some(CONSUMER_SETTINGS, 0.07)}
 
     def next(self):
-        """As drawn, or with a mistake."""
+        """Returns the next request, which is sometimes malformed."""
         subject, headers, body = self.drawn()
-        if subject.startswith("$JS.API.") and self.chance.random() < 0.04:
-            body = self.spoiled(body or {})
+        if subject.startswith("$JS.API.") and self.rng.random() < 0.04:
+            body = self.malformed(body or {})
         if subject.startswith("$JS.API.") and headers == {}:
             headers = self.some({"Nats-Required-Api-Level": ["0", "4", "99", "x"]}, 0.03)
         return subject, headers, body
 
-    def spoiled(self, body):
-        """Cut off, with an unknown member, or with a value of another kind somewhere."""
+    def malformed(self, body):
+        """Truncates the body, adds an unknown field or changes the type of a value."""
         way = self.one(["cut", "unknown", "kind", "kind", "kind"])
         if way == "cut" or not body:
             text = encoded(body)
-            return text[: self.chance.randrange(1, len(text))] + self.one(["", "", "x", "}", ","])
+            return text[: self.rng.randrange(1, len(text))] + self.one(["", "", "x", "}", ","])
         if way == "unknown":
             return {**body, "unknown": 1}
         key = self.one(sorted(body))
-        deeper = isinstance(body[key], dict) and body[key] and self.chance.random() < 0.8
-        return {**body, key: self.spoiled(body[key]) if deeper else self.one(WRONG)}
+        deeper = isinstance(body[key], dict) and body[key] and self.rng.random() < 0.8
+        return {**body, key: self.malformed(body[key]) if deeper else self.one(WRONG)}
 
     def drawn(self):
-        """Subject, headers and body; a pull has the acknowledgments of its messages for headers."""
+        """Returns subject, headers and body. For a pull request, the headers are the acknowledgments to send."""
         if self.first:
             config = self.first.pop()
             return f"$JS.API.STREAM.CREATE.{config['name']}", {}, config
         stream, consumer = self.one(STREAMS), self.one(CONSUMERS)
         api = f"$JS.API.STREAM.%s.{stream}"
         of_consumer = f"$JS.API.CONSUMER.%s.{stream}.{consumer}"
-        kind = self.chance.choices(
+        kind = self.rng.choices(
             ["create", "edit", "delete", "info", "publish", "consumer", "consumer-gone", "consumer-info", "get", "delete-message", "purge", "direct", "list", "control", "pull"],
             [13, 7, 2, 4, 24, 12, 2, 6, 3, 3, 3, 6, 2, 2, 14],
         )[0]
@@ -288,7 +290,7 @@ class Requests:
         if kind == "publish":
             subject = self.one(["a", "a.b", "a.x", "b", "b.c", "c", "c.d", "d.1", "d.2"])
             more = self.one([{}] * 8 + [self.some(SCHEDULE, 0.5), self.some(BATCH, 0.8)])
-            return subject, {**self.some(HEADERS, 0.06), **more}, f"m{self.chance.randrange(100)}" * self.one([1, 1, 1, 20])
+            return subject, {**self.some(HEADERS, 0.06), **more}, f"m{self.rng.randrange(100)}" * self.one([1, 1, 1, 20])
         if kind == "consumer":
             config = self.consumer(consumer)
             subject = of_consumer % self.one(["CREATE"] * 4 + ["DURABLE.CREATE"])
@@ -303,11 +305,11 @@ class Requests:
         if kind == "get":
             return f"$JS.API.STREAM.MSG.GET.{stream}", {}, self.one(MESSAGES)
         if kind == "delete-message":
-            return f"$JS.API.STREAM.MSG.DELETE.{stream}", {}, {"seq": self.chance.randrange(8), "no_erase": self.one([True, False])}
+            return f"$JS.API.STREAM.MSG.DELETE.{stream}", {}, {"seq": self.rng.randrange(8), "no_erase": self.one([True, False])}
         if kind == "purge":
             return api % "PURGE", {}, self.one(PURGES)
         if kind == "direct":
-            if self.chance.random() < 0.2:
+            if self.rng.random() < 0.2:
                 return f"$JS.API.DIRECT.GET.{stream}.{self.one(['a', 'b.c', 'z', 'a.*'])}", {}, ""
             return f"$JS.API.DIRECT.GET.{stream}", {}, self.one([self.one(MESSAGES), self.some(DIRECT_SETTINGS, 0.25)])
         if kind == "list":
@@ -315,12 +317,12 @@ class Requests:
         if kind == "control":
             return of_consumer % self.one(["PAUSE", "UNPIN", "RESET"]), {}, self.one(["", {}, {"pause_until": LATER}, {"group": "A"}, {"seq": 2}])
         request = {"batch": self.one([1, 2, 5]), "no_wait": True}
-        if self.chance.random() < 0.4:
+        if self.rng.random() < 0.4:
             request = {"batch": self.one([1, 2, 5]), "expires": SECOND // 10, **self.some(PULL_SETTINGS, 0.15)}
         return of_consumer % "MSG.NEXT", [self.one(ACKS) for _ in range(3)], request
 
     def created(self, subject, body):
-        """The stream is like that now."""
+        """Records the current configuration of the stream."""
         self.configs[subject.split(".")[-1]] = body
 
 
@@ -329,11 +331,11 @@ def encoded(body):
 
 
 def masked(part):
-    """What does not depend on the moment."""
+    """Returns the value with its timing-dependent fields masked."""
     if isinstance(part, dict):
         passing = {"cluster", "ts", "created", "time", "active", "pause_remaining", "first_ts", "last_ts", "_nats.ver", "_nats.level", "api", "pinned_client_id", "Nats-Pin-Id"}
         if part.get("last_seq") == 0:
-            passing.add("first_seq")  # after some seconds an empty stream may begin at 1
+            passing.add("first_seq")  # an empty stream may report first sequence 1 after a few seconds
         return {key: "*" if key in passing else masked(value) for key, value in part.items()}
     if isinstance(part, list):
         ordered = not any(isinstance(each, dict) and "lag" in each for each in part)
@@ -342,7 +344,7 @@ def masked(part):
 
 
 def compared(real, simulated, where=""):
-    """Gives a line for each part that differs."""
+    """Yields one line per field that differs."""
     if isinstance(real, dict) and isinstance(simulated, dict):
         for key in sorted(real.keys() | simulated.keys()):
             yield from compared(real.get(key, "nothing"), simulated.get(key, "nothing"), f"{where}.{key}")
@@ -354,7 +356,7 @@ def compared(real, simulated, where=""):
 
 
 class Side:
-    """The client of real or of simulated servers."""
+    """A client of either the real or the simulated servers."""
 
     def __init__(self, port):
         self.port = port
@@ -368,11 +370,11 @@ class Side:
                 self.client = await nats.connect(f"nats://app:app@127.0.0.1:{self.port}", allow_reconnect=False, error_cb=quiet)
                 await self.client.jetstream().account_info()
                 return
-            except Exception:  # not yet
+            except Exception:  # the server is not ready
                 await asyncio.sleep(1)
         raise SystemExit(f"nobody is ready on port {self.port}")
 
-    async def ask(self, subject, headers, body):
+    async def send(self, subject, headers, body):
         if ".MSG.NEXT." in subject:
             return await self.pull(subject, headers, body)
         if ".DIRECT." in subject:
@@ -394,62 +396,62 @@ class Side:
 
     async def direct(self, subject, body):
         _, subscription = await self.listen(subject, body, 0.2)
-        heard = []
+        received = []
         while subscription.pending_msgs:
             message = await subscription.next_msg()
             own = {key: value for key, value in (message.headers or {}).items() if key != "Nats-Time-Stamp"}
-            heard.append([own, message.data.decode()])
+            received.append([own, message.data.decode()])
         await subscription.unsubscribe()
-        return heard
+        return received
 
     async def pull(self, subject, acks, body):
         inbox, subscription = await self.listen(subject, body, 0.25)
-        heard = []
+        received = []
         while subscription.pending_msgs:
             message = await subscription.next_msg()
-            place = message.reply.split(".")  # but for the time, its seventh part
-            heard.append([message.subject.replace(inbox, "inbox"), message.data.decode(), masked(message.headers), place[2:7] + place[8:]])
-            ack = acks[len(heard) % len(acks)]
+            place = message.reply.split(".")  # drop the timestamp, which is the seventh token
+            received.append([message.subject.replace(inbox, "inbox"), message.data.decode(), masked(message.headers), place[2:7] + place[8:]])
+            ack = acks[len(received) % len(acks)]
             if message.reply and ack is not None:
                 try:
                     await self.client.request(message.reply, ack.encode(), timeout=1)
                 except nats.errors.Error as error:
-                    heard.append(type(error).__name__)
+                    received.append(type(error).__name__)
         await subscription.unsubscribe()
-        return heard
+        return received
 
 
 def servers(store):
-    """Starts real ones and simulated ones."""
+    """Starts the real and the simulated servers."""
     yield from started(store, range(REAL, REAL + SIZE))
     serve = ["./wavetank", "serve", "--topology", f"C1:{SIZE}", "--port", str(SIMULATED), "--http", str(SIMULATED + 500)]
     yield subprocess.Popen(serve, cwd=ROOT, stdout=subprocess.DEVNULL)
 
 
-async def play(seed, count, real, simulated):
-    """Gives how often the answers differed."""
+async def run_seed(seed, count, real, simulated):
+    """Returns the number of responses that differed."""
     requests = Requests(seed)
     differences = 0
     for name in STREAMS:
-        await asyncio.gather(*[side.ask(f"$JS.API.STREAM.DELETE.{name}", {}, "") for side in (real, simulated)])
+        await asyncio.gather(*[side.send(f"$JS.API.STREAM.DELETE.{name}", {}, "") for side in (real, simulated)])
     for step in range(count):
         subject, headers, body = requests.next()
-        wanted, given = await asyncio.gather(*[side.ask(subject, headers, body) for side in (real, simulated)])
+        expected, actual = await asyncio.gather(*[side.send(subject, headers, body) for side in (real, simulated)])
         if subject.startswith("$JS.API.") and not subject.startswith("$JS.API.DIRECT."):
             await asyncio.sleep(0.15)
-        if re.match(r"\$JS.API.STREAM.(CREATE|UPDATE)", subject) and isinstance(body, dict) and "config" in wanted[-1]:
+        if re.match(r"\$JS.API.STREAM.(CREATE|UPDATE)", subject) and isinstance(body, dict) and "config" in expected[-1]:
             requests.created(subject, body)
-        if wanted != given:
+        if expected != actual:
             differences += 1
-            print(f"seed {seed}, request {step + 1}: {subject} {headers or ''} {encoded(body)}", *compared(wanted, given), sep="\n", flush=True)
-            if ".MSG.NEXT." in subject or ".DIRECT." not in subject and ("error" in wanted[-1]) != ("error" in given[-1]):
+            print(f"seed {seed}, request {step + 1}: {subject} {headers or ''} {encoded(body)}", *compared(expected, actual), sep="\n", flush=True)
+            if ".MSG.NEXT." in subject or ".DIRECT." not in subject and ("error" in expected[-1]) != ("error" in actual[-1]):
                 break
     return differences
 
 
 @asynccontextmanager
 async def both():
-    """Gives the clients of real and of simulated servers, which run meanwhile."""
+    """Starts both clusters and yields a client for each."""
     with tempfile.TemporaryDirectory() as store:
         started = list(servers(store))
         try:
@@ -465,12 +467,12 @@ async def both():
 
 async def compare(seeds, count):
     async with both() as (real, simulated):
-        differences = [await play(seed, count, real, simulated) for seed in seeds]
+        differences = [await run_seed(seed, count, real, simulated) for seed in seeds]
         print(f"{len(seeds)} seeds, {sum(differences)} differences")
 
 
 def lines(seed, count):
-    """Takes each stream for made that is asked for."""
+    """Prints the requests of a seed, assuming that every stream creation succeeds."""
     requests = Requests(seed)
     for _ in range(count):
         subject, headers, body = requests.next()

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-"""Leads a stream and its consumers through a course of sound requests on real and simulated servers, and prints where their answers differ.
+"""Applies a random sequence of valid operations to a stream and its consumers on real and simulated servers.
 
-    course.py 1..20          # a course for each of these seeds, on three servers; "alone" behind it: on one
+    fuzz_sequences.py 1..20    # one sequence per seed on three servers; append "alone" for one server
 
-Where chance.py asks anything of anybody, this one looks for what counts and holds have become after many changes. Needs the same. A course ends with its first difference, and tells how it came to that.
+Whereas fuzz_requests.py tests request validation, this script compares the state after many changes. A sequence ends at
+its first difference and prints the requests that led to it. The requirements are those of fuzz_requests.py.
 """
 
 import asyncio
@@ -11,7 +12,7 @@ import json
 import random
 import sys
 
-from chance import LATER, SECOND, SIZE, both, compared, encoded
+from fuzz_requests import LATER, SECOND, SIZE, both, compared, encoded
 
 LENGTH = 45
 STREAM_LIMITS = {
@@ -40,11 +41,11 @@ SHARES = {
 }
 
 
-class Course:
-    """What is asked of one stream, by a seed: each step gives subject, headers (of a pull: its acknowledgments) and body."""
+class Sequence:
+    """Generates the requests of one seed as subject, headers (acknowledgments for a pull request) and body."""
 
     def __init__(self, seed):
-        self.chance = random.Random(seed)
+        self.rng = random.Random(seed)
         self.name = f"F{seed}"
         self.consumers = {}
         self.config = {
@@ -57,20 +58,20 @@ class Course:
             "allow_direct": True,
         }
         for key, (values, share) in STREAM_LIMITS.items():
-            if self.chance.random() < share:
+            if self.rng.random() < share:
                 self.config[key] = self.one(values)
 
     def one(self, choices):
-        return self.chance.choice(choices)
+        return self.rng.choice(choices)
 
     def steps(self):
         yield f"$JS.API.STREAM.CREATE.{self.name}", {}, self.config
-        for _ in range(self.chance.randrange(4)):
+        for _ in range(self.rng.randrange(4)):
             yield self.publish()
         for number in range(self.one([1, 2, 3])):
             yield self.put(f"C{number}", self.new_consumer(number))
         for _ in range(LENGTH):
-            [kind] = self.chance.choices(list(SHARES), list(SHARES.values()))
+            [kind] = self.rng.choices(list(SHARES), list(SHARES.values()))
             yield getattr(self, kind)()
         yield f"$JS.API.STREAM.INFO.{self.name}", {}, {"deleted_details": True}
         for consumer in self.consumers:
@@ -95,14 +96,14 @@ class Course:
             config["filter_subject"] = f"{self.name}.{word}"
         if config["deliver_policy"] == "by_start_sequence":
             config["opt_start_seq"] = self.one([1, 3, 6])
-        if config["ack_policy"] != "none" and self.chance.random() < 0.3:
+        if config["ack_policy"] != "none" and self.rng.random() < 0.3:
             config["max_ack_pending"] = self.one([1, 3])
-        if self.chance.random() < 0.2:
+        if self.rng.random() < 0.2:
             config["max_deliver"] = self.one([1, 2])
-        if self.chance.random() < 0.2 and self.config["retention"] == "limits":
+        if self.rng.random() < 0.2 and self.config["retention"] == "limits":
             config["num_replicas"] = 1
         for key in ["headers_only", "mem_storage"]:
-            if self.chance.random() < 0.15:
+            if self.rng.random() < 0.15:
                 config[key] = True
         return config
 
@@ -114,7 +115,7 @@ class Course:
         return subject, {}, {"stream_name": self.name, "config": {"durable_name": consumer, **config}}
 
     def publish(self, headers=None):
-        return f"{self.name}.{self.one('abc')}", headers or {}, f"m{self.chance.randrange(100)}" * self.one([1, 1, 5])
+        return f"{self.name}.{self.one('abc')}", headers or {}, f"m{self.rng.randrange(100)}" * self.one([1, 1, 5])
 
     def roll_up(self):
         return self.publish({"Nats-Rollup": self.one(["sub", "all"])})
@@ -130,7 +131,7 @@ class Course:
         return self.of_stream("INFO", self.one(["", {"deleted_details": True}, {"subjects_filter": ">"}]))
 
     def delete_message(self):
-        return self.of_stream("MSG.DELETE", {"seq": self.chance.randrange(1, 12), "no_erase": True})
+        return self.of_stream("MSG.DELETE", {"seq": self.rng.randrange(1, 12), "no_erase": True})
 
     def purge(self):
         a, b, every = (f"{self.name}.{word}" for word in "ab*")
@@ -173,7 +174,7 @@ class Course:
         return self.of_consumer("RESET", body=self.one(["", {"seq": 2}, {"seq": 5}]))
 
     def get(self):
-        return self.of_stream("MSG.GET", self.one([{"seq": self.chance.randrange(1, 12)}, {"last_by_subj": f"{self.name}.a"}, {"seq": 2, "next_by_subj": f"{self.name}.b"}]))
+        return self.of_stream("MSG.GET", self.one([{"seq": self.rng.randrange(1, 12)}, {"last_by_subj": f"{self.name}.a"}, {"seq": 2, "next_by_subj": f"{self.name}.b"}]))
 
     def direct(self):
         return f"$JS.API.DIRECT.GET.{self.name}", {}, self.one([{"seq": 2, "batch": 3}, {"multi_last": [f"{self.name}.>"]}, {"last_by_subj": f"{self.name}.c"}])
@@ -183,40 +184,40 @@ class Course:
 
 
 def settled(subject):
-    """How long servers take until all of them know what was asked, in seconds."""
+    """Returns the time in seconds for all servers to apply the request."""
     if ".STREAM.UPDATE." in subject or ".STREAM.CREATE." in subject:
         return 0.45
     return 0.3 if ".CONSUMER.CREATE." in subject or ".RESET." in subject else 0.04
 
 
-def comparable(subject, answer):
-    """Without the number of consumers that the server has which happens to answer."""
-    if (".STREAM.UPDATE." in subject or ".STREAM.CREATE." in subject) and "state" in answer[-1]:
-        answer[-1]["state"]["consumer_count"] = "*"
-    return answer
+def comparable(subject, response):
+    """Removes the consumer count, which depends on the server that responds."""
+    if (".STREAM.UPDATE." in subject or ".STREAM.CREATE." in subject) and "state" in response[-1]:
+        response[-1]["state"]["consumer_count"] = "*"
+    return response
 
 
-async def play(seed, real, simulated):
-    """Gives whether an answer differed."""
-    course = Course(seed)
-    asked = []
+async def run_seed(seed, real, simulated):
+    """Returns whether a response differed."""
+    sequence = Sequence(seed)
+    sent = []
     try:
-        for subject, headers, body in course.steps():
-            asked.append(f"    {subject} {headers or ''} {encoded(body)}")
-            wanted, given = await asyncio.gather(*[side.ask(subject, headers, body) for side in (real, simulated)])
+        for subject, headers, body in sequence.steps():
+            sent.append(f"    {subject} {headers or ''} {encoded(body)}")
+            expected, actual = await asyncio.gather(*[side.send(subject, headers, body) for side in (real, simulated)])
             await asyncio.sleep(settled(subject))
-            differences = list(compared(comparable(subject, wanted), comparable(subject, given)))
+            differences = list(compared(comparable(subject, expected), comparable(subject, actual)))
             if differences:
-                print(f"seed {seed}, after {len(asked)} requests", *differences, *asked, sep="\n", flush=True)
+                print(f"seed {seed}, after {len(sent)} requests", *differences, *sent, sep="\n", flush=True)
                 return True
         return False
     finally:
-        await asyncio.gather(*[side.ask(f"$JS.API.STREAM.DELETE.{course.name}", {}, "") for side in (real, simulated)])
+        await asyncio.gather(*[side.send(f"$JS.API.STREAM.DELETE.{sequence.name}", {}, "") for side in (real, simulated)])
 
 
 async def compare(seeds):
     async with both() as (real, simulated):
-        differing = [seed for seed in seeds if await play(seed, real, simulated)]
+        differing = [seed for seed in seeds if await run_seed(seed, real, simulated)]
         print(f"{len(seeds)} seeds, {len(differing)} differ")
 
 

@@ -1,7 +1,7 @@
-scenario: Faults by chance, other ones with each seed
+scenario: Random faults that differ with each seed
 about: >-
-  Swarm testing (Groce and others, 2012): runs that leave out some faults find more than runs in which everything may happen.
-  Try ./wavetank sweep scenarios/first/10-chance.yaml --seeds 1..500
+  Swarm testing (Groce et al., 2012): each seed enables a random subset of the fault types, which finds more bugs than
+  enabling all of them. Try it with ./wavetank sweep FILE --seeds 1..500.
 servers: 3
 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, consumers: [{name: WORK}]}]
 workload:
