@@ -1,6 +1,6 @@
-# Every key, every action and every form of the format once.
+# Uses every key, action and syntax of the scenario format.
 scenario: Everything at once
-about: Read, never run.
+about: This file is only parsed, never run.
 version: 1
 server: textbook
 timing: test-suite

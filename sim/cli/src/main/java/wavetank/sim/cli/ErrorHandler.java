@@ -67,7 +67,7 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
         if (e instanceof ParameterException parameterError) {
             return reportBadInput(UsageErrors.format(parameterError));
         }
-        console.printError("broken: " + e + " (please report it; " + DEBUG + " shows where)");
+        console.printError("internal error: " + e + " (please report it; " + DEBUG + " prints the stack trace)");
         return ExitCodes.INCONCLUSIVE;
     }
 
@@ -84,7 +84,7 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
     }
 
     private int handleStackOverflow(StackOverflowError e) {
-        console.printError("out of stack");
+        console.printError("stack overflow");
         printStackTrace(e);
         return ExitCodes.INCONCLUSIVE;
     }

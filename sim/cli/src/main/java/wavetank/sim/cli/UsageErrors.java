@@ -18,11 +18,13 @@ final class UsageErrors {
             return formatUnmatched(unmatched.getUnmatched().get(0), e.getCommandLine());
         }
         String text = String.valueOf(e.getMessage()).strip().replaceFirst("^Error: ", "");
-        return text.isEmpty() ? "bad command line" : text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
+        return text.isEmpty()
+                ? "invalid command line"
+                : text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
     }
 
     private static String formatUnmatched(String argument, CommandLine command) {
-        String suffix = command.getParent() == null ? "" : " of " + command.getCommandName();
+        String suffix = command.getParent() == null ? "" : " for " + command.getCommandName();
         if (argument.startsWith("-")) {
             String flag = argument.contains("=") ? argument.substring(0, argument.indexOf('=')) : argument;
             return "unknown flag " + flag + suffix + SpellingSuggester.didYouMean(flag, optionNames(command));

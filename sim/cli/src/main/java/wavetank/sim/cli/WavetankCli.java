@@ -52,7 +52,7 @@ public final class WavetankCli {
         factories.put("ctl", CtlCommand::new);
         factories.put("replay", ReplayCommand::new);
         factories.put("shrink", ShrinkCommand::new);
-        factories.put("determinism", DeterminismCommand::new);
+        factories.put("determinism", console -> new DeterminismCommand(console, Main.class));
         factories.put("check", CheckCommand::new);
         factories.put("import", ImportCommand::new);
         factories.put("conformance", ConformanceCommand::new);

@@ -32,24 +32,24 @@ final class ShellHelp {
 
     static String overview() {
         StringBuilder text = new StringBuilder();
-        text.append("Commands of the tool, faults, time; each as in a scenario file, in one line:\n");
+        text.append("Actions (the one-line form of a scenario's timeline entries):\n");
         for (String verb : ActionLineParser.verbs()) {
             text.append(formatLine(EXAMPLES.getOrDefault(verb, verb), summary(verb)));
         }
         text.append(
-                "Keys of an action follow it after --, with hyphens for spaces: kill n1-c1 --for 10s --as victim\n");
+                "Options follow the action as --key value, with hyphens for spaces: kill n1-c1 --for 10s --as victim\n");
         text.append(
-                "Servers: n1-c1; n1-c1, n2-c1; leader of X; one follower of X; replicas of X; one; minority; all but n1-c1\n");
-        text.append("The shell itself:\n");
+                "Selectors: n1-c1; n1-c1, n2-c1; leader of X; one follower of X; replicas of X; one; minority; all but n1-c1\n");
+        text.append("Shell commands:\n");
         ShellSession.BUILTINS.forEach((command, forVerb) -> text.append(formatLine(command, forVerb)));
         return text.toString();
     }
 
     private static String summary(String verb) {
         return switch (verb) {
-            case "nats" -> "a command of the nats tool";
-            case "advance" -> "time passes";
-            case "until" -> "time passes until it is so, 60s at most";
+            case "nats" -> "Runs a nats CLI command.";
+            case "advance" -> "Advances virtual time.";
+            case "until" -> "Waits for a condition, by default for up to 60s.";
             default -> ActionLineParser.describe(verb).orElse("");
         };
     }

@@ -111,15 +111,15 @@ public final class ShellSession {
 
     private static ImmutableMap<String, String> builtins() {
         return ImmutableMap.<String, String>builder()
-                .put("step [N]", "on to the next moment at which anything happens, or the Nth; shows it")
-                .put("play [T]", "the timeline of the scenario file, up to T after t0")
-                .put("rewind T", "back by T: everything typed is played again up to then")
-                .put("undo", "takes the last line back")
-                .put("seed [N]", "says the seed, or plays everything again with another")
-                .put("history", "what was typed and played")
-                .put("save FILE", "writes a scenario file that does it all again")
-                .put("help [VERB]", "this, or more about one")
-                .put("quit", "ends")
+                .put("step [N]", "Advances to the next event time, N times, and prints the events.")
+                .put("play [T]", "Runs the scenario file's timeline, up to time T.")
+                .put("rewind T", "Goes back by T, replaying the history up to that time.")
+                .put("undo", "Reverts the last line.")
+                .put("seed [N]", "Prints the seed, or replays the history with seed N.")
+                .put("history", "Lists the executed lines.")
+                .put("save FILE", "Saves the session as a scenario file.")
+                .put("help [VERB]", "Shows this list, or the help for one command.")
+                .put("quit", "Exits the shell.")
                 .buildOrThrow();
     }
 
@@ -220,7 +220,7 @@ public final class ShellSession {
         String argument = words.length > 1 ? words[1] : "";
         int offset = line.indexOf(argument, line.indexOf(words[0]) + words[0].length());
         if (!argument.isEmpty() && NO_ARGUMENT_COMMANDS.contains(words[0])) {
-            throw error(offset, "'" + words[0] + "' stands alone");
+            throw error(offset, "'" + words[0] + "' takes no argument");
         }
         switch (words[0]) {
             case "" -> {}
@@ -290,7 +290,9 @@ public final class ShellSession {
                 out.accept(event);
             });
             out.accept(
-                    seen[0] == 0 ? "it is " + DurationFormat.format(run.time()) + ": timers and commands only\n" : "");
+                    seen[0] == 0
+                            ? "now at " + DurationFormat.format(run.time()) + "; only timers and commands ran\n"
+                            : "");
             String line = "advance " + DurationFormat.format(elapsed).replace("µ", "u");
             ActionLineParser.ParsedEntry parsed =
                     ActionLineParser.parse(source, lineNumber, line, base, ActionLineParser.KnownAssets.NONE);
@@ -300,7 +302,7 @@ public final class ShellSession {
 
     private long parseCount(String text, int offset) {
         if (!text.matches("\\d{1,9}") || Long.parseLong(text) == 0) {
-            throw error(offset, "bad number '" + text + "' (1 or more)");
+            throw error(offset, "invalid number '" + text + "': expected a positive integer");
         }
         return Long.parseLong(text);
     }
@@ -309,14 +311,14 @@ public final class ShellSession {
         try {
             return DurationFormat.parse(text);
         } catch (SyntaxException e) {
-            throw error(offset, e.getMessage() + ": '" + example + "'");
+            throw error(offset, e.getMessage() + "; example: '" + example + "'");
         }
     }
 
     /** Continues the scenario's own timeline from where it last stopped. */
     private void runTimeline(String argument, int offset) {
         if (timeline.isEmpty()) {
-            throw error(0, "there is no timeline to play (the shell was started without a scenario file that has one)");
+            throw error(0, "there is no timeline to run; start the shell with a scenario file that has one");
         }
         long until = argument.isEmpty() ? Micros.NEVER : parseDuration(argument, offset, "play 45s");
         while (timelinePosition < timeline.size()
@@ -330,7 +332,7 @@ public final class ShellSession {
         if (until != Micros.NEVER && until > run.time()) {
             runEntry("advance " + DurationFormat.format(until - run.time()).replace("µ", "u"));
         }
-        out.accept(timelinePosition == timeline.size() ? "the timeline has been played\n" : "");
+        out.accept(timelinePosition == timeline.size() ? "end of timeline\n" : "");
     }
 
     private long dueTime(TimelineEntry entry) {
@@ -356,7 +358,8 @@ public final class ShellSession {
     private void rewind(String argument, int offset) {
         long amount = parseDuration(argument, offset, "rewind 10s");
         if (amount > run.time()) {
-            throw error(offset, "that is before t0: it is " + DurationFormat.format(run.time()) + " now");
+            throw error(
+                    offset, "cannot rewind past the start: the current time is " + DurationFormat.format(run.time()));
         }
         long target = run.time() - amount;
         int previousSize = history.size();
@@ -378,18 +381,18 @@ public final class ShellSession {
             runEntry("advance " + DurationFormat.format(remaining).replace("µ", "u"));
             output.setMuted(false);
         }
-        String discarded = "; " + (previousSize - kept.size()) + " of " + previousSize + " lines are taken back";
+        String discarded = "; " + (previousSize - kept.size()) + " of " + previousSize + " lines undone";
         out.accept(
-                "it is " + DurationFormat.format(run.time()) + (previousSize == kept.size() ? "" : discarded) + "\n");
+                "now at " + DurationFormat.format(run.time()) + (previousSize == kept.size() ? "" : discarded) + "\n");
     }
 
     private void undo() {
         if (history.isEmpty()) {
-            throw error(0, "nothing has been done");
+            throw error(0, "nothing to undo");
         }
         HistoryItem last = history.remove(history.size() - 1);
         replayHistory();
-        out.accept("taken back: " + last.text() + "; it is " + DurationFormat.format(run.time()) + "\n");
+        out.accept("undone: " + last.text() + "; now at " + DurationFormat.format(run.time()) + "\n");
     }
 
     private void seed(String argument, int offset) {
@@ -398,7 +401,7 @@ public final class ShellSession {
             return;
         }
         if (!argument.matches("\\d{1,18}")) {
-            throw error(offset, "bad seed '" + argument + "' (a whole number)");
+            throw error(offset, "invalid seed '" + argument + "': expected a non-negative integer");
         }
         seed = Long.parseLong(argument);
         List<HistoryItem> previous = new ArrayList<>(history);
@@ -407,8 +410,7 @@ public final class ShellSession {
         output.setMuted(true);
         previous.forEach(item -> runEntry(item.text(), item.forReplay(), item.node()));
         output.setMuted(false);
-        out.accept("seed " + seed + ": everything has been played again; it is " + DurationFormat.format(run.time())
-                + "\n");
+        out.accept("seed " + seed + ": history replayed; now at " + DurationFormat.format(run.time()) + "\n");
     }
 
     // History, saving and help
@@ -423,7 +425,7 @@ public final class ShellSession {
     private void save(String name, int offset) {
         String file = unquote(name, offset);
         if (file.isEmpty()) {
-            throw error(offset, "'save' needs a file: 'save again.yaml'");
+            throw error(offset, "'save' requires a file name, as in 'save session.yaml'");
         }
         try {
             writer.accept(file, SessionWriter.toYaml(text, seed, history, run.time()));
@@ -448,7 +450,7 @@ public final class ShellSession {
             Explainer.QUESTIONS.forEach(query -> out.accept("explain " + query + "\n"));
         } else {
             out.accept(ShellHelp.forVerb(verb)
-                    .orElseThrow(() -> error(5, "there is no '" + verb + "' (help lists what there is)")));
+                    .orElseThrow(() -> error(5, "unknown command '" + verb + "' (type 'help' for a list)")));
         }
     }
 }

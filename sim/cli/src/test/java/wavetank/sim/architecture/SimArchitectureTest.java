@@ -53,7 +53,7 @@ final class SimArchitectureTest {
         allow(layers, "sim.gocompat", List.of("core.api", "core.kernel"));
         allow(layers, "sim.json", List.of("core.api", "core.kernel", "sim.gocompat"));
         allow(layers, "sim.natscli", List.of("core.api", "core.kernel", "sim.json", "sim.gocompat", "sim.backup"));
-        allow(layers, "sim.scenario", List.of("core.api", "core.kernel"));
+        allow(layers, "sim.scenario", List.of("core.api", "core.kernel", "sim.check"));
         allow(layers, "sim.importer", List.of("core.api", "core.kernel", "sim.json", "sim.gocompat", "sim.scenario"));
         allow(layers, "sim.wire", List.of("core.api", "sim.json", "sim.gocompat"));
         allow(layers, "sim.backup", with(core, "sim.json", "sim.gocompat", "sim.wire"));

@@ -39,7 +39,7 @@ final class JepsenTableTest {
     private static Row row(Map<String, Row> rows, String title) {
         Row row = rows.get(title);
         if (row == null) {
-            throw new AssertionError("no line of " + title);
+            throw new AssertionError("no row for " + title);
         }
         return row;
     }

@@ -127,6 +127,6 @@ final class MetricsOptionTest {
                 .isEqualTo(new CliResult(
                         ExitCodes.BAD_INPUT,
                         "",
-                        "wavetank: --metrics measures one run: choose a scenario and a --seed\n"));
+                        "wavetank: --metrics requires a single run: choose one scenario and one --seed\n"));
     }
 }

@@ -41,7 +41,7 @@ final class ShellAndExplainTest {
         assertThat(piped("nats stream info NOPE --force\n", "shell").status()).isEqualTo(1);
         CliResult invalid = piped("kil n1-c1\nadvance 1s\n", "shell");
         assertThat(invalid.status()).isEqualTo(3);
-        assertThat(invalid.err()).isEqualTo("wavetank: typed:1:1: unknown action 'kil' (did you mean 'kill'?)\n");
+        assertThat(invalid.err()).isEqualTo("wavetank: shell:1:1: unknown action 'kil' (did you mean 'kill'?)\n");
         assertThat(invalid.out()).contains("── 0s wait 1s");
         assertThat(piped("", "shell", "nowhere.yaml").err()).startsWith("wavetank: nowhere.yaml: no such file");
         assertThat(piped("", "shell", "--topology", "c1").status()).isEqualTo(3);
@@ -63,7 +63,7 @@ final class ShellAndExplainTest {
     void reportsSaveFailureWithItsLocation() {
         CliResult result = piped("advance 1s\nsave " + directory + "/nosuch/saved.yaml\n", "shell");
         assertThat(result.err())
-                .isEqualTo("wavetank: typed:2:6: '" + directory
+                .isEqualTo("wavetank: shell:2:6: '" + directory
                         + "/nosuch/saved.yaml' cannot be written: No such file or directory\n");
         assertThat(result.status()).isEqualTo(3);
     }

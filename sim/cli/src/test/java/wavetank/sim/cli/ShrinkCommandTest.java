@@ -47,7 +47,7 @@ final class ShrinkCommandTest {
         CliResult shrunk = CliResult.run("shrink", file(LOSSES), "-o", target);
         assertThat(shrunk.status()).as(shrunk.err()).isEqualTo(ExitCodes.OK);
         assertThat(shrunk.err())
-                .startsWith("wavetank: UNMET lost: 0: 19 lines became ")
+                .startsWith("wavetank: UNMET lost: 0: 19 lines reduced to ")
                 .endsWith("; ./wavetank run " + target + "\n");
 
         String small = Files.readString(Path.of(target));
@@ -84,7 +84,7 @@ final class ShrinkCommandTest {
                 "shrink",
                 file(
                         """
-                        scenario: The next leader takes its time
+                        scenario: The election is too slow
                         servers: 3
                         streams: [{name: ORDERS, subjects: [orders.>], replicas: 3}]
                         timeline:
@@ -101,7 +101,7 @@ final class ShrinkCommandTest {
     void picksTheFailingRunOfARecording() throws IOException {
         String late = file(
                 """
-                scenario: Some leaders take their time
+                scenario: Some elections are too slow
                 servers: 3
                 streams: [{name: ORDERS, subjects: [orders.>], replicas: 3, leader: n1}]
                 timeline: [{at: 2s, kill: leader of ORDERS}]
@@ -114,13 +114,14 @@ final class ShrinkCommandTest {
         CliResult shrunk = CliResult.run("shrink", record);
         assertThat(shrunk.status()).as(shrunk.err()).isEqualTo(ExitCodes.OK);
         assertThat(shrunk.out()).doesNotContain("seed: 2\n");
-        assertThat(CliResult.run("shrink", record, "--seed", "2").err()).contains("no such run in it fails");
+        assertThat(CliResult.run("shrink", record, "--seed", "2").err())
+                .contains("no matching run in the recording fails");
     }
 
     @Test
     void rejectsAPassingScenario() throws IOException {
         CliResult result = CliResult.run("shrink", file("scenario: All is well\nservers: 3\n"), "--seed", "7");
         assertThat(result.status()).isEqualTo(ExitCodes.BAD_INPUT);
-        assertThat(result.err()).contains("does not fail with seed 7: there is nothing to look for");
+        assertThat(result.err()).contains("does not fail with seed 7; nothing to shrink");
     }
 }

@@ -48,7 +48,7 @@ final class WavetankCliTest {
     @Test
     void helpExplainsTheExitCodes() {
         assertThat(CliResult.run("help", "exit-codes").out())
-                .contains("0  all", "1  a check", "2  inconclusive", "3  bad");
+                .contains("0  success", "1  failure", "2  inconclusive", "3  bad");
     }
 
     @ParameterizedTest
@@ -56,20 +56,20 @@ final class WavetankCliTest {
             delimiter = '|',
             value = {
                 "rum x.yaml | unknown command 'rum' (did you mean 'run'?)",
-                "run --sed 1 x.yaml | unknown flag --sed of run (did you mean '--seed'?)",
+                "run --sed 1 x.yaml | unknown flag --sed for run (did you mean '--seed'?)",
                 "run | missing required parameter: 'PATH'",
                 "run nosuch.yaml | nosuch.yaml: no such file",
-                "check sim/testdata | sim/testdata: a directory, where a file is wanted, such as sim/testdata/*.yaml",
+                "check sim/testdata | sim/testdata: is a directory; expected a file such as sim/testdata/*.yaml",
                 "replay nosuch | nosuch: no such file",
-                "replay sim | sim: a directory, where a file is wanted, such as sim/record.ndjson",
-                "run --seeds 9..1 x.yaml | bad seed range '9..1' (the smaller seed first: 1..9)",
-                "sweep --seeds 1..99999999999 x.yaml | bad seed range '1..99999999999' (more than a million seeds)",
-                "run --style moden x.yaml | unknown style 'moden' (did you mean 'modern'?), there are docs, classic, classic-utf8, modern",
-                "nats --topology C1:65 server list | 65 servers are too many: at most 64",
-                "nats --topology C1 server list | bad topology 'C1' (NAME:SERVERS, such as C1:5 or c1:3,c2:3)",
-                "nats --seed 1..3 server list | '1..3' are several seeds; here it must be one",
-                "help chek | no help on 'chek' (did you mean 'check'?)",
-                "version now | unexpected argument 'now' of version",
+                "replay sim | sim: is a directory; expected a file such as sim/record.ndjson",
+                "run --seeds 9..1 x.yaml | invalid seed range '9..1': the smaller seed must come first, as in 1..9",
+                "sweep --seeds 1..99999999999 x.yaml | invalid seed range '1..99999999999': must not exceed one million seeds",
+                "run --style moden x.yaml | unknown style 'moden' (did you mean 'modern'?); expected one of docs, classic, classic-utf8, modern",
+                "nats --topology C1:65 server list | too many servers: 65 (the maximum is 64)",
+                "nats --topology C1 server list | invalid topology 'C1': expected NAME:SERVERS, such as C1:5 or c1:3,c2:3",
+                "nats --seed 1..3 server list | invalid seed '1..3': this command takes a single seed",
+                "help chek | unknown help topic 'chek' (did you mean 'check'?)",
+                "version now | unexpected argument 'now' for version",
             })
     void usageErrorPrintsOneLineAndExitsWithStatusThree(String line, String message) {
         CliResult result = CliResult.run(line.split(" ", -1));
@@ -211,7 +211,7 @@ final class WavetankCliTest {
     @Test
     void rejectsEmptyPath() {
         assertThat(CliResult.run("run", ""))
-                .isEqualTo(new CliResult(ExitCodes.BAD_INPUT, "", "wavetank: '' names no file\n"));
+                .isEqualTo(new CliResult(ExitCodes.BAD_INPUT, "", "wavetank: the file name is empty\n"));
     }
 
     @Test
@@ -243,7 +243,7 @@ final class WavetankCliTest {
     void runsAllScenariosInADirectory() throws IOException {
         file("b.yaml", SMALL);
         file("a.yaml", SMALL);
-        file("notes.txt", "no scenario");
+        file("notes.txt", "not a scenario");
         CliResult result = CliResult.run("run", directory.toString());
         assertThat(result.out()).containsSubsequence("a.yaml", "b.yaml");
         assertThat(result.status()).isEqualTo(ExitCodes.OK);
@@ -287,7 +287,7 @@ final class WavetankCliTest {
                 .contains("LATE");
         assertThat(CliResult.run("nats", "-f", file, "--at", "5s", "events", "--js-advisory", "--short")
                         .out())
-                .as("what only listens hears the rest of the timeline")
+                .as("a subscribing command receives the events of the rest of the timeline")
                 .contains("[Stream Create] LATE");
     }
 
@@ -303,6 +303,11 @@ final class WavetankCliTest {
                 .startsWith("{")
                 .contains("\"scenario\"", "\"timeline\"")
                 .endsWith("}\n");
+    }
+
+    @Test
+    void versionOptionPrintsTheSameAsTheCommand() {
+        assertThat(CliResult.run("--version")).isEqualTo(CliResult.run("version"));
     }
 
     @Test
@@ -326,6 +331,6 @@ final class WavetankCliTest {
     void conformanceRejectsUnknownMeasure() {
         CliResult result = CliResult.run("conformance", "c-T4");
         assertThat(result.status()).isEqualTo(ExitCodes.BAD_INPUT);
-        assertThat(result.err()).contains("unknown measure 'c-T4'", "c-T3");
+        assertThat(result.err()).contains("unknown measurement 'c-T4'", "c-T3");
     }
 }

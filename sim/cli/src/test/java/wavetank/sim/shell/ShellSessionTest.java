@@ -31,7 +31,7 @@ class ShellSessionTest {
     private ShellSession session(String text) {
         Scenario scenario = ScenarioReader.read("base.yaml", text);
         ShellSession session = new ShellSession(
-                "typed", scenario, text, 7, CliStyle.MODERN, output(scenario, out), out::append, files::put);
+                "shell", scenario, text, 7, CliStyle.MODERN, output(scenario, out), out::append, files::put);
         session.setPrompter(new LinePrompter(() -> Optional.ofNullable(answers.poll())));
         return session;
     }
@@ -101,7 +101,7 @@ class ShellSessionTest {
         execute(rewound, "advance 3s", "kill n1", "advance 20s", "nats stream ls");
         execute(rewound, "rewind " + DurationFormat.format(rewound.time() - 2_000_000));
         assertThat(rewound.time()).isEqualTo(2_000_000);
-        assertThat(out).endsWith("it is 2s; 4 of 4 lines are taken back\n");
+        assertThat(out).endsWith("now at 2s; 4 of 4 lines undone\n");
         execute(rewound, "kill n2", "advance 10s");
         out.setLength(0);
         execute(rewound, "nats server report jetstream", "nats consumer report ORDERS");
@@ -120,8 +120,8 @@ class ShellSessionTest {
         assertThat(stepped).isGreaterThan(1_000_000);
         execute(session, "kill n1", "undo");
         assertThat(out)
-                .endsWith("taken back: kill n1; it is " + wavetank.sim.scenario.text.DurationFormat.format(stepped)
-                        + "\n");
+                .endsWith(
+                        "undone: kill n1; now at " + wavetank.sim.scenario.text.DurationFormat.format(stepped) + "\n");
         assertThat(session.status()).isEqualTo(ShellSession.Status.OK);
         execute(session, "save s.yaml");
         assertThat(files.get("s.yaml")).doesNotContain("kill");
@@ -131,7 +131,7 @@ class ShellSessionTest {
     void changingTheSeedReplaysTheHistory() {
         ShellSession session = execute(
                 session(BASE), "kill leader of ORDERS", "until ORDERS has a leader", "seed 8", "seed", "history");
-        assertThat(out).contains("seed 8: everything has been played again", "seed 8\n", "kill leader of ORDERS\n");
+        assertThat(out).contains("seed 8: history replayed", "seed 8\n", "kill leader of ORDERS\n");
         execute(session, "save eight.yaml");
         assertThat(files.get("eight.yaml")).contains("seed: 8");
     }
@@ -153,27 +153,27 @@ class ShellSessionTest {
         assertThat(session.time()).isEqualTo(7_000_000);
         assertThat(out).contains("kill n1 (F1)").doesNotContain("start n1");
         execute(session, "play");
-        assertThat(out).contains("── 12s start n1", "when ORDERS is current", "the timeline has been played\n");
+        assertThat(out).contains("── 12s start n1", "when ORDERS is current", "end of timeline\n");
     }
 
     @Test
     void invalidLineIsRejectedWithoutEffect() {
         ShellSession session = execute(session(BASE), "advance 1s");
-        assertRejected(session, "kil n1", "typed:2:1: unknown action 'kil' (did you mean 'kill'?)");
-        assertRejected(session, "kill n9", "typed:3:6: unknown server 'n9' (known: n1, n2, n3, n4, n5)");
-        assertRejected(session, "rewind 2s", "typed:4:8: that is before t0: it is 1s now");
-        assertRejected(session, "rewind soon", "typed:5:8: bad duration 'soon'");
+        assertRejected(session, "kil n1", "shell:2:1: unknown action 'kil' (did you mean 'kill'?)");
+        assertRejected(session, "kill n9", "shell:3:6: unknown server 'n9' (known: n1, n2, n3, n4, n5)");
+        assertRejected(session, "rewind 2s", "shell:4:8: cannot rewind past the start: the current time is 1s");
+        assertRejected(session, "rewind soon", "shell:5:8: invalid duration 'soon'");
         assertRejected(
-                session, "explain leader ODERS", "typed:6:1: explain: unknown stream 'ODERS' (did you mean 'ORDERS'?)");
+                session, "explain leader ODERS", "shell:6:1: explain: unknown stream 'ODERS' (did you mean 'ORDERS'?)");
         assertRejected(
                 session,
                 "explain lag ORDERS n77",
-                "typed:7:1: explain: unknown server 'n77' (known: n1, n2, n3, n4, n5)");
-        assertRejected(session, "play", "typed:8:1: there is no timeline to play");
-        assertRejected(session, "save", "typed:9:5: 'save' needs a file");
-        assertRejected(session, "help nothing", "typed:10:6: there is no 'nothing'");
-        assertRejected(session, "undo 5", "typed:11:6: 'undo' stands alone");
-        assertRejected(session, "heal F1", "typed:12:6: there is no fault F1");
+                "shell:7:1: explain: unknown server 'n77' (known: n1, n2, n3, n4, n5)");
+        assertRejected(session, "play", "shell:8:1: there is no timeline to run");
+        assertRejected(session, "save", "shell:9:5: 'save' requires a file");
+        assertRejected(session, "help nothing", "shell:10:6: unknown command 'nothing'");
+        assertRejected(session, "undo 5", "shell:11:6: 'undo' takes no argument");
+        assertRejected(session, "heal F1", "shell:12:6: unknown fault F1");
         assertThat(session.time()).isEqualTo(1_000_000);
         assertThat(session.status()).isEqualTo(ShellSession.Status.OK);
         assertThat(session.execute("quit")).isFalse();

@@ -13,7 +13,7 @@ import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.scenario.ScenarioException;
 
 /** The {@code check} command, which validates scenario files without running them. */
-@Command(description = "Check scenario files without running them.")
+@Command(description = "Validate scenario files without running them.")
 public final class CheckCommand implements Callable<Integer> {
     private final CliConsole console;
 

@@ -22,7 +22,7 @@ final class ClusterOptions {
     @Option(
             names = "--topology",
             paramLabel = "SPEC",
-            description = "Clusters and their servers: C1:5 (the default) or c1:3,c2:3.")
+            description = "Cluster names and server counts, such as c1:3,c2:3 (default: C1:5).")
     private String topology = "";
 
     @Mixin
@@ -35,7 +35,7 @@ final class ClusterOptions {
     Scenario loadScenario(String file, CliConsole console) {
         if (!topology.isEmpty() && (!file.isEmpty() || config.isPresent())) {
             throw new UsageException((file.isEmpty() ? "--config" : "FILE")
-                    + " and --topology exclude each other: both say which servers");
+                    + " and --topology are mutually exclusive: both define the servers");
         }
         Optional<ClusterDefinition> definition = config.read(console);
         if (!file.isEmpty()) {

@@ -11,8 +11,8 @@ import wavetank.sim.cli.support.ExitCodes;
 
 /** The {@code completion} command, which prints a shell completion script. */
 @Command(
-        description = "Print a script that completes commands and flags in a shell.",
-        footer = {"", "To have it in this shell: source <(./wavetank completion bash)"})
+        description = "Print a completion script for bash or zsh.",
+        footer = {"", "Example: source <(wavetank completion bash)"})
 public final class CompletionCommand implements Callable<Integer> {
     private enum Shell {
         bash,
@@ -24,7 +24,7 @@ public final class CompletionCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "bash|zsh", description = "The shell.")
+    @Parameters(paramLabel = "bash|zsh", description = "Shell to generate the script for.")
     private Shell shell = Shell.bash;
 
     public CompletionCommand(CliConsole console) {

@@ -20,8 +20,9 @@ final class ConfigOption {
     @Option(
             names = "--config",
             paramLabel = "CONF",
-            description = "The configuration file of a nats-server, once for each server; servers that share one:"
-                    + " 'SERVER_NAME=n1 nats.conf' or 'nats.conf --name n1'.")
+            description =
+                    "Take the servers from nats-server configuration files. Repeat for each server. To share a file,"
+                            + " write 'SERVER_NAME=n1 nats.conf' or 'nats.conf --name n1'.")
     private List<String> files = new ArrayList<>();
 
     boolean isPresent() {

@@ -21,14 +21,16 @@ import wavetank.sim.scenario.text.SpellingSuggester;
 
 /** The {@code conformance} command, which compares simulated timings with those of a real cluster. */
 @Command(
-        description = "Time the simulated cluster and compare with a real one.",
+        description = "Compare simulated timings with those of a real cluster.",
         sortOptions = false,
         footer = {
             "",
-            "The real times are those of nats-server v2.14.5 on loopback. A measure is ok when",
-            "its median is within 10 %% and its 95th percentile within 25 %% of the real one;",
-            "exit status 1 when one is not. Where it matters the machine of the real samples",
-            "is named, quiet, busy or busiest: a simulated sync takes as long as there."
+            "The reference timings were measured with nats-server v2.14.5 on loopback. A measurement passes if"
+                    + " its median is within 10%% and its 95th percentile within 25%% of the reference. The exit"
+                    + " status is 1 if any measurement fails.",
+            "",
+            "Where disk speed matters, the output names the load on the reference machine (quiet, busy or"
+                    + " busiest), and the simulation uses that machine's fsync latency."
         })
 public final class ConformanceCommand implements Callable<Integer> {
     private final CliConsole console;
@@ -36,17 +38,17 @@ public final class ConformanceCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..*",
-            description = "What to measure, such as a or a-T3; all if none is given.")
+            description = "Measurements to run, such as a or a-T3 (default: all).")
     private List<String> names = new ArrayList<>();
 
     @Option(
             names = "--seeds",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "Runs of each, seeds 1 to N; the longest ones take fewer.")
+            description = "Run each measurement with seeds 1 to N (default: 1000). Slow measurements use fewer.")
     private int seeds;
 
-    @Option(names = "--json", description = "Print JSON, an object per measure, and nothing else.")
+    @Option(names = "--json", description = "Print one JSON object per measurement.")
     private boolean json;
 
     public ConformanceCommand(CliConsole console) {
@@ -88,8 +90,8 @@ public final class ConformanceCommand implements Callable<Integer> {
                 TimingMeasurement.ALL.stream().map(TimingMeasurement::name).toList();
         for (String name : names) {
             if (TimingMeasurement.ALL.stream().noneMatch(measure -> matches(measure, name))) {
-                throw new UsageException("unknown measure '" + name + "'" + SpellingSuggester.didYouMean(name, known)
-                        + ", there are " + String.join(", ", known));
+                throw new UsageException("unknown measurement '" + name + "'"
+                        + SpellingSuggester.didYouMean(name, known) + "; expected one of " + String.join(", ", known));
             }
         }
         return TimingMeasurement.ALL.stream()

@@ -14,12 +14,12 @@ import wavetank.sim.serve.ControlResponse;
 
 /** The {@code ctl} command, which sends a control command to a running {@code serve} process. */
 @Command(
-        description = "Do something to a cluster that serve serves: faults, time, status.",
+        description = "Control a cluster that was started with serve.",
         sortOptions = false,
         customSynopsis = "wavetank ctl [-s URL] VERB ARGS...",
         footer = {
             "",
-            "VERB ARGS is an action as scenarios and the shell have it, status, or speed 10x:",
+            "The command is an action in shell syntax, 'status', or 'speed FACTOR':",
             "  wavetank ctl kill n4-c1",
             "  wavetank ctl partition n1 n2 --from n3",
             "  wavetank ctl advance 10s"
@@ -30,10 +30,10 @@ public final class CtlCommand implements Callable<Integer> {
     @Option(
             names = {"-s", "--server"},
             paramLabel = "URL",
-            description = "Any server of it, up or not (default: nats://127.0.0.1:4222).")
+            description = "URL of any server in the cluster, even one that is down (default: nats://127.0.0.1:4222).")
     private String url = "nats://127.0.0.1:4222";
 
-    @Parameters(paramLabel = "VERB", arity = "1..*", description = "What to do, and to whom.")
+    @Parameters(paramLabel = "VERB", arity = "1..*", description = "The control command and its arguments.")
     private List<String> words = new ArrayList<>();
 
     public CtlCommand(CliConsole console) {

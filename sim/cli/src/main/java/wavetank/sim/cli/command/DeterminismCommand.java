@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import wavetank.sim.cli.Main;
 import wavetank.sim.cli.output.RunArtifacts;
 import wavetank.sim.cli.output.RunRecord;
 import wavetank.sim.cli.support.CliConsole;
@@ -26,8 +25,7 @@ import wavetank.sim.scenario.Scenario;
 
 /** The {@code determinism} command, which runs scenarios in two differently configured JVMs and compares the traces. */
 @Command(
-        description =
-                "Play scenarios twice, the second time in a Java machine with other habits, and compare every message.",
+        description = "Run each scenario in two differently configured JVMs and compare the traces.",
         sortOptions = false)
 public final class DeterminismCommand implements Callable<Integer> {
     /** Options that give the second JVM different identity hash codes, locale, time zone and garbage collector. */
@@ -41,18 +39,21 @@ public final class DeterminismCommand implements Callable<Integer> {
             "-XX:-UsePerfData");
 
     private final CliConsole console;
+    private final Class<?> mainClass;
 
-    @Parameters(paramLabel = "PATH", arity = "1..*", description = "Scenario files, or directories of them.")
+    @Parameters(paramLabel = "PATH", arity = "1..*", description = "Scenario files or directories.")
     private List<String> paths = new ArrayList<>();
 
     @Option(
             names = {"--seed", "--seeds"},
             paramLabel = "A..B",
-            description = "With these seeds; default the scenario's.")
+            description = "Seed or seed range (default: the scenario's seeds).")
     private String seeds = "";
 
-    public DeterminismCommand(CliConsole console) {
+    /** Creates the command. {@code mainClass} is the entry point that the second JVM runs. */
+    public DeterminismCommand(CliConsole console, Class<?> mainClass) {
         this.console = console;
+        this.mainClass = mainClass;
     }
 
     @Override
@@ -87,7 +88,7 @@ public final class DeterminismCommand implements Callable<Integer> {
             replayInChildJvm(record, tempDir.resolve("second"));
             String difference = firstDifference(tempDir.resolve("first"), tempDir.resolve("second"));
             console.out()
-                    .accept(scenario.file() + " seed " + seed + ": " + (difference.isEmpty() ? "the same" : difference)
+                    .accept(scenario.file() + " seed " + seed + ": " + (difference.isEmpty() ? "identical" : difference)
                             + "\n");
             return difference.isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
         } finally {
@@ -99,11 +100,11 @@ public final class DeterminismCommand implements Callable<Integer> {
     }
 
     /** Replays a recording in a child JVM and writes its trace. */
-    private static void replayInChildJvm(Path record, Path trace) throws IOException, InterruptedException {
+    private void replayInChildJvm(Path record, Path trace) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ALTERNATE_JVM_OPTIONS);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
         command.addAll(List.of("replay", record.toString(), "--trace", trace.toString()));
         Process process = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -111,7 +112,7 @@ public final class DeterminismCommand implements Callable<Integer> {
                 .start();
         process.getOutputStream().close();
         if (process.waitFor() > ExitCodes.FAILED) {
-            throw new UsageException("the second run could not be played");
+            throw new UsageException("the run in the second JVM did not complete");
         }
     }
 
@@ -129,12 +130,11 @@ public final class DeterminismCommand implements Callable<Integer> {
             }
             return a == null && b == null
                     ? ""
-                    : "not the same from line " + lineNumber + " of the trace on\n  " + describeLine(a) + "\n  "
-                            + describeLine(b);
+                    : "traces differ at line " + lineNumber + "\n  " + describeLine(a) + "\n  " + describeLine(b);
         }
     }
 
     private static String describeLine(@Nullable String line) {
-        return line == null ? "nothing more" : line;
+        return line == null ? "(end of trace)" : line;
     }
 }

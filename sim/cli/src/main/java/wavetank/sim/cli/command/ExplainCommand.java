@@ -21,25 +21,26 @@ import wavetank.sim.scenario.Scenario;
 
 /** The {@code explain} command, which reports the reasons behind placements, elections, lag and quorum. */
 @Command(
-        description = "Say why: placement, leader, lag, quorum, peer-remove.",
+        description = "Explain a placement, election, replica lag or quorum.",
         sortOptions = false,
         customSynopsis = {
             "wavetank explain [-f FILE] [--topology SPEC | --config CONF...] [--at T]",
-            "                        [--seed N] [--json] WHAT..."
+            "                        [--seed N] [--json] QUERY..."
         },
         footer = {
             "",
-            "What can be asked (GROUP is a stream, 'STREAM > CONSUMER' or meta):",
-            "  placement STREAM           why these servers, and why not the others",
+            "Queries (GROUP is a stream, 'STREAM > CONSUMER' or meta):",
+            "  placement STREAM           why each server was chosen or rejected",
             "  placement --replicas N [--cluster C] [--tag T]... [--max-bytes B]",
-            "                             the same of a stream that might be",
-            "  leader GROUP               the last election: who stood, who voted how and why",
+            "                             where a new stream would be placed",
+            "  leader GROUP               the last election: candidates, votes and reasons",
             "  lag GROUP SERVER           why a replica is not current",
-            "  quorum [GROUP]             who has one, who would have to come back",
-            "  peer-remove SERVER         what would move, shrink and be lost (a dry run)",
+            "  quorum [GROUP]             which groups have quorum, and how to restore it",
+            "  peer-remove SERVER         dry run of removing a server from the cluster",
             "  peer-remove stream STREAM SERVER",
-            "  step N                     what happened in the Nth event, and what led to it",
-            "  violation                  what broke the rule, and what led to it",
+            "                             dry run of removing one replica of a stream",
+            "  step N                     the Nth simulation event and its causes",
+            "  violation                  the invariant violation and its causes",
             "",
             "Example: wavetank explain -f scenario.yaml --at 45s leader ORDERS"
         })
@@ -49,7 +50,7 @@ public final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "The cluster of this scenario.")
+            description = "Use the cluster of this scenario file.")
     private String file = "";
 
     @Mixin
@@ -58,16 +59,16 @@ public final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--at",
             paramLabel = "T",
-            description = "Play the timeline up to T first: 45s, or end (default: end with a scenario, else 0s).")
+            description = "Run the timeline up to this time first, such as 45s or end (default: end).")
     private String at = "";
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
+    @Option(names = "--seed", paramLabel = "N", description = "Override the scenario's seed.")
     private String seed = "";
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean json;
 
-    @Parameters(paramLabel = "WHAT", arity = "1..*", description = "The question; see below.")
+    @Parameters(paramLabel = "QUERY", arity = "1..*", description = "One of the queries listed below.")
     private List<String> words = new ArrayList<>();
 
     public ExplainCommand(CliConsole console) {

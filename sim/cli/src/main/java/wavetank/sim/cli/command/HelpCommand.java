@@ -15,7 +15,7 @@ import wavetank.sim.cli.support.UsageException;
 import wavetank.sim.scenario.text.SpellingSuggester;
 
 /** The {@code help} command. */
-@Command(description = "Show help: of all, of a command, or of the exit codes.")
+@Command(description = "Show help for a command or for the exit statuses.")
 public final class HelpCommand implements Callable<Integer> {
     private static final String EXIT_CODES = "exit-codes";
 
@@ -24,7 +24,10 @@ public final class HelpCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "COMMAND|exit-codes", arity = "0..1", description = "What to explain.")
+    @Parameters(
+            paramLabel = "COMMAND|exit-codes",
+            arity = "0..1",
+            description = "Help topic (default: the list of commands).")
     private String topic = "";
 
     public HelpCommand(CliConsole console) {
@@ -50,7 +53,8 @@ public final class HelpCommand implements Callable<Integer> {
         if (command == null) {
             List<String> topics = new ArrayList<>(commands.keySet());
             topics.add(EXIT_CODES);
-            throw new UsageException("no help on '" + topic + "'" + SpellingSuggester.didYouMean(topic, topics));
+            throw new UsageException(
+                    "unknown help topic '" + topic + "'" + SpellingSuggester.didYouMean(topic, topics));
         }
         return command.getUsageMessage();
     }

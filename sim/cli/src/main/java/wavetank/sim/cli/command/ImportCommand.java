@@ -22,31 +22,32 @@ import wavetank.sim.importer.ScenarioImporter;
 
 /** The {@code import} command, which generates a scenario from captures of a live cluster. */
 @Command(
-        description = "Make a scenario of captures of a live cluster.",
+        description = "Generate a scenario from captures of a live cluster.",
         footer = {
             "",
-            "A capture is what one of these gives you, asked as the system account:",
+            "To take a capture, run one of these commands as a system account user:",
             "  nats audit gather -o cluster.zip",
             "  nats server request jetstream --all > cluster.ndjson",
-            "Two of them, some time apart, tell how busy the streams are."
+            "Given two captures taken some time apart, import also estimates message rates."
         })
 public final class ImportCommand implements Callable<Integer> {
     private static final String NAMES_SUFFIX = ".names";
 
     private final CliConsole console;
 
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "Captures, of the same cluster.")
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "Captures of one cluster.")
     private List<String> files = new ArrayList<>();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "Where to write the scenario; default stdout.")
+            description = "Write the scenario to this file (default: stdout).")
     private String output = "";
 
     @Option(
             names = "--anonymize",
-            description = "Replace all names. With -o, FILE.names tells which is which, and is used again next time.")
+            description = "Replace all names with pseudonyms. With -o, the mapping is saved in FILE.names and reused by"
+                    + " later imports.")
     private boolean anonymize;
 
     public ImportCommand(CliConsole console) {

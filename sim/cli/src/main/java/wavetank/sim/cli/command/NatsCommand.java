@@ -27,7 +27,7 @@ import wavetank.sim.scenario.topology.AccountSpec;
 
 /** The {@code nats} command, which runs one {@code nats} CLI command against a simulated cluster. */
 @Command(
-        description = "Run one command of the nats tool against a settled cluster.",
+        description = "Run a nats CLI command against a simulated cluster.",
         sortOptions = false,
         customSynopsis = {
             "wavetank nats [-f FILE] [--topology SPEC | --config CONF...] [--at T]",
@@ -35,8 +35,11 @@ import wavetank.sim.scenario.topology.AccountSpec;
         },
         footer = {
             "",
-            "Flags of wavetank come first; from the first word or flag that is none of them, all belongs to the tool.",
-            "What only listens, as events does, hears the rest of the timeline.",
+            "Put wavetank's options first. Everything from the first unrecognized argument on is passed to the"
+                    + " nats CLI.",
+            "",
+            "Commands that subscribe, such as events, keep running for the rest of the timeline.",
+            "",
             "Example: wavetank nats --topology c1:3,c2:3 server report jetstream"
         })
 public final class NatsCommand implements Callable<Integer> {
@@ -45,7 +48,7 @@ public final class NatsCommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "The cluster of this scenario.")
+            description = "Use the cluster of this scenario file.")
     private String file = "";
 
     @Mixin
@@ -54,19 +57,19 @@ public final class NatsCommand implements Callable<Integer> {
     @Option(
             names = "--at",
             paramLabel = "T",
-            description = "Play the timeline up to T first: 45s, or end (default: 0s, before it begins).")
+            description = "Run the timeline up to this time first, such as 45s or end (default: 0s).")
     private String at = "0s";
 
     @Option(
             names = "--style",
             paramLabel = "S",
-            description = "Whose texts to print: modern, classic-utf8, classic or docs.")
+            description = "Output style of the nats CLI: modern (default), classic-utf8, classic or docs.")
     private String style = "";
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
+    @Option(names = "--seed", paramLabel = "N", description = "Override the scenario's seed.")
     private String seed = "";
 
-    @Parameters(paramLabel = "ARGS", description = "The command, as it would be typed after nats.")
+    @Parameters(paramLabel = "ARGS", description = "Arguments for the nats CLI.")
     private List<String> args = new ArrayList<>();
 
     public NatsCommand(CliConsole console) {

@@ -33,14 +33,14 @@ final class OptionValues {
                 Arrays.stream(CliStyle.values()).map(CliStyle::optionName).toList();
         return CliStyle.forName(name)
                 .orElseThrow(() -> new UsageException("unknown style '" + name + "'"
-                        + SpellingSuggester.didYouMean(name, known) + ", there are " + String.join(", ", known)));
+                        + SpellingSuggester.didYouMean(name, known) + "; expected one of " + String.join(", ", known)));
     }
 
     static boolean parseOnOff(String flag) {
         return switch (flag) {
             case "on" -> true;
             case "off" -> false;
-            default -> throw new UsageException("'" + flag + "' is neither on nor off");
+            default -> throw new UsageException("invalid value '" + flag + "': expected on or off");
         };
     }
 
@@ -61,7 +61,7 @@ final class OptionValues {
     static Optional<Seeds> seed(String flag, CliConsole console) {
         Optional<Seeds> seeds = seeds(flag, console);
         if (seeds.isPresent() && seeds.get().isMultiple()) {
-            throw new UsageException("'" + seeds.get().text() + "' are several seeds; here it must be one");
+            throw new UsageException("invalid seed '" + seeds.get().text() + "': this command takes a single seed");
         }
         return seeds;
     }

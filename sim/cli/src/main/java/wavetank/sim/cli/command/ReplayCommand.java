@@ -21,16 +21,16 @@ import wavetank.sim.serve.SessionRecording;
 
 /** The {@code replay} command, which reruns a recording and compares the outcome with it. */
 @Command(
-        description = "Play again what serve or run has recorded, and compare.",
+        description = "Replay a recording and verify that the outcome is the same.",
         sortOptions = false,
         customSynopsis = "wavetank replay RUN [--trace FILE]")
 public final class ReplayCommand implements Callable<Integer> {
     private final CliConsole console;
 
-    @Parameters(paramLabel = "RUN", description = "What serve --record or run --record has written.")
+    @Parameters(paramLabel = "RUN", description = "A file written by run --record or serve --record.")
     private String recording = "";
 
-    @Option(names = "--trace", paramLabel = "FILE", description = "Write every message and change, a line each.")
+    @Option(names = "--trace", paramLabel = "FILE", description = "Write a trace of all messages and state changes.")
     private String trace = "";
 
     public ReplayCommand(CliConsole console) {
@@ -82,16 +82,18 @@ public final class ReplayCommand implements Callable<Integer> {
         boolean same = first == replayed.size() && first == recorded.size();
         console.out()
                 .accept(run.file() + " seed " + run.seed() + ": "
-                        + (same ? "as recorded" : "not as recorded from line " + (first + 1) + " on") + "\n");
+                        + (same ? "matches the recording" : "differs from the recording at line " + (first + 1))
+                        + "\n");
         if (!same) {
             console.out()
-                    .accept("  recorded: " + lineAt(recorded, first) + "\n  played: " + lineAt(replayed, first) + "\n");
+                    .accept("  recorded: " + lineAt(recorded, first) + "\n  replayed: " + lineAt(replayed, first)
+                            + "\n");
         }
         return same ? ExitCodes.OK : ExitCodes.FAILED;
     }
 
     private static String lineAt(List<String> lines, int number) {
-        return number < lines.size() ? lines.get(number) : "nothing more";
+        return number < lines.size() ? lines.get(number) : "(end of output)";
     }
 
     private int replaySession(List<String> recorded, Optional<Consumer<String>> traceSink)
@@ -102,8 +104,8 @@ public final class ReplayCommand implements Callable<Integer> {
                         + ", digest "
                         + Long.toHexString(outcome.replayedDigest())
                         + (outcome.matches()
-                                ? ", as recorded"
-                                : ", but recorded was " + Long.toHexString(outcome.recordedDigest()))
+                                ? ", matches the recording"
+                                : ", but the recording has digest " + Long.toHexString(outcome.recordedDigest()))
                         + "\n");
         return outcome.matches() ? ExitCodes.OK : ExitCodes.FAILED;
     }

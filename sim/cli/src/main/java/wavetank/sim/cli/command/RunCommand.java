@@ -38,14 +38,14 @@ import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.Seeds;
 
 /** The {@code run} command, which runs scenario files. */
-@Command(description = "Run scenarios.", sortOptions = false)
+@Command(description = "Run scenario files.", sortOptions = false)
 public final class RunCommand implements Callable<Integer> {
     /** The mutually exclusive options {@code --seed} and {@code --seeds}. */
     static final class SeedOptions {
-        @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
+        @Option(names = "--seed", paramLabel = "N", description = "Override the scenario's seed.")
         private String seed = "";
 
-        @Option(names = "--seeds", paramLabel = "A..B", description = "A run for each of these seeds.")
+        @Option(names = "--seeds", paramLabel = "A..B", description = "Run once for each seed in this range.")
         private String seeds = "";
 
         String text() {
@@ -58,7 +58,7 @@ public final class RunCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",
-            description = "Scenario files, or directories, whose scenario files are run by name, a line each.")
+            description = "Scenario files or directories. For a directory, one result line is printed per scenario.")
     private List<String> paths = new ArrayList<>();
 
     @Mixin
@@ -70,46 +70,43 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--style",
             paramLabel = "S",
-            description = "Whose texts the nats tool prints: modern, classic-utf8, classic or docs.")
+            description = "Output style of the nats CLI: modern (default), classic-utf8, classic or docs.")
     private String style = "";
 
     @Option(names = "--until", paramLabel = "T", description = "Stop at this virtual time, such as 45s.")
     private String until = "";
 
-    @Option(names = "--json", description = "Print JSON, an object per line, and nothing else.")
+    @Option(names = "--json", description = "Print events as JSON, one object per line.")
     private boolean json;
 
-    @Option(names = "--trace", paramLabel = "FILE", description = "Write every message and change, a line each.")
+    @Option(names = "--trace", paramLabel = "FILE", description = "Write a trace of all messages and state changes.")
     private String trace = "";
 
-    @Option(
-            names = "--record",
-            paramLabel = "FILE",
-            description = "Write what replay plays again and shrink makes smaller.")
+    @Option(names = "--record", paramLabel = "FILE", description = "Write a recording for replay and shrink.")
     private String record = "";
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Draw the run: a page for a browser.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Write an HTML timeline of the run.")
     private String html = "";
 
     @Option(
             names = "--metrics",
             paramLabel = "FILE",
-            description = "Write what Prometheus would have measured: OpenMetrics, with virtual times.")
+            description = "Write Prometheus metrics in OpenMetrics format, with virtual timestamps.")
     private String metrics = "";
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Keep all there is to know of each run in a folder of its own.")
+            description = "Save the output, recording, traces and reports of each run in a subdirectory of DIR.")
     private String outDirectory = "";
 
-    @Option(names = "--junit", paramLabel = "FILE", description = "Write the outcome as JUnit XML.")
+    @Option(names = "--junit", paramLabel = "FILE", description = "Write the results as JUnit XML.")
     private String junit = "";
 
     @Option(
             names = "--report",
             paramLabel = "github",
-            description = "Also tell GitHub Actions what does not hold: as annotations, and on the page of the job.")
+            description = "Also report failures to GitHub Actions, as annotations and in the job summary.")
     private String report = "";
 
     /**
@@ -121,16 +118,16 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--checks",
             paramLabel = "on|off",
-            description = "off: hold no rules against what happens, expectations only.")
+            description = "off: disable invariant checks; expectations are still evaluated (default: on).")
     private String checks = "on";
 
-    @Option(names = "--quiet", description = "Print results and what does not hold, nothing else.")
+    @Option(names = "--quiet", description = "Print only results and failures.")
     private boolean quiet;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Runs at a time; by default one for each processor. What is printed does not depend on it.")
+            description = "Number of parallel runs (default: one per processor). Does not affect the output.")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     public RunCommand(CliConsole console) {
@@ -216,8 +213,8 @@ public final class RunCommand implements Callable<Integer> {
         if (scenarios.stream().mapToLong(s -> s.seeds().count()).sum() > 1) {
             throw new UsageException(
                     html.isEmpty()
-                            ? "--metrics measures one run: choose a scenario and a --seed"
-                            : "--html draws one run; --out has a page for each of several");
+                            ? "--metrics requires a single run: choose one scenario and one --seed"
+                            : "--html requires a single run; use --out to get a page for each run");
         }
     }
 

@@ -8,8 +8,12 @@ import wavetank.sim.scenario.file.SchemaWriter;
 
 /** The {@code schema} command, which prints the JSON schema of scenario files. */
 @Command(
-        description = "Print the JSON schema of scenario files, for editors.",
-        footer = {"", "First line of a scenario: # yaml-language-server: $$schema=wavetank.schema.json"})
+        description = "Print the JSON schema of scenario files.",
+        footer = {
+            "",
+            "For editor completion, save the schema and start a scenario with this line:",
+            "  # yaml-language-server: $$schema=wavetank.schema.json"
+        })
 public final class SchemaCommand implements Callable<Integer> {
     private final CliConsole console;
 

@@ -27,7 +27,7 @@ import wavetank.sim.serve.SessionRecording;
 
 /** The {@code serve} command, which exposes a simulated cluster to real NATS clients. */
 @Command(
-        description = "Put a simulated cluster behind the NATS protocol on loopback.",
+        description = "Serve a simulated cluster to real NATS clients on loopback.",
         sortOptions = false,
         customSynopsis = {
             "wavetank serve [FILE] [--topology SPEC | --config CONF...] [--port N]",
@@ -35,9 +35,12 @@ import wavetank.sim.serve.SessionRecording;
         },
         footer = {
             "",
-            "Server k of the topology, from 0, listens on port + k, and for monitoring on http + k, unless the scenario or its",
-            "configuration says another. Users: app, password app; admin, password s3cr3t! (system account).",
-            "Prints a line per server and then ready; ends at SIGINT or SIGTERM."
+            "Servers listen on consecutive ports, starting at --port for clients and --http for monitoring. Without"
+                    + " these options, ports set in the scenario or configuration files take precedence.",
+            "",
+            "Default users: app (password app) and admin (password s3cr3t!, system account).",
+            "",
+            "Prints one line per server followed by 'ready', and runs until SIGINT or SIGTERM."
         })
 public final class ServeCommand implements Callable<Integer> {
     private static final int DEFAULT_CLIENT_PORT = 4222;
@@ -45,31 +48,31 @@ public final class ServeCommand implements Callable<Integer> {
 
     private final CliConsole console;
 
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The cluster of this scenario, at t0.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..1",
+            description = "Serve the cluster of this scenario file, without running its timeline.")
     private String file = "";
 
     @Mixin
     private ClusterOptions clusterOptions = new ClusterOptions();
 
-    @Option(names = "--port", paramLabel = "N", description = "Of the first server's clients (default: 4222).")
+    @Option(names = "--port", paramLabel = "N", description = "Client port of the first server (default: 4222).")
     private @Nullable Integer port;
 
-    @Option(names = "--http", paramLabel = "N", description = "Of the first server's monitoring (default: 8222).")
+    @Option(names = "--http", paramLabel = "N", description = "Monitoring port of the first server (default: 8222).")
     private @Nullable Integer http;
 
     @Option(
             names = "--speed",
             paramLabel = "S",
-            description = "Virtual time by the wall clock's: 1x (the default), 10x, max.")
+            description = "Speed of virtual time relative to real time: a factor such as 10x, or max (default: 1x).")
     private String speed = "1x";
 
-    @Option(
-            names = "--record",
-            paramLabel = "RUN",
-            description = "Write what comes in to this file; replay RUN plays it again.")
+    @Option(names = "--record", paramLabel = "RUN", description = "Record all client input to this file, for replay.")
     private String record = "";
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
+    @Option(names = "--seed", paramLabel = "N", description = "Override the scenario's seed.")
     private String seed = "";
 
     public ServeCommand(CliConsole console) {
@@ -82,7 +85,7 @@ public final class ServeCommand implements Callable<Integer> {
         List<Integer> ports = ports(scenario, port, DEFAULT_CLIENT_PORT, Topology.Ports::clients);
         List<Integer> httpPorts = ports(scenario, http, DEFAULT_MONITORING_PORT, Topology.Ports::monitoring);
         if (!ServedCluster.isValidSpeed(speed)) {
-            throw new UsageException("'" + speed + "' is no speed; 1x, 10x and max are");
+            throw new UsageException("invalid --speed '" + speed + "': expected a factor such as 10x, or max");
         }
         long runSeed = ClusterOptions.resolveSeed(seed, console, scenario);
         SessionRecording.Source source = new SessionRecording.Source(
@@ -111,7 +114,7 @@ public final class ServeCommand implements Callable<Integer> {
             served.await();
             Throwable failure = served.failure();
             if (failure != null) {
-                throw new IllegalStateException("the simulator has ended: " + failure, failure);
+                throw new IllegalStateException("the simulation stopped unexpectedly: " + failure, failure);
             }
         }
         return ExitCodes.OK;
@@ -141,7 +144,8 @@ public final class ServeCommand implements Callable<Integer> {
         List<Topology.Server> servers = scenario.topology().servers();
         int first = requested == null ? defaultPort : requested;
         if (first < 1 || first + servers.size() - 1 > ServedCluster.LAST_PORT) {
-            throw new UsageException("no ports for " + servers.size() + " servers from " + first + " on");
+            throw new UsageException("invalid port " + first + ": the ports of all " + servers.size()
+                    + " servers must be between 1 and 65535");
         }
         List<Integer> ports = new ArrayList<>();
         for (Topology.Server server : servers) {

@@ -44,7 +44,7 @@ import wavetank.sim.shell.TerminalPrompter;
 
 /** The {@code shell} command, which drives a cluster interactively or from stdin. */
 @Command(
-        description = "Lead a cluster by hand: commands of the tool, faults, time.",
+        description = "Run nats commands and inject faults interactively.",
         sortOptions = false,
         customSynopsis = {
             "wavetank shell [FILE] [--topology SPEC | --config CONF...] [--seed N]",
@@ -52,30 +52,32 @@ import wavetank.sim.shell.TerminalPrompter;
         },
         footer = {
             "",
-            "Without a terminal it takes its lines from stdin and ends as run does.",
-            "Example: printf 'kill n1-c1\\nadvance 10s\\nnats server list\\n' | wavetank shell --topology c1:3"
+            "Without a terminal, the shell reads commands from stdin and uses the same exit statuses as run.",
+            "",
+            "Example:",
+            "  printf 'kill n1-c1\\nadvance 10s\\nnats server list\\n' | wavetank shell"
         })
 public final class ShellCommand implements Callable<Integer> {
-    private static final String SOURCE = "typed";
+    private static final String SOURCE = "shell";
 
     private final CliConsole console;
 
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "The cluster of this scenario; play plays its timeline.")
+            description = "Use the cluster of this scenario file. The shell's play command runs its timeline.")
     private String file = "";
 
     @Mixin
     private ClusterOptions clusterOptions = new ClusterOptions();
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed, in place of the scenario's.")
+    @Option(names = "--seed", paramLabel = "N", description = "Override the scenario's seed.")
     private String seed = "";
 
     @Option(
             names = "--style",
             paramLabel = "S",
-            description = "Whose texts the nats tool prints: modern, classic-utf8, classic or docs.")
+            description = "Output style of the nats CLI: modern (default), classic-utf8, classic or docs.")
     private String style = "";
 
     public ShellCommand(CliConsole console) {
@@ -151,7 +153,7 @@ public final class ShellCommand implements Callable<Integer> {
                     .completer((r, line, candidates) -> complete(session, line, candidates))
                     .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                     .build();
-            console.out().accept("Type help for what there is, Tab to complete, quit to end.\n");
+            console.out().accept("Type 'help' for a list of commands, Tab to complete, 'quit' to exit.\n");
             while (readAndExecute(session, reader)) {
                 // keep reading
             }

@@ -24,35 +24,38 @@ import wavetank.sim.shrink.ScenarioShrinker;
 
 /** The {@code shrink} command, which reduces a failing scenario to a smaller one that fails in the same way. */
 @Command(
-        description = "Make a scenario that fails smaller, as long as it fails in the same way.",
+        description = "Reduce a failing scenario to a smaller one that fails in the same way.",
         sortOptions = false,
         footer = {
             "",
-            "What a nemesis did by chance is written out as faults.",
-            "The result, on stdout or in the file of -o, has the seed with which it fails."
+            "Random faults injected by a nemesis become explicit entries under 'faults'. The reduced scenario"
+                    + " includes the failing seed."
         })
 public final class ShrinkCommand implements Callable<Integer> {
     private final CliConsole console;
 
-    @Parameters(paramLabel = "FILE", description = "A scenario that fails, or the record of a run that does.")
+    @Parameters(paramLabel = "FILE", description = "A failing scenario, or a recording of a failed run.")
     private String file = "";
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "The seed with which it fails; default the first of its own that does.")
+            description = "The failing seed (default: the first of the scenario's seeds that fails).")
     private String seed = "";
 
-    @Option(names = "-o", paramLabel = "FILE", description = "Write the smaller scenario there.")
+    @Option(
+            names = "-o",
+            paramLabel = "FILE",
+            description = "Write the reduced scenario to this file (default: stdout).")
     private String target = "";
 
     @Mixin
     private ConfigOption config = new ConfigOption();
 
-    @Option(names = "--runs", paramLabel = "N", description = "Give up after so many runs (default: 2000).")
+    @Option(names = "--runs", paramLabel = "N", description = "Maximum number of runs (default: 2000).")
     private int maxRuns = 2_000;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "Runs at a time; by default one for each processor.")
+    @Option(names = "--jobs", paramLabel = "N", description = "Number of parallel runs (default: one per processor).")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     private int attempts;
@@ -88,7 +91,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                 .filter(run -> RunFailure.find(run.scenario(), run.seed()).isPresent())
                 .findFirst()
                 .orElseThrow(
-                        () -> new UsageException(file + ": no such run in it fails: there is nothing to look for"));
+                        () -> new UsageException(file + ": no matching run in the recording fails; nothing to shrink"));
     }
 
     private int shrink(Scenario scenario, String text, Seeds seeds) {
@@ -101,7 +104,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                                     .stream())
                     .findFirst()
                     .orElseThrow(() -> new UsageException(
-                            file + " does not fail with seed " + seeds.text() + ": there is nothing to look for"));
+                            file + " does not fail with seed " + seeds.text() + "; nothing to shrink"));
             ScenarioShrinker shrinker = new ScenarioShrinker(
                     file, failing.seed(), failing.failure(), tests -> findFirstPassing(tests, workers), maxRuns);
             String reduced = "# " + failing.failure().summary() + "\n" + shrinker.shrink(text);
@@ -113,7 +116,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                 }
             }
             console.err().accept(console.showsProgress() ? "\r" : "");
-            console.printError(failing.failure().summary() + ": " + countLines(text) + " lines became "
+            console.printError(failing.failure().summary() + ": " + countLines(text) + " lines reduced to "
                     + countLines(reduced) + " in "
                     + shrinker.trialCount() + " runs"
                     + (target.isEmpty() ? "" : "; ./wavetank run " + ShellWords.quote(target)));

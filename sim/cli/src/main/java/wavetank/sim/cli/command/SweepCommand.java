@@ -33,38 +33,46 @@ import wavetank.sim.scenario.Scenario;
 
 /** The {@code sweep} command, which runs scenarios with many seeds in parallel. */
 @Command(
-        description = "Run a scenario with many seeds, several at a time.",
+        description = "Run scenarios with many seeds in parallel.",
         sortOptions = false,
+        customSynopsis = {
+            "wavetank sweep --seeds A..B [--jobs N] [--shard I/N] [--out DIR]",
+            "                      [--json] PATH..."
+        },
         footer = {
             "",
-            "Prints a line for each seed, in their order, and what does not hold; then a summary.",
-            "Of several scenarios, or of a directory, it prints a table: a line for each, with what",
-            "became of acknowledged messages."
+            "For one scenario, prints the result and any failures of each seed, followed by a summary. For several"
+                    + " scenarios or a directory, prints a table of acknowledged and lost messages per scenario."
         })
 public final class SweepCommand implements Callable<Integer> {
     private static final Pattern SHARD = Pattern.compile("(\\d{1,6})/(\\d{1,6})");
 
     private final CliConsole console;
 
-    @Parameters(paramLabel = "PATH", arity = "1..*", description = "The scenario; or several, or directories of them.")
+    @Parameters(paramLabel = "PATH", arity = "1..*", description = "Scenario files or directories.")
     private List<String> paths = new ArrayList<>();
 
-    @Option(names = "--seeds", paramLabel = "A..B", required = true, description = "A run for each of these seeds.")
+    @Option(
+            names = "--seeds",
+            paramLabel = "A..B",
+            required = true,
+            description = "Run once for each seed in this range.")
     private String seeds = "";
 
-    @Option(names = "--jobs", paramLabel = "N", description = "Runs at a time; by default one for each processor.")
+    @Option(names = "--jobs", paramLabel = "N", description = "Number of parallel runs (default: one per processor).")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--shard", paramLabel = "I/N", description = "Only the I-th of N equal parts of the seeds.")
+    @Option(names = "--shard", paramLabel = "I/N", description = "Split the seeds into N shards and run only shard I.")
     private String shard = "1/1";
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Keep all there is to know of each run that does not pass in a folder of its own.")
+            description =
+                    "Save the output, recording, traces and reports of each run that does not pass in a subdirectory of DIR.")
     private String outDirectory = "";
 
-    @Option(names = "--json", description = "Print JSON, an object per line, and nothing else.")
+    @Option(names = "--json", description = "Print events as JSON, one object per line.")
     private boolean json;
 
     public SweepCommand(CliConsole console) {
@@ -98,7 +106,7 @@ public final class SweepCommand implements Callable<Integer> {
         int index = matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
         int shardCount = matcher.matches() ? Integer.parseInt(matcher.group(2)) : 0;
         if (index < 1 || index > shardCount) {
-            throw new UsageException("bad shard '" + shard + "' (such as 1/4, the first of four parts)");
+            throw new UsageException("invalid --shard '" + shard + "': expected I/N with I from 1 to N, such as 1/4");
         }
         List<Long> shardSeeds = new ArrayList<>();
         for (int i = index - 1; i < all.size(); i += shardCount) {

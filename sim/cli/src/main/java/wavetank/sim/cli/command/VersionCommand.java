@@ -9,7 +9,7 @@ import wavetank.sim.natscli.NatsCli;
 import wavetank.sim.scenario.topology.ServerProfile;
 
 /** The {@code version} command. */
-@Command(description = "Show the versions of wavetank and of what it simulates.")
+@Command(description = "Show the versions of wavetank and of the simulated software.")
 public final class VersionCommand implements Callable<Integer> {
     private final CliConsole console;
 

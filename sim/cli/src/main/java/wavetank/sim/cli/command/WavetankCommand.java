@@ -16,8 +16,14 @@ import wavetank.sim.cli.support.ExitCodes;
         commandListHeading = "%nCommands:%n",
         footer = {
             "",
-            "Environment: WAVETANK_STYLE, WAVETANK_SEED (flags win), NO_COLOR.",
-            "Exit status: 0 all holds, 1 something does not, 2 inconclusive, 3 bad input; see help exit-codes."
+            "Environment:",
+            "  WAVETANK_SEED       default for --seed",
+            "  WAVETANK_STYLE      default for --style",
+            "  WAVETANK_JAVA_OPTS  additional JVM options",
+            "  NO_COLOR            disables colored output",
+            "",
+            "Exit status: 0 success, 1 failure, 2 inconclusive, 3 bad input.",
+            "Run 'wavetank help exit-codes' or 'wavetank help COMMAND' for details."
         })
 public final class WavetankCommand implements Callable<Integer> {
     private final CliConsole console;
@@ -25,16 +31,19 @@ public final class WavetankCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Show where in the program a failure arose.")
+    @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Print stack traces for errors.")
     private boolean debug;
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "Show help and do nothing.")
+            description = "Show this help and exit.")
     @SuppressWarnings("UnusedVariable") // read by picocli
     private boolean help;
+
+    @Option(names = "--version", description = "Show the version and exit.")
+    private boolean version;
 
     public WavetankCommand(CliConsole console) {
         this.console = console;
@@ -46,6 +55,9 @@ public final class WavetankCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (version) {
+            return new VersionCommand(console).call();
+        }
         console.out().accept(spec.commandLine().getUsageMessage());
         return ExitCodes.OK;
     }

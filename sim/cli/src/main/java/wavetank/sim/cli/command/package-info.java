@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * The subcommands of {@code wavetank}, one picocli class each, and the options that they share. Their annotations are
+ * the source of the help pages and of {@code docs/reference/command-line.md}.
+ */
 @NullMarked
 package wavetank.sim.cli.command;
 

@@ -73,7 +73,7 @@ public final class GithubReport {
      */
     public GithubReport(String name, CliConsole console, String flags, Consumer<String> out) {
         if (!name.equals(NAME)) {
-            throw new UsageException("unknown report '" + name + "', there is " + NAME);
+            throw new UsageException("unknown report '" + name + "': expected " + NAME);
         }
         this.flags = flags;
         this.out = out;
@@ -94,7 +94,7 @@ public final class GithubReport {
         try {
             return work.call();
         } catch (ScenarioException e) {
-            scenarioFindings.add(new Finding(Kind.MISTAKE, e.file(), e.location(), Kind.MISTAKE.name(), e.problem()));
+            scenarioFindings.add(new Finding(Kind.ERROR, e.file(), e.location(), Kind.ERROR.name(), e.problem()));
             throw e;
         }
     }

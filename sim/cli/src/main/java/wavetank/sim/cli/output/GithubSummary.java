@@ -63,7 +63,7 @@ final class GithubSummary {
                         .append(Numbers.formatGrouped(parts.size() - i))
                         .append(" more ")
                         .append(noun)
-                        .append(", for which there is no room\n");
+                        .append(" omitted to fit the size limit\n");
                 return;
             }
             add(parts.get(i));

@@ -73,7 +73,7 @@ public final class ResultDirectory implements AutoCloseable {
             String other = files.put(directoryName(scenario, 0), scenario.file());
             if (other != null) {
                 throw new UsageException("--out " + directory + ": " + other + " and " + scenario.file()
-                        + " would write to the same folders; give each a directory of its own");
+                        + " would overwrite each other's results; use a separate --out directory for each");
             }
         }
     }

@@ -18,7 +18,7 @@ import wavetank.sim.scenario.text.Numbers;
 final class RunFindings extends NoOpOutput {
     /** The kinds of finding, most severe first. */
     enum Kind {
-        MISTAKE,
+        ERROR,
         VIOLATION,
         ANOMALY,
         UNMET,
@@ -97,7 +97,7 @@ final class RunFindings extends NoOpOutput {
                     .findFirst()
                     .orElse(SourceLocation.UNKNOWN);
             String title = anomaly.invariant() + " " + anomaly.invariant().title() + ", not allowed";
-            String details = "actual: " + Numbers.formatGrouped(anomaly.count()) + ", the first then";
+            String details = "occurrences: " + Numbers.formatGrouped(anomaly.count());
             add(Kind.ANOMALY, location, title, anomaly.firstAt(), details);
         }
     }

@@ -95,7 +95,7 @@ public record RunRecord(String file, String text, long seed, CliStyle style, boo
                 }
             }
         } catch (JacksonException e) {
-            throw new UsageException("the record is damaged: " + JsonException.reason(e));
+            throw new UsageException("the recording is corrupt: " + JsonException.reason(e));
         }
         return fields;
     }
@@ -113,7 +113,7 @@ public record RunRecord(String file, String text, long seed, CliStyle style, boo
     }
 
     private static UsageException corruptRecord(String field) {
-        return new UsageException("the record is damaged: its first line has no '" + field + "' that can be read");
+        return new UsageException("the recording is corrupt: missing or invalid '" + field + "' in its header");
     }
 
     public Scenario scenario() {

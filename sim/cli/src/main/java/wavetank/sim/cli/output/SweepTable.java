@@ -23,7 +23,7 @@ public final class SweepTable {
     }
 
     public String header() {
-        return formatLine("scenario", "server", "runs", "acked", "runs that lose", "most lost", "that differ", "failed")
+        return formatLine("scenario", "server", "runs", "acked", "runs with loss", "max lost", "divergent", "failed")
                 + formatLine(
                         "-".repeat(width),
                         "-".repeat(8),

@@ -57,7 +57,7 @@ public record CliConsole(
      */
     public void checkStdoutOpen() {
         if (stdoutClosed.getAsBoolean()) {
-            throw new CancellationException("nobody reads stdout");
+            throw new CancellationException("stdout is closed");
         }
     }
 

@@ -17,11 +17,11 @@ public final class ExitCodes {
     public static final String HELP_TEXT =
             """
             Exit status of wavetank:
-              0  all checks and expectations hold
-              1  a check or an expectation does not hold, or the command of the nats tool failed
-              2  inconclusive: too little happened to judge, or wavetank itself broke
-              3  bad input: the scenario or the command line is wrong, or the build failed
-            A run with several seeds or files ends with the highest of their statuses.
+              0  success: no invariant was violated and all expectations were met
+              1  failure: a violation, an unmet expectation or a failed nats command
+              2  inconclusive: too little activity to judge, or an internal error
+              3  bad input: an invalid scenario or command line, or a failed build
+            With several seeds or files, the exit status is the highest of all runs.
             """;
 
     private ExitCodes() {}

@@ -58,7 +58,7 @@ public final class LazyTerminalPrompter implements Prompter, AutoCloseable {
             try {
                 open = TerminalBuilder.builder().system(true).build();
             } catch (IOException e) {
-                throw new AbortedException("the terminal cannot be read");
+                throw new AbortedException("cannot read from the terminal");
             }
             terminal = open;
         }

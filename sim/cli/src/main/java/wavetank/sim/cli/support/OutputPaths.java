@@ -27,7 +27,8 @@ public final class OutputPaths {
         }
         for (String name : outputs) {
             if (!name.isEmpty() && !isDevice(name) && !used.add(canonicalPath(name))) {
-                throw new UsageException(name + ": cannot be written: another file of this command has that name");
+                throw new UsageException(
+                        name + ": cannot be written: already used as an input or output of this command");
             }
         }
     }

@@ -73,7 +73,8 @@ public final class ScenarioFiles {
     /** Reads a file for the second time. Fails for a pipe, which can be read only once. */
     public static String reread(String file) {
         if (!Files.isRegularFile(toPath(file))) {
-            throw new UsageException(file + ": no file that can be read twice, as this needs it; save it to one");
+            throw new UsageException(
+                    file + ": not a regular file; this command reads the scenario twice, so save it to a file first");
         }
         return readText(file);
     }
@@ -89,7 +90,7 @@ public final class ScenarioFiles {
                     .sorted()
                     .toList();
             if (files.isEmpty()) {
-                throw new UsageException(path + ": no scenario in this directory (*.yaml)");
+                throw new UsageException(path + ": no scenario files (*.yaml) in this directory");
             }
             return files;
         } catch (IOException e) {
@@ -103,7 +104,7 @@ public final class ScenarioFiles {
 
     private static Path toPath(String path) {
         if (path.isEmpty()) {
-            throw new UsageException("'' names no file");
+            throw new UsageException("the file name is empty");
         }
         try {
             return Path.of(path);
@@ -123,7 +124,7 @@ public final class ScenarioFiles {
         try {
             return Files.readString(path);
         } catch (CharacterCodingException e) {
-            throw new UsageException(file + ": not UTF-8");
+            throw new UsageException(file + ": not valid UTF-8");
         } catch (IOException e) {
             throw readError(file, e);
         }
@@ -146,8 +147,7 @@ public final class ScenarioFiles {
     private static Path requireFile(String file, String exampleName) {
         Path path = toPath(file);
         if (Files.isDirectory(path)) {
-            throw new UsageException(
-                    file + ": a directory, where a file is wanted, such as " + path.resolve(exampleName));
+            throw new UsageException(file + ": is a directory; expected a file such as " + path.resolve(exampleName));
         }
         if (!Files.isRegularFile(path) && !Files.isReadable(path)) {
             throw new UsageException(

@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * Access to the process environment for the commands: standard streams, the terminal, files, subprocesses and exit
+ * statuses.
+ */
 @NullMarked
 package wavetank.sim.cli.support;
 

@@ -47,7 +47,7 @@ final class ConfigOptionTest {
     }
 
     private String warning() {
-        return "wavetank: " + conf() + ":5:1: warning: 'max_payload' is not simulated: servers use their own default\n";
+        return "wavetank: " + conf() + ":5:1: warning: 'max_payload' is not simulated: the default applies\n";
     }
 
     @Test
@@ -55,7 +55,7 @@ final class ConfigOptionTest {
         CliResult result = CliResult.run(
                 "nats", "--config", "SERVER_NAME=a " + conf(), "--config", conf() + " --name b", "account", "info");
         assertThat(result.status()).isEqualTo(ExitCodes.BAD_INPUT);
-        assertThat(result.err()).contains("the variable $SERVER_NAME is nowhere set");
+        assertThat(result.err()).contains("undefined variable $SERVER_NAME");
         TreeMap<String, String> variables = new TreeMap<>();
         variables.put("SERVER_NAME", "a");
         result = CliResult.runWithEnvironment(

@@ -31,7 +31,7 @@ final class OutputFilesTest {
             expect: ['ORDERS leader changed: 1']
             """;
 
-    private static final String IN_USE = ": cannot be written: another file of this command has that name\n";
+    private static final String IN_USE = ": cannot be written: already used as an input or output of this command\n";
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -54,7 +54,9 @@ final class OutputFilesTest {
         Files.delete(Path.of(scenario));
         assertThat(CliResult.run("replay", pathOf("record")))
                 .isEqualTo(new CliResult(
-                        ExitCodes.OK, scenario + " seed 1: as recorded\n" + scenario + " seed 2: as recorded\n", ""));
+                        ExitCodes.OK,
+                        scenario + " seed 1: matches the recording\n" + scenario + " seed 2: matches the recording\n",
+                        ""));
     }
 
     @ParameterizedTest
@@ -80,10 +82,12 @@ final class OutputFilesTest {
             }
         });
         assertThat(CliResult.run("run", pipe.toString(), "--record", pathOf("record")))
-                .isEqualTo(new CliResult(
-                        ExitCodes.BAD_INPUT,
-                        "",
-                        "wavetank: " + pipe + ": no file that can be read twice, as this needs it; save it to one\n"));
+                .isEqualTo(
+                        new CliResult(
+                                ExitCodes.BAD_INPUT,
+                                "",
+                                "wavetank: " + pipe
+                                        + ": not a regular file; this command reads the scenario twice, so save it to a file first\n"));
         written.join();
     }
 
@@ -115,11 +119,12 @@ final class OutputFilesTest {
             CliResult result =
                     CliResult.run(command, scenario, other.toString(), "--seeds", "1..2", "--out", pathOf("results"));
             assertThat(result)
-                    .isEqualTo(new CliResult(
-                            ExitCodes.BAD_INPUT,
-                            "",
-                            "wavetank: --out " + pathOf("results") + ": " + scenario + " and " + other
-                                    + " would write to the same folders; give each a directory of its own\n"));
+                    .isEqualTo(
+                            new CliResult(
+                                    ExitCodes.BAD_INPUT,
+                                    "",
+                                    "wavetank: --out " + pathOf("results") + ": " + scenario + " and " + other
+                                            + " would overwrite each other's results; use a separate --out directory for each\n"));
         }
     }
 
@@ -131,9 +136,10 @@ final class OutputFilesTest {
         CliResult replay = CliResult.run("replay", pathOf("record"));
         assertThat(replay.status()).isEqualTo(ExitCodes.FAILED);
         assertThat(replay.out())
-                .startsWith(scenario
-                        + " seed 1: not as recorded from line 3 on\n  recorded: {\"type\":\"entry\",\"at_us\":1000001,")
-                .contains("\n  played: {\"type\":\"entry\",\"at_us\":1000000,");
+                .startsWith(
+                        scenario
+                                + " seed 1: differs from the recording at line 3\n  recorded: {\"type\":\"entry\",\"at_us\":1000001,")
+                .contains("\n  replayed: {\"type\":\"entry\",\"at_us\":1000000,");
     }
 
     @ParameterizedTest
@@ -150,7 +156,7 @@ final class OutputFilesTest {
             assertThat(result.status()).isEqualTo(ExitCodes.BAD_INPUT);
             assertThat(result.err())
                     .startsWith("wavetank: ")
-                    .contains("the record is damaged")
+                    .contains("the recording is corrupt")
                     .doesNotContain("[Source: ")
                     .hasLineCount(1);
         }
@@ -210,7 +216,7 @@ final class OutputFilesTest {
     @Test
     void secondJvmProducesTheSameTrace() {
         assertThat(CliResult.run("determinism", scenario, "--seed", "5"))
-                .isEqualTo(new CliResult(ExitCodes.OK, scenario + " seed 5: the same\n", ""));
+                .isEqualTo(new CliResult(ExitCodes.OK, scenario + " seed 5: identical\n", ""));
     }
 
     @Test
@@ -218,10 +224,8 @@ final class OutputFilesTest {
         Path first = Files.writeString(directory.resolve("first"), "a\nb\nc\n");
         Path second = Files.writeString(directory.resolve("second"), "a\nx\nc\n");
         Path third = Files.writeString(directory.resolve("third"), "a\n");
-        assertThat(DeterminismCommand.firstDifference(first, second))
-                .isEqualTo("not the same from line 2 of the trace on\n  b\n  x");
-        assertThat(DeterminismCommand.firstDifference(first, third))
-                .endsWith("line 2 of the trace on\n  b\n  nothing more");
+        assertThat(DeterminismCommand.firstDifference(first, second)).isEqualTo("traces differ at line 2\n  b\n  x");
+        assertThat(DeterminismCommand.firstDifference(first, third)).endsWith("line 2\n  b\n  (end of trace)");
         assertThat(DeterminismCommand.firstDifference(first, first)).isEmpty();
     }
 }

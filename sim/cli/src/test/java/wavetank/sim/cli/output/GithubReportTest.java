@@ -106,7 +106,7 @@ final class GithubReportTest {
         Files.writeString(directory.resolve("kill.yaml"), KILL.replace("run for", "run, for"));
         CliResult run = run("kill.yaml");
         assertThat(run.status()).isEqualTo(ExitCodes.BAD_INPUT);
-        assertThat(run.out()).startsWith("::error file=kill.yaml,line=7,col=1,title=MISTAKE::unknown key 'run, for'");
+        assertThat(run.out()).startsWith("::error file=kill.yaml,line=7,col=1,title=ERROR::unknown key 'run, for'");
     }
 
     @Test
@@ -130,8 +130,8 @@ final class GithubReportTest {
         assertThat(Files.size(summary())).isLessThanOrEqualTo(GithubSummary.MAX_BYTES);
         assertThat(summary())
                 .content()
-                .containsPattern("… and \\d more findings, for which there is no room\n")
-                .containsPattern("… and \\d+ more runs, for which there is no room\n");
+                .containsPattern("… and \\d more findings omitted to fit the size limit\n")
+                .containsPattern("… and \\d+ more runs omitted to fit the size limit\n");
     }
 
     @Test
@@ -172,7 +172,7 @@ final class GithubReportTest {
                                 + "%0Aexpected: one leader%0Aactual: two%0Afaults: F1 kill n1%0Arepeat: ./wavetank run kill.yaml --seed 7 --until 6s"
                                 + "%0Areduce: ./wavetank shrink kill.yaml --seed 7",
                         "::error file=kill.yaml,title=ANOMALY D2 " + Invariant.D2.title()
-                                + "%2C not allowed::seed 7, at 4s%0Aactual: 3, the first then"
+                                + "%2C not allowed::seed 7, at 4s%0Aoccurrences: 3"
                                 + "%0Arepeat: ./wavetank run kill.yaml --seed 7 --until 9s",
                         "::error file=kill.yaml,line=10,col=5,title=UNMET lost%3A 0::seed 7, at 5s%0Aactual: 3"
                                 + "%0Arepeat: ./wavetank run kill.yaml --seed 7 --until 9s");
@@ -182,6 +182,6 @@ final class GithubReportTest {
     void anUnknownReportIsBadInput() {
         assertThat(CliResult.run("run", directory.resolve("kill.yaml").toString(), "--report", "gitlab"))
                 .isEqualTo(
-                        new CliResult(ExitCodes.BAD_INPUT, "", "wavetank: unknown report 'gitlab', there is github\n"));
+                        new CliResult(ExitCodes.BAD_INPUT, "", "wavetank: unknown report 'gitlab': expected github\n"));
     }
 }

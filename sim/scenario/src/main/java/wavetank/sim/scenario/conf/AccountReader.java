@@ -43,10 +43,11 @@ final class AccountReader {
             all.add(new AccountSpec(app.name(), merged, true, app.limits()));
         } else if (!global.isEmpty()) {
             warnings.add(
-                    top.location("authorization"), "users outside of accounts are left out: they have no JetStream");
+                    top.location("authorization"),
+                    "users outside of accounts are ignored, because they cannot use JetStream");
         }
         if (all.stream().noneMatch(AccountSpec::jetStream)) {
-            warnings.add(location, "no account has JetStream: it needs 'jetstream: enabled'");
+            warnings.add(location, "no account has JetStream enabled; add 'jetstream: enabled' to an account");
         }
         if (systemAccount != null && !systemAccount.users().isEmpty()) {
             all.add(new AccountSpec(AccountSpec.SYSTEM, systemAccount.users(), false, AccountLimits.UNLIMITED));
@@ -60,12 +61,11 @@ final class AccountReader {
                 || accounts.containsKey(configured.get())
                 || configured.get().equals(AccountSpec.SYSTEM);
         if (!known && top.find("accounts").isPresent()) {
-            throw top.location("system_account").error("there is no account '" + configured.get() + "'");
+            throw top.location("system_account").error("unknown account '" + configured.get() + "'");
         }
         if (known && configured.isPresent() && !configured.get().equals(AccountSpec.SYSTEM)) {
             warnings.add(
-                    top.location("system_account"),
-                    "the system account '" + configured.get() + "' is called $SYS here");
+                    top.location("system_account"), "the system account '" + configured.get() + "' is renamed to $SYS");
         }
         return configured.orElse(AccountSpec.SYSTEM);
     }
@@ -95,10 +95,11 @@ final class AccountReader {
 
     private static String validateName(String name, ConfLocation location) {
         if (name.equals(GLOBAL)) {
-            throw location.error("$G is the account of those who have none; it cannot be configured");
+            throw location.error("$G is the reserved global account and cannot be configured");
         }
         if (!name.equals(AccountSpec.SYSTEM) && !NameParser.isServerName(name)) {
-            throw location.error("bad account name '" + name + "' (letters, digits, _ - and .)");
+            throw location.error(
+                    "invalid account name '" + name + "': expected only letters, digits, '_', '-' and '.'");
         }
         return name;
     }
@@ -146,7 +147,7 @@ final class AccountReader {
         List<AccountSpec.User> all = new ArrayList<>(readUsers(authorization));
         if (authorization.string("user").isPresent()) {
             if (!all.isEmpty() || authorization.find("users").isPresent()) {
-                throw authorization.location("user").error("a single user and a list of 'users' exclude each other");
+                throw authorization.location("user").error("'user' and 'users' are mutually exclusive");
             }
             all.add(readUser(authorization));
         }
@@ -163,9 +164,9 @@ final class AccountReader {
             if (user.find("nkey").isPresent()) {
                 warnings.add(
                         user.location("nkey"),
-                        "users with an nkey are left out: here a user logs in with name and password");
+                        "users with an nkey are ignored; only password authentication is simulated");
             } else if (user.find("user").isEmpty()) {
-                throw value.location().error("this user has no 'user', its name");
+                throw value.location().error("missing required key 'user'");
             } else {
                 all.add(readUser(user));
             }
@@ -178,17 +179,15 @@ final class AccountReader {
         ConfLocation location = section.location("user");
         ConfLocation previous = users.putIfAbsent(name, location);
         if (name.isBlank()) {
-            throw location.error("the name of this user is empty");
+            throw location.error("the user name must not be empty");
         }
         if (previous != null) {
-            throw location.error("the user '" + name + "' is there twice (first in line "
+            throw location.error("duplicate user '" + name + "' (first declared on line "
                     + previous.position().line() + ")");
         }
         String password = section.string("password").orElse("");
         if (password.isBlank() || password.startsWith("$2")) {
-            warnings.add(
-                    section.location("password"),
-                    "where a password is missing or a hash, the user's name is the password here");
+            warnings.add(section.location("password"), "a missing or hashed password is replaced by the user name");
             return new AccountSpec.User(name, name);
         }
         return new AccountSpec.User(name, password);

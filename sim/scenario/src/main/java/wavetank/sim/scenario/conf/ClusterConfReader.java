@@ -40,15 +40,15 @@ public final class ClusterConfReader {
         for (ServerFile other : files) {
             if (other.server().name().equals(file.server().name())) {
                 throw file.location()
-                        .error("server '" + file.server().name() + "' is there twice (first at " + other.location()
-                                + "; '--name n2' behind a file gives it another)");
+                        .error("duplicate server '" + file.server().name() + "' (first declared at " + other.location()
+                                + "; append '--name n2' to the file name to rename it)");
             }
         }
         if (file.hasJetStream()) {
             files.add(file);
         } else {
             withoutJetStream.add(file.location());
-            warnings.add(file.location(), "JetStream is off: the server is left out");
+            warnings.add(file.location(), "the server is ignored, because JetStream is disabled");
         }
     }
 
@@ -56,12 +56,12 @@ public final class ClusterConfReader {
         if (files.isEmpty()) {
             throw withoutJetStream
                     .get(0)
-                    .error("no server has JetStream; each one needs 'jetstream: enabled' or a block jetstream { }");
+                    .error("no server has JetStream enabled; add 'jetstream: enabled' or a jetstream { } block");
         }
         if (files.size() == 1) {
             throw files.get(0)
                     .location()
-                    .error("one server makes no JetStream cluster; each of its servers needs a file here");
+                    .error("a JetStream cluster requires at least two servers; provide one file per server");
         }
         Map<String, List<ServerFile>> clusters = new LinkedHashMap<>();
         for (ServerFile file : files) {
@@ -85,7 +85,7 @@ public final class ClusterConfReader {
 
     private static String clusterName(ServerFile file) {
         return file.cluster().orElseThrow(() -> file.location()
-                .error("'" + file.server().name() + "' has no 'cluster'; with several servers each belongs to one"));
+                .error("'" + file.server().name() + "' has no 'cluster' block; every server must belong to a cluster"));
     }
 
     private void checkRoutes(List<ServerFile> members) {
@@ -94,8 +94,8 @@ public final class ClusterConfReader {
             if (routes > members.size()) {
                 warnings.add(
                         file.routes().location(),
-                        routes + " routes and files of " + members.size()
-                                + " servers: who has no file is not simulated");
+                        routes + " routes, but files for only " + members.size()
+                                + " servers; the others are not simulated");
             }
         }
     }
@@ -110,7 +110,8 @@ public final class ClusterConfReader {
                 if (!clusters.containsKey(gateway.cluster())) {
                     warnings.add(
                             gateway.location(),
-                            "cluster '" + gateway.cluster() + "' has no server here: it is not simulated");
+                            "cluster '" + gateway.cluster()
+                                    + "' is not simulated, because no file defines a server in it");
                 }
             }
         }
@@ -121,8 +122,8 @@ public final class ClusterConfReader {
                     throw files(clusters, other)
                             .get(0)
                             .location()
-                            .error("no gateway joins the clusters '" + first + "' and '" + other
-                                    + "'; one of them must name the other in gateway { gateways: [ ] }");
+                            .error("no gateway connects the clusters '" + first + "' and '" + other
+                                    + "'; one must list the other in gateway { gateways: [ ] }");
                 }
             }
         }
@@ -164,7 +165,8 @@ public final class ClusterConfReader {
             if (!file.accounts().all().equals(first.accounts().all())) {
                 warnings.add(
                         file.accounts().location(),
-                        "accounts differ from those in " + first.location().file() + ", which all servers have here");
+                        "accounts differ from those in " + first.location().file()
+                                + ", which are used for all servers");
             }
         }
         return first.accounts().all();

@@ -82,7 +82,7 @@ final class ConfParser {
         try {
             return new ConfParser(path, environment.read(path), environment, includeChain, new ArrayList<>()).parse();
         } catch (IOException e) {
-            String problem = "'" + path + "' cannot be read (no such file, or no text in UTF-8)";
+            String problem = "cannot read '" + path + "': the file is missing or not valid UTF-8";
             throw includedAt == null ? new SyntaxException(0, problem) : includedAt.error(problem);
         }
     }
@@ -120,7 +120,7 @@ final class ConfParser {
                 parseField(false);
                 skipBlanks();
                 if (!atSeparator() && cursor.peek() != '}') {
-                    throw unexpected("a line's end, a comma or a closing brace");
+                    throw unexpected("a newline, ',' or '}'");
                 }
             }
             skipSeparator();
@@ -170,7 +170,7 @@ final class ConfParser {
     private void expectEndOfValue() {
         skipBlanks();
         if (!atSeparator() && !cursor.isAtEnd() && cursor.peek() != '}') {
-            throw unexpected("a line's end");
+            throw unexpected("a newline");
         }
         if (cursor.peek() == ',' || cursor.peek() == ';' || cursor.peek() == '}') {
             cursor.next();
@@ -179,8 +179,9 @@ final class ConfParser {
 
     private ScenarioException unexpected(String expected) {
         int c = cursor.peek();
-        String found = cursor.isAtEnd() ? "the file ends" : "'" + Character.toString(c) + "' stands";
-        return cursor.location().error(found + " where " + expected + " must come; a text with spaces needs quotes");
+        String found = cursor.isAtEnd() ? "the end of the file" : "'" + Character.toString(c) + "'";
+        return cursor.location()
+                .error("expected " + expected + ", but found " + found + " (quote strings that contain spaces)");
     }
 
     // Keys
@@ -189,7 +190,7 @@ final class ConfParser {
     private void parseField(boolean inBlock) {
         ConfLocation location = cursor.location();
         if (ConfScanner.isKeySeparator(cursor.peek())) {
-            throw location.error("a key is missing before '" + Character.toString(cursor.peek()) + "'");
+            throw location.error("expected a key before '" + Character.toString(cursor.peek()) + "'");
         }
         boolean quoted = cursor.peek() == '"' || cursor.peek() == '\'';
         String name = quoted ? parseRawString() : parseUnquotedKey();
@@ -213,7 +214,7 @@ final class ConfParser {
         skipBlanks();
         int c = cursor.peek();
         if (cursor.isAtEnd() || ConfScanner.isLineEnd(c) || (inBlock && (c == ',' || c == '}'))) {
-            String hint = name.contains("{") ? " (a space is missing before {)" : "";
+            String hint = name.contains("{") ? " (add a space before '{')" : "";
             throw location.error("'" + name + "' has no value" + hint);
         }
         ConfValue value = parseValue();
@@ -238,7 +239,7 @@ final class ConfParser {
         int quote = cursor.next();
         String text = cursor.consume(quote == '"' ? TO_DOUBLE_QUOTE : TO_QUOTE);
         if (!cursor.consume(quote)) {
-            throw start.error("the closing " + Character.toString(quote) + " is missing");
+            throw start.error("unterminated string: expected a closing " + Character.toString(quote));
         }
         return text;
     }
@@ -251,7 +252,7 @@ final class ConfParser {
         boolean hasFileName = !cursor.isAtEnd() && !ConfScanner.isLineEnd(c) && "[{(-\\".indexOf(c) < 0 && !isDigit(c);
         if (!hasFileName) {
             throw location.error(
-                    "the name of a file must come after include, such as ./accounts.conf; one that begins with a digit needs quotes");
+                    "expected a file name after 'include', such as ./accounts.conf (quote it if it starts with a digit)");
         }
         String path = quoted ? parseRawString() : parseUnquotedPath();
         Block included =
@@ -287,7 +288,7 @@ final class ConfParser {
         } else if (c == '-' || isDigit(c)) {
             return NumericLiteralParser.parse(cursor, location, this::parseUnquotedString);
         } else if (c == '.') {
-            throw location.error("a value cannot begin with a point: 0.5, or a text in quotes");
+            throw location.error("a value cannot start with '.': write 0.5, or quote the string");
         }
         return parseUnquotedValue(location);
     }
@@ -298,7 +299,7 @@ final class ConfParser {
 
     private <T> T nested(Reader<T> reader) {
         if (++depth > MAX_DEPTH) {
-            throw cursor.location().error("more than " + MAX_DEPTH + " blocks and lists inside each other");
+            throw cursor.location().error("nested more than " + MAX_DEPTH + " levels deep");
         }
         T result = reader.parse();
         depth--;
@@ -311,15 +312,15 @@ final class ConfParser {
         skipSpaceAndComments();
         while (!cursor.consume(']')) {
             if (cursor.peek() == ',') {
-                throw cursor.location().error("a value is missing before the comma (a line's end separates, too)");
+                throw cursor.location().error("expected a value before ',' (a newline also separates items)");
             }
             values.add(parseValue());
             skipBlanks();
             if (cursor.isAtEnd()) {
-                throw location.error("the list has no closing ]");
+                throw location.error("unterminated list: expected a closing ]");
             }
             if ((!atSeparator() || cursor.peek() == ';') && cursor.peek() != ']') {
-                throw unexpected("a comma or ]");
+                throw unexpected("',' or ']'");
             }
             skipSeparator();
         }
@@ -333,17 +334,17 @@ final class ConfParser {
         skipSpaceAndComments();
         while (!cursor.consume('}')) {
             if (cursor.peek() == ']') {
-                throw cursor.location().error("a ] without [");
+                throw cursor.location().error("unexpected ']' outside a list");
             }
             if (!cursor.isAtEnd()) {
                 parseField(true);
                 skipBlanks();
             }
             if (cursor.isAtEnd()) {
-                throw location.error("the block has no closing }");
+                throw location.error("unterminated block: expected a closing }");
             }
             if (!atSeparator() && cursor.peek() != '}') {
-                throw unexpected("a line's end, a comma or }");
+                throw unexpected("a newline, ',' or '}'");
             }
             skipSeparator();
         }
@@ -354,7 +355,7 @@ final class ConfParser {
     private ConfValue parseHeredoc(ConfLocation location) {
         String text = cursor.consume(HEREDOC);
         if (text.isEmpty()) {
-            throw location.error("the text in parentheses does not end: ) must have a line to itself");
+            throw location.error("unterminated block string: expected ')' on a line of its own");
         }
         cursor.next();
         return new ConfValue.StringValue(location, text.substring(1));
@@ -368,7 +369,7 @@ final class ConfParser {
         StringBuilder text = new StringBuilder();
         while (!cursor.consume('"')) {
             if (cursor.isAtEnd()) {
-                throw start.error("the closing \" is missing");
+                throw start.error("unterminated string: expected a closing \"");
             }
             appendChar(text);
         }
@@ -392,13 +393,13 @@ final class ConfParser {
             case 'x' -> {
                 String hex = cursor.consume(HEX);
                 if (hex.isEmpty()) {
-                    throw location.error("two hexadecimal digits must come after \\x");
+                    throw location.error("expected two hexadecimal digits after \\x");
                 }
                 text.append((char) Integer.parseInt(hex, 16));
             }
             default ->
                 throw location.error(
-                        "unknown escape (there are \\t \\n \\r \\\" \\\\ and \\x41; 'quotes' of this kind take all as it stands)");
+                        "invalid escape: expected \\t \\n \\r \\\" \\\\ or \\x41 (single-quoted strings have no escapes)");
         }
     }
 
@@ -468,12 +469,12 @@ final class ConfParser {
             }
         }
         if (resolving.contains(name)) {
-            throw location.error("the variable $" + name + " refers to itself");
+            throw location.error("variable $" + name + " refers to itself");
         }
         String value = environment
                 .variable(name)
                 .orElseThrow(() -> location.error(
-                        "the variable $" + name + " is nowhere set: neither by a key above nor in the environment"));
+                        "undefined variable $" + name + ": set it earlier in the file or in the environment"));
         if (value.isEmpty()) {
             return new ConfValue.StringValue(location, value);
         }
@@ -486,7 +487,7 @@ final class ConfParser {
                     .value()
                     .withLocation(location);
         } catch (ScenarioException e) {
-            throw location.error("the variable $" + name + " is set to '" + value + "': " + e.problem());
+            throw location.error("invalid value '" + value + "' of variable $" + name + ": " + e.problem());
         }
     }
 }

@@ -20,14 +20,14 @@ import java.util.List;
  * key.
  */
 final class ConfSchema {
-    private static final String NO_TLS = "connections are plain";
-    private static final String NO_LIMIT = "there is no such limit";
-    private static final String NO_PERMISSIONS = "every user may publish and subscribe to everything";
-    private static final String NO_IMPORTS = "messages do not pass from one account to another";
-    private static final String PASSWORD_ONLY = "users log in with name and password";
-    private static final String USES_DEFAULT = "servers use their own default";
+    private static final String NO_TLS = "connections are plain TCP";
+    private static final String NO_LIMIT = "the limit is not enforced";
+    private static final String NO_PERMISSIONS = "all users may publish and subscribe to all subjects";
+    private static final String NO_IMPORTS = "accounts are fully isolated";
+    private static final String PASSWORD_ONLY = "only password authentication is supported";
+    private static final String USES_DEFAULT = "the default applies";
 
-    static final ConfSection TOP = new ConfSection("a server's file")
+    static final ConfSection TOP = new ConfSection("top level")
             .simulated(STRING, "server_name", "system_account|system")
             .simulated(STRINGS, "server_tags")
             .simulated(ADDRESS, "listen", "http")
@@ -48,17 +48,21 @@ final class ConfSchema {
             .notSimulated(ANY, NO_TLS, "ocsp", "ocsp_cache", "allow_non_tls", "proxy_protocol", "proxies")
             .notSimulated(ADDRESS, NO_TLS, "https")
             .notSimulated(INTEGER, NO_TLS, "https_port")
-            .notSimulated(BLOCK, "there are no leaf nodes", "leafnodes|leaf")
-            .notSimulated(BLOCK, "clients speak the NATS protocol over TCP", "websocket|ws", "mqtt")
+            .notSimulated(BLOCK, "leaf nodes are not supported", "leafnodes|leaf")
+            .notSimulated(BLOCK, "clients connect only with the NATS protocol over TCP", "websocket|ws", "mqtt")
             .notSimulated(
-                    ANY, "accounts stand in the file", "operator|operators|roots|root|root_operators|root_operator")
-            .notSimulated(ANY, "accounts stand in the file", "resolver|account_resolver|accounts_resolver")
-            .notSimulated(ANY, "accounts stand in the file", "resolver_preload", "resolver_pinned_accounts")
-            .notSimulated(ANY, "accounts stand in the file", "trusted_keys|trusted")
-            .notSimulated(STRING, "a client must name its user", "no_auth_user", "default_sentinel")
-            .notSimulated(BOOLEAN, "there is a system account", "no_system_account|no_system|no_sys_acc")
-            .notSimulated(BLOCK, "subjects stay as they are", "mappings|maps")
-            .notSimulated(BLOCK, "there is one domain", "default_js_domain")
+                    ANY,
+                    "only accounts defined in the file are used",
+                    "operator|operators|roots|root|root_operators|root_operator")
+            .notSimulated(
+                    ANY, "only accounts defined in the file are used", "resolver|account_resolver|accounts_resolver")
+            .notSimulated(
+                    ANY, "only accounts defined in the file are used", "resolver_preload", "resolver_pinned_accounts")
+            .notSimulated(ANY, "only accounts defined in the file are used", "trusted_keys|trusted")
+            .notSimulated(STRING, "clients must authenticate", "no_auth_user", "default_sentinel")
+            .notSimulated(BOOLEAN, "the system account always exists", "no_system_account|no_system|no_sys_acc")
+            .notSimulated(BLOCK, "subjects are not mapped", "mappings|maps")
+            .notSimulated(BLOCK, "all servers share one JetStream domain", "default_js_domain")
             .notSimulated(ANY, USES_DEFAULT, "feature_flags", "no_header_support", "no_fast_producer_stall")
             .notSimulated(INTEGER, USES_DEFAULT, "max_payload", "max_pending", "max_control_line", "ping_max")
             .notSimulated(INTEGER, NO_LIMIT, "max_connections|max_conn", "max_subscriptions|max_subs")
@@ -77,8 +81,8 @@ final class ConfSchema {
             .ignored(BLOCK, "authorization")
             .ignored(ANY, "accounts", "compression")
             .notSimulated(BLOCK, NO_TLS, "tls")
-            .notSimulated(BLOCK, "routes carry everything", "permissions")
-            .notSimulated(DURATION, "routes take the server's own ping_interval", "ping_interval")
+            .notSimulated(BLOCK, "routes carry all subjects", "permissions")
+            .notSimulated(DURATION, "routes use the top-level ping_interval", "ping_interval")
             .notSimulated(DURATION, USES_DEFAULT, "write_deadline")
             .notSimulated(INTEGER, USES_DEFAULT, "ping_max")
             .notSimulated(STRING, USES_DEFAULT, "write_timeout");
@@ -116,8 +120,8 @@ final class ConfSchema {
             .ignored(BLOCK, "tpm")
             .ignored(INTEGER, "max_concurrent_io")
             .ignored(BOOLEAN, "strict")
-            .notSimulated(STRING, "there is one domain", "domain")
-            .notSimulated(BOOLEAN, "meta snapshots are written at once", "meta_compact_sync")
+            .notSimulated(STRING, "all servers share one JetStream domain", "domain")
+            .notSimulated(BOOLEAN, "meta snapshots are written immediately", "meta_compact_sync")
             .notSimulated(SIZE, USES_DEFAULT, "max_outstanding_catchup", "max_buffered_size")
             .notSimulated(INTEGER, USES_DEFAULT, "max_buffered_msgs", "request_queue_limit", "info_queue_limit");
 
@@ -136,30 +140,29 @@ final class ConfSchema {
             .notSimulated(BLOCK, PASSWORD_ONLY, "auth_callout|auth_hook")
             .notSimulated(BOOLEAN, NO_TLS, "proxy_required");
 
-    static final ConfSection USER = new ConfSection("a user")
+    static final ConfSection USER = new ConfSection("user")
             .simulated(STRING, "user|username", "password|pass", "nkey")
             .notSimulated(BLOCK, NO_PERMISSIONS, "permissions|permission|authorization")
-            .notSimulated(
-                    ANY, "every kind of connection is allowed", "allowed_connection_types|connection_types|clients")
+            .notSimulated(ANY, "all connection types are allowed", "allowed_connection_types|connection_types|clients")
             .notSimulated(BOOLEAN, NO_TLS, "proxy_required");
 
-    static final ConfSection ACCOUNT = new ConfSection("an account")
+    static final ConfSection ACCOUNT = new ConfSection("account")
             .simulated(LIST, "users")
             .simulated(ANY, "jetstream")
             .ignored(STRING, "nkey")
             .ignored(ANY, "msg_trace|trace_dest")
             .notSimulated(LIST, NO_IMPORTS, "imports", "exports")
             .notSimulated(BLOCK, NO_PERMISSIONS, "default_permissions")
-            .notSimulated(BLOCK, "subjects stay as they are", "mappings|maps")
+            .notSimulated(BLOCK, "subjects are not mapped", "mappings|maps")
             .notSimulated(BLOCK, NO_LIMIT, "limits");
 
-    static final ConfSection ACCOUNT_JETSTREAM = new ConfSection("an account's jetstream")
+    static final ConfSection ACCOUNT_JETSTREAM = new ConfSection("account jetstream")
             .simulated(INTEGER, "max_memory|max_mem|mem|memory", "max_file|max_store|max_disk|store|disk")
             .simulated(INTEGER, "max_streams|streams", "max_consumers|consumers", "max_ack_pending")
             .simulated(BOOLEAN, "max_bytes_required|max_stream_bytes|max_bytes")
             .simulated(INTEGER, "memory_max_stream_bytes|mem_max_stream_bytes")
             .simulated(INTEGER, "disk_max_stream_bytes|store_max_stream_bytes")
-            .notSimulated(STRING, "replication runs in the system account", "cluster_traffic");
+            .notSimulated(STRING, "replication uses the system account", "cluster_traffic");
 
     /** All sections, in documentation order. */
     static final List<ConfSection> ALL =

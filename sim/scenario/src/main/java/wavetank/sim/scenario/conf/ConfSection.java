@@ -82,7 +82,8 @@ final class ConfSection {
                 values.put(key.name(), field.value());
                 addWarnings(field, key, warnings);
             } else if (!field.isVariable()) {
-                throw field.location().error("unknown key '" + field.name() + "' in " + name + hint(field.name()));
+                throw field.location()
+                        .error("unknown key '" + field.name() + "' in section '" + name + "'" + hint(field.name()));
             }
         }
         return new SectionValues(block.location(), values);
@@ -96,7 +97,7 @@ final class ConfSection {
             warnings.add(
                     field.location(),
                     "'" + key.name() + ": " + integer.literal() + "' means " + integer.number() + " seconds"
-                            + (unit.isEmpty() ? "" : "; \"" + integer.literal() + "\" in quotes is a duration"));
+                            + (unit.isEmpty() ? "" : "; write \"" + integer.literal() + "\" in quotes for a duration"));
         }
     }
 
@@ -106,7 +107,7 @@ final class ConfSection {
 
     private String hint(String unknownKey) {
         if (unknownKey.endsWith("{") || unknownKey.endsWith("[")) {
-            return " (a space is missing before " + unknownKey.charAt(unknownKey.length() - 1) + ")";
+            return " (add a space before '" + unknownKey.charAt(unknownKey.length() - 1) + "')";
         }
         return SpellingSuggester.didYouMean(unknownKey, byName.keySet());
     }

@@ -14,13 +14,13 @@ import wavetank.sim.scenario.text.SyntaxException;
 
 /** The value types that nats-server expects for its options (NATS {@code opts.go}). */
 enum ConfType {
-    STRING("a text") {
+    STRING("a string") {
         @Override
         boolean matches(ConfValue value) {
             return value instanceof StringValue;
         }
     },
-    INTEGER("a whole number") {
+    INTEGER("an integer") {
         @Override
         boolean matches(ConfValue value) {
             return value instanceof IntegerValue;
@@ -33,7 +33,7 @@ enum ConfType {
         }
     },
     /** A duration string or, for backward compatibility, a number of seconds. */
-    DURATION("a duration in quotes, such as \"2m\"") {
+    DURATION("a quoted duration such as \"2m\"") {
         @Override
         boolean matches(ConfValue value) {
             return value instanceof StringValue || value instanceof IntegerValue;
@@ -45,7 +45,7 @@ enum ConfType {
         }
     },
     /** A duration that must be given as a string. */
-    QUOTED_DURATION("a duration in quotes, such as \"2m\"") {
+    QUOTED_DURATION("a quoted duration such as \"2m\"") {
         @Override
         boolean matches(ConfValue value) {
             return value instanceof StringValue;
@@ -56,7 +56,7 @@ enum ConfType {
             micros(value);
         }
     },
-    SIZE("a size, such as 1GB") {
+    SIZE("a size such as 1GB") {
         @Override
         boolean matches(ConfValue value) {
             return value instanceof IntegerValue || value instanceof StringValue;
@@ -67,7 +67,7 @@ enum ConfType {
             bytes(value);
         }
     },
-    STRINGS("a text or a list of texts") {
+    STRINGS("a string or a list of strings") {
         @Override
         boolean matches(ConfValue value) {
             return value instanceof StringValue
@@ -75,7 +75,7 @@ enum ConfType {
                             && items.values().stream().allMatch(StringValue.class::isInstance));
         }
     },
-    URL("a URL, such as nats://n1:6222") {
+    URL("a URL such as nats://n1:6222") {
         @Override
         boolean matches(ConfValue value) {
             return value instanceof StringValue text
@@ -129,7 +129,7 @@ enum ConfType {
     /** Throws if the value has the wrong type or invalid contents. */
     void require(String key, ConfValue value) {
         if (!matches(value)) {
-            throw value.location().error("'" + key + "' is " + description + ", not " + value.describe());
+            throw value.location().error("'" + key + "' must be " + description + ", but is " + value.describe());
         }
         validate(value);
     }
@@ -168,7 +168,8 @@ enum ConfType {
         String text = ((StringValue) value).text();
         if (!SIZE_TEXT.matcher(text).matches()) {
             throw value.location()
-                    .error("bad size '" + text + "' (in quotes \"512M\" or \"1G\", without them 512MB or 1GB)");
+                    .error("invalid size '" + text
+                            + "': expected \"512M\" or \"1G\" with quotes, or 512MB or 1GB without");
         }
         if (text.isEmpty()) {
             return 0;

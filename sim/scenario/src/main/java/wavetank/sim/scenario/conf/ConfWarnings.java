@@ -37,6 +37,7 @@ final class ConfWarnings {
             return "";
         }
         String more = files.size() > MAX_LISTED_FILES ? " and " + (files.size() - MAX_LISTED_FILES) + " more" : "";
-        return " (as in " + String.join(", ", files.subList(0, Math.min(MAX_LISTED_FILES, files.size()))) + more + ")";
+        return " (also in " + String.join(", ", files.subList(0, Math.min(MAX_LISTED_FILES, files.size()))) + more
+                + ")";
     }
 }

@@ -22,7 +22,7 @@ final class NumericLiteralParser {
     static ConfValue parse(ConfScanner scanner, ConfLocation location, Supplier<String> rest) {
         String digits = scanner.consume(DIGITS);
         if (digits.isEmpty()) {
-            throw location.error("a digit must come after -, or the text needs quotes");
+            throw location.error("expected a digit after '-' (quote the value if it is a string)");
         }
         int c = scanner.peek();
         boolean negative = digits.startsWith("-");
@@ -57,7 +57,7 @@ final class NumericLiteralParser {
     private static ConfValue parseDecimalOrAddress(ConfScanner scanner, ConfLocation location, String digits) {
         String fraction = scanner.consume(FRACTION);
         if (fraction.isEmpty()) {
-            throw location.error("a digit must come after the point, or the text needs quotes");
+            throw location.error("expected a digit after '.' (quote the value if it is a string)");
         }
         if (scanner.peek() == '.') {
             return new ConfValue.StringValue(location, digits + fraction + scanner.consume(ADDRESS));
@@ -68,8 +68,7 @@ final class NumericLiteralParser {
     private static ConfValue parseDate(ConfScanner scanner, ConfLocation location, String year) {
         String rest = year.length() == 4 ? scanner.consume(DATE) : "";
         if (rest.isEmpty()) {
-            throw location.error(
-                    "a text that begins with digits and - needs quotes (a date is written 2026-01-31T12:00:00Z)");
+            throw location.error("expected a date such as 2026-01-31T12:00:00Z (quote the value if it is a string)");
         }
         return new ConfValue.DateValue(location, year + rest);
     }
@@ -81,7 +80,8 @@ final class NumericLiteralParser {
         if (!unit.isEmpty()) {
             String binary = unit.substring(1);
             if (!binary.isEmpty() && !binary.equals("b") && !binary.equals("i") && !binary.equals("ib")) {
-                throw location.error("bad number '" + digits + suffix + "' (such as 1GB, 512MB or 10k)");
+                throw location.error(
+                        "invalid number '" + digits + suffix + "': expected a value such as 1GB, 512MB or 10k");
             }
             factor = BigInteger.valueOf(binary.isEmpty() ? 1_000 : 1_024).pow(UNITS.indexOf(unit.charAt(0)) + 1);
         }

@@ -39,8 +39,8 @@ final class ServerConfReader {
 
     private ServerFile readServer(Block file) {
         SectionValues top = ConfSchema.TOP.read(file, warnings);
-        String name = top.string("server_name").orElseThrow(() -> file.location()
-                .error("'server_name' is missing: a JetStream cluster tells its servers apart by it"));
+        String name = top.string("server_name")
+                .orElseThrow(() -> file.location().error("missing 'server_name', which a JetStream cluster requires"));
         SectionValues cluster = readSection(top, "cluster", ConfSchema.CLUSTER);
         SectionValues gateway = readSection(top, "gateway", ConfSchema.GATEWAY);
         SectionValues jetStream = readJetStream(top);
@@ -68,7 +68,7 @@ final class ServerConfReader {
 
     private static String validateName(String kind, String name, ConfLocation location) {
         if (name.contains(" ")) {
-            throw location.error("a " + kind + "'s name cannot have spaces: '" + name + "'");
+            throw location.error("invalid " + kind + " name '" + name + "': must not contain spaces");
         }
         try {
             return NameParser.serverName(kind, name);
@@ -82,19 +82,18 @@ final class ServerConfReader {
         Optional<String> gatewayName = gateway.string("name");
         if (name.isPresent() && gatewayName.isPresent() && !name.equals(gatewayName)) {
             throw gateway.location("name")
-                    .error("the gateway is called '" + gatewayName.get() + "' and the cluster '" + name.get()
-                            + "'; they must have one name");
+                    .error("the gateway name '" + gatewayName.get() + "' must match the cluster name '" + name.get()
+                            + "'");
         }
         boolean isClustered = top.find("cluster").isPresent();
         if (isClustered && name.isEmpty() && gatewayName.isEmpty()) {
-            throw cluster.location().error("the cluster has no 'name'; JetStream needs one");
+            throw cluster.location().error("the cluster has no 'name', which JetStream requires");
         }
         if (isClustered
                 && cluster.find("port").isEmpty()
                 && cluster.find("listen").isEmpty()) {
             warnings.add(
-                    cluster.location(),
-                    "the cluster has no 'listen' or 'port': as it stands, the server would run alone");
+                    cluster.location(), "the cluster has no 'listen' or 'port'; a real server would run standalone");
         }
         ConfLocation location = name.isPresent() ? cluster.location("name") : gateway.location("name");
         return name.or(() -> gatewayName).map(text -> validateName("cluster", text, location));
@@ -164,7 +163,7 @@ final class ServerConfReader {
             case "disabled", "disable" -> false;
             default ->
                 throw value.location()
-                        .error("'jetstream' is enabled, disabled or a block { }, not " + value.describe());
+                        .error("'jetstream' must be enabled, disabled or a block { }, but is " + value.describe());
         };
     }
 
@@ -173,8 +172,8 @@ final class ServerConfReader {
         if (bytes.isEmpty()) {
             warnings.add(
                     jetStream.location(),
-                    "'" + key + "' is not set: " + SizeFormat.formatRounded(defaultValue)
-                            + " here (a real server takes three quarters of the machine's)");
+                    "'" + key + "' is not set; assuming " + SizeFormat.formatRounded(defaultValue)
+                            + " (a real server uses 75% of what the machine has)");
         }
         return bytes.orElse(defaultValue);
     }
@@ -214,7 +213,7 @@ final class ServerConfReader {
         ConfType.DURATION.require("sync_interval", value);
         long micros = ConfType.micros(value);
         if (micros < Micros.MILLISECOND) {
-            throw value.location().error("'sync_interval' must be at least 1ms (\"always\" for every write)");
+            throw value.location().error("'sync_interval' must be at least 1ms, or \"always\"");
         }
         return new Sync(false, micros);
     }

@@ -39,7 +39,8 @@ final class ServerInvocation {
         }
         if (words.isEmpty()) {
             throw new SyntaxException(
-                    0, "'" + text + "' names no file (such as n1.conf or 'SERVER_NAME=n1 nats.conf')");
+                    0,
+                    "no file name in '" + text + "': expected a value such as n1.conf or 'SERVER_NAME=n1 nats.conf'");
         }
         file = words.remove(0);
         while (!words.isEmpty()) {

@@ -15,35 +15,33 @@ import wavetank.sim.scenario.yaml.ParsedFields;
 
 /** Parser for the {@code accounts} section: accounts, users and limits. */
 final class AccountParser {
-    private static final Key<String> USER = Key.required("user", NodeParsers.text(), "Name of the user.");
-    private static final Key<String> PASSWORD = Key.required("password", NodeParsers.text(), "The user's password.");
+    private static final Key<String> USER = Key.required("user", NodeParsers.text(), "User name.");
+    private static final Key<String> PASSWORD = Key.required("password", NodeParsers.text(), "Password.");
     private static final Key<String> NAME = Key.required(
-            "name",
-            CommonParsers.nameDeclaration(NameKind.ACCOUNT, AccountParser::validateName),
-            "Name of the account.");
+            "name", CommonParsers.nameDeclaration(NameKind.ACCOUNT, AccountParser::validateName), "Account name.");
     private static final Key<List<AccountSpec.User>> USERS = Key.optional(
             "users",
             NodeParsers.list(MapParser.of(f -> new AccountSpec.User(f.get(USER), f.get(PASSWORD)), USER, PASSWORD)),
-            "Who may connect; default one user with the account's name in small letters.");
+            "Users of the account. Default: one user whose name and password are the account name in lower case.");
     private static final Key<Boolean> JETSTREAM =
-            Key.optional("jetstream", NodeParsers.yesNo(), "Whether it may use JetStream; default yes.");
+            Key.optional("jetstream", NodeParsers.yesNo(), "Enables JetStream for the account. Default: yes.");
 
     private static final Key<Integer> MAX_STREAMS =
-            Key.optional("max_streams", NodeParsers.intRange(0, Integer.MAX_VALUE), "How many streams.");
+            Key.optional("max_streams", NodeParsers.intRange(0, Integer.MAX_VALUE), "Maximum number of streams.");
     private static final Key<Integer> MAX_CONSUMERS = Key.optional(
-            "max_consumers", NodeParsers.intRange(0, Integer.MAX_VALUE), "How many consumers of a stream.");
+            "max_consumers", NodeParsers.intRange(0, Integer.MAX_VALUE), "Maximum number of consumers per stream.");
     private static final Key<Integer> MAX_ACK_PENDING = Key.optional(
             "max_ack_pending",
             NodeParsers.intRange(0, Integer.MAX_VALUE),
-            "How many unacknowledged messages of a consumer.");
-    private static final Key<Long> MAX_MEMORY = Key.optional("max_memory", CommonParsers.SIZE, "Bytes in memory.");
-    private static final Key<Long> MAX_FILE = Key.optional("max_file", CommonParsers.SIZE, "Bytes on disk.");
+            "Maximum number of unacknowledged messages per consumer.");
+    private static final Key<Long> MAX_MEMORY = Key.optional("max_memory", CommonParsers.SIZE, "Memory storage limit.");
+    private static final Key<Long> MAX_FILE = Key.optional("max_file", CommonParsers.SIZE, "File storage limit.");
     private static final Key<Long> STREAM_MEMORY =
-            Key.optional("memory_max_stream_bytes", CommonParsers.SIZE, "Bytes of a stream in memory.");
+            Key.optional("memory_max_stream_bytes", CommonParsers.SIZE, "Maximum size of one memory stream.");
     private static final Key<Long> STREAM_FILE =
-            Key.optional("disk_max_stream_bytes", CommonParsers.SIZE, "Bytes of a stream on disk.");
+            Key.optional("disk_max_stream_bytes", CommonParsers.SIZE, "Maximum size of one file stream.");
     private static final Key<Boolean> BYTES_REQUIRED = Key.optional(
-            "max_bytes_required", NodeParsers.yesNo(), "Whether a stream must say its max_bytes; default no.");
+            "max_bytes_required", NodeParsers.yesNo(), "Requires every stream to set max_bytes. Default: no.");
     private static final Key<AccountLimits> LIMITS = Key.optional(
             "limits",
             MapParser.of(
@@ -56,7 +54,7 @@ final class AccountParser {
                     STREAM_MEMORY,
                     STREAM_FILE,
                     BYTES_REQUIRED),
-            "What the account may use.");
+            "JetStream limits of the account. Default: unlimited.");
 
     static final NodeParser<List<AccountSpec>> ACCOUNTS = NodeParsers.oneOrMore(
             MapParser.of(AccountParser::account, NAME, USERS, JETSTREAM, LIMITS).withShorthand(NAME));
@@ -92,7 +90,7 @@ final class AccountParser {
     private static AccountSpec account(ParsedFields f) {
         AccountSpec defaults = AccountSpec.named(f.get(NAME));
         if (defaults.name().equals(AccountSpec.SYSTEM) && !f.has(USERS)) {
-            throw f.error(NAME, "$SYS always exists; it is listed to give it 'users' besides admin");
+            throw f.error(NAME, "$SYS always exists; list it only to add 'users' besides admin");
         }
         return new AccountSpec(
                 defaults.name(),

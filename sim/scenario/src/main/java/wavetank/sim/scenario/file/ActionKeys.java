@@ -11,7 +11,7 @@ import wavetank.sim.scenario.yaml.ParsedFields;
 
 /** Helpers for defining action keys. */
 final class ActionKeys {
-    static final Key<ServerSelector> TARGET = Key.required("target", CommonParsers.SELECTOR, "Which servers.");
+    static final Key<ServerSelector> TARGET = Key.required("target", CommonParsers.SELECTOR, "Target servers.");
 
     private ActionKeys() {}
 
@@ -19,9 +19,7 @@ final class ActionKeys {
     static Key<Action> serverAction(
             String keyword, String description, Function<ParsedFields, Action> factory, Key<?>... extraKeys) {
         return Key.optional(
-                keyword,
-                targetedParser(TARGET, factory, extraKeys).hint("servers", "here it is called 'target'"),
-                description);
+                keyword, targetedParser(TARGET, factory, extraKeys).hint("servers", "use 'target'"), description);
     }
 
     /**
@@ -39,7 +37,7 @@ final class ActionKeys {
     /** Adds error hints for entry-level keys that are mistakenly nested inside the action. */
     static <T> MapParser<T> withHints(MapParser<T> parser) {
         for (String key : List.of("at", "after", "when", "for", "every", "as", "via", "expect", "note", "answers")) {
-            parser.hint(key, "it stands beside the action, not inside it");
+            parser.hint(key, "put it next to the action, not inside it");
         }
         return parser;
     }

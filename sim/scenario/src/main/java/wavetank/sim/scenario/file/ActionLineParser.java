@@ -178,7 +178,8 @@ public final class ActionLineParser {
             String suggestion = SpellingSuggester.didYouMean(word, all);
             throw line.error(
                     start,
-                    "unknown action '" + word + "'" + (suggestion.isEmpty() ? " (help lists them)" : suggestion));
+                    "unknown action '" + word + "'"
+                            + (suggestion.isEmpty() ? " (type 'help' for a list)" : suggestion));
         }
         return best;
     }
@@ -223,7 +224,7 @@ public final class ActionLineParser {
                     && TimelineParser.ENTRY_OPTIONS.stream()
                             .anyMatch(key -> key.name().equals(name));
             if ((isEntryKey ? entryKeys : actionKeys).put(name, parseValue(verb, name, from, to)) != null) {
-                throw line.error(from, "'--" + name.replace(' ', '-') + "' is there twice");
+                throw line.error(from, "'--" + name.replace(' ', '-') + "' is given twice");
             }
         }
         String key = VERB_ALIASES.getOrDefault(verb, verb);
@@ -237,7 +238,7 @@ public final class ActionLineParser {
                 .filter(k -> verb.equals("until"))
                 .findFirst()
                 .ifPresent(k -> {
-                    throw line.error(rest, "unknown key '--" + k + "'");
+                    throw line.error(rest, "unknown option '--" + k + "'");
                 });
         entry.putAll(entryKeys);
         return line.map(entry);
@@ -266,7 +267,7 @@ public final class ActionLineParser {
             return line.text("all", from, to);
         }
         if (blank && actionKeys.isEmpty()) {
-            throw line.error(from, "'" + verb + "' needs to know " + describeMissingArgument(verb));
+            throw line.error(from, "'" + verb + "' requires " + describeMissingArgument(verb));
         }
         Map<String, YamlNode> fields = new LinkedHashMap<>();
         if (verb.equals("partition") && actionKeys.containsKey("from")) {
@@ -296,13 +297,13 @@ public final class ActionLineParser {
 
     private static String describeMissingArgument(String verb) {
         return switch (verb) {
-            case "advance", "wait" -> "how long: '" + verb + " 5s'";
-            case "budget" -> "which: 'budget unrestricted'";
-            case "cut gateway" -> "between which clusters: 'cut gateway c1 c2'";
-            case "partition" -> "how: 'partition n1 n2 --from n3', 'partition halves'";
-            case "drop" -> "which messages: 'drop heartbeat --from n1'";
-            case "slow" -> "which link: 'slow n1 -> n3 --latency 200ms'";
-            default -> "which: '" + verb + " n1'";
+            case "advance", "wait" -> "a duration, as in '" + verb + " 5s'";
+            case "budget" -> "a value, as in 'budget unrestricted'";
+            case "cut gateway" -> "two clusters, as in 'cut gateway c1 c2'";
+            case "partition" -> "groups or a layout, as in 'partition n1 n2 --from n3' or 'partition halves'";
+            case "drop" -> "a message type, as in 'drop heartbeat --from n1'";
+            case "slow" -> "a link or server, as in 'slow n1 -> n3 --latency 200ms'";
+            default -> "a target, as in '" + verb + " n1'";
         };
     }
 

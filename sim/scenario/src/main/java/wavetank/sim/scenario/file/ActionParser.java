@@ -26,46 +26,62 @@ import wavetank.sim.scenario.yaml.ParsedFields;
  */
 final class ActionParser {
     private static final Key<CrashPoint> DURING = Key.optional(
-            "during", NodeParsers.choice("crash point", CrashPoint.class), "Instant between two disk effects.");
-    private static final Key<Integer> OCCURRENCE =
-            Key.optional("occurrence", NodeParsers.intRange(1, Integer.MAX_VALUE), "Which time; default 1.");
-    private static final Key<Long> WITHIN =
-            Key.optional("within", CommonParsers.DURATION, "Over which servers go off; default 0s.");
+            "during",
+            NodeParsers.choice("crash point", CrashPoint.class),
+            "Delays the fault until the server reaches this crash point.");
+    private static final Key<Integer> OCCURRENCE = Key.optional(
+            "occurrence",
+            NodeParsers.intRange(1, Integer.MAX_VALUE),
+            "Which occurrence of the crash point triggers the fault. Default: 1.");
+    private static final Key<Long> WITHIN = Key.optional(
+            "within",
+            CommonParsers.DURATION,
+            "Each server loses power at a random time within this period. Default: 0s.");
     private static final Key<UnsyncedWrites> UNSYNCED = Key.optional(
             "unsynced",
-            NodeParsers.choice("unsynced", UnsyncedWrites.class),
-            "What becomes of unsynced writes; default lose.");
+            NodeParsers.choice("'unsynced' mode", UnsyncedWrites.class),
+            "Unsynced writes are lost, kept, kept up to a random point (prefix), or kept up to a partial write"
+                    + " (torn). Default: lose.");
     private static final Key<Long> DOWN_FOR =
-            Key.optional("down for", CommonParsers.DURATION, "Between stop and start; default 1s.");
+            Key.optional("down for", CommonParsers.DURATION, "Time between the stop and the start. Default: 1s.");
     private static final Key<Long> RECOVERY =
-            Key.optional("recovery", CommonParsers.DURATION, "Extra time that JetStream takes; default 0s.");
-    private static final Key<ServerProfile> TO = Key.required("to", CommonParsers.PROFILE, "The new profile.");
+            Key.optional("recovery", CommonParsers.DURATION, "Additional startup time. Default: 0s.");
+    private static final Key<ServerProfile> TO = Key.required(
+            "to", CommonParsers.PROFILE, "The new server version. Upgrades to or from textbook are not supported.");
     private static final Key<String> NAME = Key.required(
             "name",
             CommonParsers.nameDeclaration(NameKind.SERVER, text -> NameParser.serverName("server", text)),
             "Name of the new server.");
-    private static final Key<String> CLUSTER =
-            Key.optional("cluster", CommonParsers.nameReference(NameKind.CLUSTER), "Default the only one.");
-    private static final Key<List<String>> TAGS = Key.optional("tags", TopologyParser.TAGS, "Tags for placement.");
+    private static final Key<String> CLUSTER = Key.optional(
+            "cluster",
+            CommonParsers.nameReference(NameKind.CLUSTER),
+            "Cluster to join. Required if there are several.");
+    private static final Key<List<String>> TAGS = Key.optional("tags", TopologyParser.TAGS, "Placement tags.");
     private static final Key<Long> SKEW =
-            Key.optional("skew", CommonParsers.SIGNED_DURATION, "Offset of the wall clock.");
-    private static final Key<Double> DRIFT =
-            Key.optional("drift", NodeParsers.doubleRange(-500_000, 500_000), "Parts per million; acts on timers too.");
-    private static final Key<Long> JUMP = Key.optional("jump", CommonParsers.SIGNED_DURATION, "A single step.");
+            Key.optional("skew", CommonParsers.SIGNED_DURATION, "Constant offset of the wall clock.");
+    private static final Key<Double> DRIFT = Key.optional(
+            "drift",
+            NodeParsers.doubleRange(-500_000, 500_000),
+            "Drift in parts per million. At most 1000 in either direction can be simulated.");
+    private static final Key<Long> JUMP =
+            Key.optional("jump", CommonParsers.SIGNED_DURATION, "One-time step of the wall clock.");
     private static final Key<Long> AMPLITUDE =
-            Key.required("amplitude", CommonParsers.POSITIVE_DURATION, "How far it swings.");
+            Key.required("amplitude", CommonParsers.POSITIVE_DURATION, "Size of the offset.");
     private static final Key<Long> PERIOD =
-            Key.required("period", CommonParsers.POSITIVE_DURATION, "How often it swings.");
+            Key.required("period", CommonParsers.POSITIVE_DURATION, "Length of one cycle, at least 1ms.");
     private static final Key<Action.Strobe> STROBE = Key.optional(
             "strobe",
             MapParser.of(f -> new Action.Strobe(f.get(AMPLITUDE), f.get(PERIOD)), AMPLITUDE, PERIOD),
-            "Swings there and back.");
+            "Switches an offset on and off periodically.");
     private static final Key<String> ONLY = Key.optional(
             "only",
             NodeParsers.choice("directory", Map.of("meta", "meta")),
-            "The meta group's directory, not the streams.");
+            "Deletes only the meta group's directory and keeps the streams.");
     private static final Key<Double> FACTOR = Key.optional(
-            "factor", NodeParsers.doubleRange(1, 1_000_000), "Times the modelled service time; default 10.");
+            "factor", NodeParsers.doubleRange(1, 1_000_000), "Multiplier for the service time. Default: 10.");
+
+    /** The keys of the process and clock actions. */
+    static final List<Key<? extends Action>> PROCESS_ACTIONS = processActions();
 
     /** All action keys, in documentation order. */
     static final List<Key<? extends Action>> ALL = all();
@@ -74,7 +90,7 @@ final class ActionParser {
 
     private static List<Key<? extends Action>> all() {
         List<Key<? extends Action>> all = new ArrayList<>(NetworkActionParser.ALL);
-        all.addAll(processActions());
+        all.addAll(PROCESS_ACTIONS);
         all.addAll(DiskActionParser.ALL);
         all.addAll(OperationParser.ALL);
         return List.copyOf(all);
@@ -82,53 +98,72 @@ final class ActionParser {
 
     private static List<Key<? extends Action>> processActions() {
         return List.of(
-                serverAction("kill", "SIGKILL.", f -> new Action.Kill(f.get(TARGET), crash(f)), DURING, OCCURRENCE),
+                serverAction(
+                        "kill",
+                        "Kills the server process (SIGKILL).",
+                        f -> new Action.Kill(f.get(TARGET), crash(f)),
+                        DURING,
+                        OCCURRENCE),
                 serverAction(
                         "power off",
-                        "The machine stops.",
+                        "Cuts the power; unsynced writes may be lost.",
                         ActionParser::powerOff,
                         WITHIN,
                         UNSYNCED,
                         DURING,
                         OCCURRENCE),
-                serverAction("stop", "SIGTERM, clean shutdown.", f -> new Action.Stop(f.get(TARGET))),
+                serverAction("stop", "Shuts the server down cleanly (SIGTERM).", f -> new Action.Stop(f.get(TARGET))),
                 serverAction(
                         "start",
-                        "Starts what is down.",
+                        "Starts servers that are down.",
                         f -> new Action.Start(f.get(TARGET), f.get(RECOVERY, 0L)),
                         RECOVERY),
                 serverAction(
                         "restart",
-                        "Stop, wait, start.",
+                        "Stops the server and starts it again.",
                         f -> new Action.Restart(f.get(TARGET), f.get(DOWN_FOR, Micros.SECOND), f.get(RECOVERY, 0L)),
                         DOWN_FOR,
                         RECOVERY),
-                serverAction("pause", "SIGSTOP.", f -> new Action.Pause(f.get(TARGET))),
-                serverAction("resume", "SIGCONT.", f -> new Action.Resume(f.get(TARGET))),
-                serverAction("lame duck", "Lame-duck mode.", f -> new Action.LameDuck(f.get(TARGET))),
-                serverAction("wipe", "Deletes the store.", f -> new Action.Wipe(f.get(TARGET), f.has(ONLY)), ONLY),
+                serverAction("pause", "Freezes the server process (SIGSTOP).", f -> new Action.Pause(f.get(TARGET))),
+                serverAction("resume", "Resumes a paused server (SIGCONT).", f -> new Action.Resume(f.get(TARGET))),
+                serverAction(
+                        "lame duck",
+                        "Shuts the server down through lame duck mode.",
+                        f -> new Action.LameDuck(f.get(TARGET))),
+                serverAction(
+                        "wipe",
+                        "Deletes the store of a server that is down.",
+                        f -> new Action.Wipe(f.get(TARGET), f.has(ONLY)),
+                        ONLY),
                 serverAction(
                         "pause applies",
-                        "Meta entries are stored, not carried out.",
+                        "Stores meta group entries without applying them.",
                         f -> new Action.PauseApplies(f.get(TARGET))),
-                serverAction("observe", "Never leads the meta group.", f -> new Action.Observe(f.get(TARGET))),
-                serverAction("upgrade", "Other version.", f -> new Action.Upgrade(f.get(TARGET), f.get(TO)), TO),
+                serverAction(
+                        "observe",
+                        "Prevents the server from campaigning in the meta group.",
+                        f -> new Action.Observe(f.get(TARGET))),
+                serverAction(
+                        "upgrade",
+                        "Restarts the server with another version.",
+                        f -> new Action.Upgrade(f.get(TARGET), f.get(TO)),
+                        TO),
                 Key.optional(
                         "add server",
                         MapParser.of(ActionParser::addServer, NAME, CLUSTER, TAGS)
                                 .withShorthand(NAME),
-                        "A new server joins."),
-                serverAction("clock", "Wall clock.", ActionParser::clock, SKEW, DRIFT, JUMP, STROBE),
+                        "Adds a server to the cluster."),
+                serverAction("clock", "Distorts the server's clock.", ActionParser::clock, SKEW, DRIFT, JUMP, STROBE),
                 serverAction(
                         "overload",
-                        "Slow handlers.",
+                        "Slows the server's request processing.",
                         f -> new Action.Overload(f.get(TARGET), f.get(FACTOR, 10.0)),
                         FACTOR));
     }
 
     private static Optional<Action.CrashTrigger> crash(ParsedFields f) {
         if (f.has(OCCURRENCE) && !f.has(DURING)) {
-            throw f.error(OCCURRENCE, "'occurrence' needs 'during'");
+            throw f.error(OCCURRENCE, "'occurrence' requires 'during'");
         }
         return f.find(DURING).map(point -> new Action.CrashTrigger(point, f.get(OCCURRENCE, 1)));
     }
@@ -144,13 +179,13 @@ final class ActionParser {
                         f.node().location(),
                         s -> ReferenceChecker.problemIf(
                                 !f.has(CLUSTER) && s.topology().clusters().size() > 1,
-                                "'cluster' is missing (there are several)"));
+                                "'cluster' is required because there are several clusters"));
         return new Action.AddServer(f.get(NAME), f.find(CLUSTER), f.get(TAGS, List.of()));
     }
 
     private static Action clock(ParsedFields f) {
         if (!f.has(SKEW) && !f.has(DRIFT) && !f.has(JUMP) && !f.has(STROBE)) {
-            throw f.node().error("a clock needs skew, drift, jump or strobe: {target: n2, skew: 3s}");
+            throw f.node().error("'clock' requires skew, drift, jump or strobe, such as {target: n2, skew: 3s}");
         }
         OptionalLong skew = TopologyParser.optionalLong(f, SKEW);
         OptionalLong jump = TopologyParser.optionalLong(f, JUMP);

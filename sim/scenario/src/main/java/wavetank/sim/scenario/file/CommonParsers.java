@@ -112,7 +112,9 @@ final class CommonParsers {
                 wildcardIndex < 0 || text.equals(">") || (wildcardIndex == text.length() - 1 && text.endsWith(".>"));
         if (!SUBJECT.matcher(text).matches() || text.contains("..") || !wildcardIsLast) {
             throw new SyntaxException(
-                    0, "bad subject '" + text + "' (tokens between dots, such as orders.new, orders.*, orders.>)");
+                    0,
+                    "invalid subject '" + text
+                            + "': expected dot-separated tokens such as orders.new, orders.* or orders.>");
         }
         return text;
     }
@@ -128,7 +130,7 @@ final class CommonParsers {
     private static long parsePositiveDuration(String text) {
         long micros = DurationFormat.parse(text);
         if (micros == 0) {
-            throw new SyntaxException(0, "bad duration '" + text + "' (more than 0)");
+            throw new SyntaxException(0, "invalid duration '" + text + "': must be greater than 0");
         }
         return micros;
     }
@@ -150,7 +152,8 @@ final class CommonParsers {
             return new ServerSelector.Union(members(value));
         }
         if (!value.isScalar()) {
-            throw value.error("servers are wanted here, such as n1 or 'leader of ORDERS', not " + value.describeType());
+            throw value.error(
+                    "expected a server selector such as n1 or 'leader of ORDERS', but found " + value.describeType());
         }
         ServerSelector selector = value.parse(SelectorParser::parse);
         ReferenceChecker.forNode(value).checkSelector(selector);
@@ -160,7 +163,7 @@ final class CommonParsers {
     private static List<ServerSelector> members(YamlNode value) {
         List<YamlNode> members = value.list();
         if (members.isEmpty()) {
-            throw value.error("an empty list of servers");
+            throw value.error("the list of servers must not be empty");
         }
         return members.stream().map(CommonParsers::selector).toList();
     }

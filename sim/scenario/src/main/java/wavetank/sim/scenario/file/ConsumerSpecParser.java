@@ -18,7 +18,7 @@ import wavetank.sim.scenario.yaml.ParsedFields;
 /** Parser for the items of a stream's {@code consumers} list. */
 final class ConsumerSpecParser {
     private static final Key<String> NAME = Key.optional(
-            "name", NodeParsers.parsed(text -> NameParser.assetName("consumer", text)), "Name of the consumer.");
+            "name", NodeParsers.parsed(text -> NameParser.assetName("consumer", text)), "Consumer name. Required.");
     private static final Key<AckPolicy> ACK = Key.optional(
             "ack",
             CommonParsers.keywords(
@@ -26,31 +26,33 @@ final class ConsumerSpecParser {
                     Map.entry("explicit", AckPolicy.EXPLICIT),
                     Map.entry("all", AckPolicy.ALL),
                     Map.entry("none", AckPolicy.NONE)),
-            "Default explicit.");
-    private static final Key<Integer> REPLICAS =
-            Key.optional("replicas", NodeParsers.intRange(0, 5), "Default as the stream.");
-    private static final Key<Boolean> EPHEMERAL = Key.optional("ephemeral", NodeParsers.yesNo(), "Default no.");
-    private static final Key<Boolean> PUSH = Key.optional("push", NodeParsers.yesNo(), "Default no: pull.");
+            "Acknowledgement policy. Default: explicit.");
+    private static final Key<Integer> REPLICAS = Key.optional(
+            "replicas",
+            NodeParsers.intRange(0, 5),
+            "Number of replicas. Default: 0, which inherits it from the stream.");
+    private static final Key<Boolean> EPHEMERAL = Key.optional(
+            "ephemeral", NodeParsers.yesNo(), "Creates an ephemeral instead of a durable consumer. Default: no.");
+    private static final Key<Boolean> PUSH =
+            Key.optional("push", NodeParsers.yesNo(), "Creates a push instead of a pull consumer. Default: no.");
     private static final Key<List<String>> FILTER =
-            Key.optional("filter", NodeParsers.oneOrMore(CommonParsers.SUBJECT_PATTERN), "Subjects that it gets.");
-    private static final Key<Long> ACK_WAIT =
-            Key.optional("ack wait", CommonParsers.POSITIVE_DURATION, "Until a message is sent again.");
+            Key.optional("filter", NodeParsers.oneOrMore(CommonParsers.SUBJECT_PATTERN), "Filter subjects.");
+    private static final Key<Long> ACK_WAIT = Key.optional(
+            "ack wait", CommonParsers.POSITIVE_DURATION, "Time until an unacknowledged message is redelivered.");
     private static final Key<List<Long>> BACKOFF = Key.optional(
             "backoff",
             NodeParsers.oneOrMore(CommonParsers.POSITIVE_DURATION),
-            "In place of 'ack wait': until it is sent for the second time, the third, and so on.");
+            "Successive redelivery delays, used instead of 'ack wait'.");
     private static final Key<Integer> MAX_DELIVER =
-            Key.optional("max deliver", CommonParsers.MAX_INT, "How often a message is sent.");
+            Key.optional("max deliver", CommonParsers.MAX_INT, "Maximum number of deliveries per message.");
     private static final Key<Integer> MAX_ACK_PENDING = Key.optional(
-            "max ack pending",
-            CommonParsers.MAX_INT,
-            "How many messages may wait for their acknowledgment; default 1000.");
+            "max ack pending", CommonParsers.MAX_INT, "Maximum number of unacknowledged messages. Default: 1000.");
     private static final Key<Long> UNPROCESSED = Key.optional(
             "unprocessed",
             NodeParsers.longRange(0, Long.MAX_VALUE),
-            "How many of the stream's messages are left for it at t0; default all.");
-    private static final Key<String> LEADER =
-            Key.optional("leader", CommonParsers.nameReference(NameKind.SERVER), "Who leads at t0.");
+            "Number of preloaded messages that are still undelivered at t0. Default: all.");
+    private static final Key<String> LEADER = Key.optional(
+            "leader", CommonParsers.nameReference(NameKind.SERVER), "Server that leads the consumer at t0.");
 
     static final NodeParser<ConsumerSpec> CONSUMER = MapParser.of(
                     ConsumerSpecParser::consumer,
@@ -74,7 +76,7 @@ final class ConsumerSpecParser {
         boolean ephemeral = f.get(EPHEMERAL, false);
         Optional<String> name = f.find(NAME);
         if (name.isEmpty()) {
-            throw f.node().error("'name' is missing");
+            throw f.node().error("missing required key 'name'");
         }
         List<String> filters = f.get(FILTER, List.of());
         ConsumerConfigBuilder builder = ConsumerConfig.builder()

@@ -22,68 +22,86 @@ final class DiskActionParser {
 
     private static final Pattern RECORD = Pattern.compile("record (\\d{1,18})");
 
-    private static final Key<ServerSelector> SERVERS =
-            Key.optional("servers", CommonParsers.SELECTOR, "Which servers; default minority.");
+    static final Key<ServerSelector> SERVERS =
+            Key.optional("servers", CommonParsers.SELECTOR, "Target servers. Default: minority.");
     private static final Key<FileKind> FILE =
-            Key.required("file", NodeParsers.choice("kind of file", FileKind.class), "Which files.");
+            Key.required("file", NodeParsers.choice("file type", FileKind.class), "Type of the affected files.");
     private static final Key<Integer> BITS =
-            Key.optional("bits", NodeParsers.intRange(1, 1_000_000), "Per file; default 2.");
+            Key.optional("bits", NodeParsers.intRange(1, 1_000_000), "Number of bits per file. Default: 2.");
     private static final Key<FilePosition> WHERE = Key.optional(
             "where",
             NodeParsers.parsed(DiskActionParser::parsePosition, "random", "head", "tail", "record 3"),
-            "Default random.");
-    private static final Key<Long> BYTES = Key.optional("bytes", CommonParsers.SIZE, "How much is cut off.");
-    private static final Key<Boolean> ZIPF =
-            Key.optional("zipf", NodeParsers.yesNo(), "A Zipf-distributed part is cut off; the default.");
-    private static final Key<Long> CHUNK = Key.optional("chunk", CommonParsers.SIZE, "Default 4KiB.");
-    private static final Key<Double> PROBABILITY = Key.optional("probability", CommonParsers.FRACTION, "Default 0.5.");
-    private static final Key<Integer> WRITES = Key.optional("writes", NodeParsers.intRange(1, 1_000_000), "Default 1.");
-    private static final Key<Integer> COUNT = Key.optional("count", NodeParsers.intRange(1, 1_000_000), "Default 1.");
+            "Part of the file. Default: random.");
+    private static final Key<Long> BYTES = Key.optional("bytes", CommonParsers.SIZE, "Number of bytes to remove.");
+    private static final Key<Boolean> ZIPF = Key.optional(
+            "zipf", NodeParsers.yesNo(), "Removes a Zipf-distributed amount, which is the default without 'bytes'.");
+    private static final Key<Long> CHUNK = Key.optional("chunk", CommonParsers.SIZE, "Chunk size. Default: 4KiB.");
+    private static final Key<Double> PROBABILITY =
+            Key.optional("probability", CommonParsers.FRACTION, "Probability that a chunk is stale. Default: 0.5.");
+    private static final Key<Integer> WRITES =
+            Key.optional("writes", NodeParsers.intRange(1, 1_000_000), "Number of misdirected writes. Default: 1.");
+    private static final Key<Integer> COUNT =
+            Key.optional("count", NodeParsers.intRange(1, 1_000_000), "Number of affected operations. Default: 1.");
     private static final Key<DiskOperation> OPERATION =
-            Key.required("op", NodeParsers.choice("operation", DiskOperation.class), "What fails.");
-    private static final Key<Double> FACTOR =
-            Key.optional("factor", NodeParsers.doubleRange(1, 1_000_000), "Times slower; default 100.");
+            Key.required("op", NodeParsers.choice("operation", DiskOperation.class), "The operation that fails.");
+    private static final Key<Double> FACTOR = Key.optional(
+            "factor", NodeParsers.doubleRange(1, 1_000_000), "Multiplier for the disk latency. Default: 100.");
 
     static final List<Key<? extends Action>> ALL = List.of(
-            diskFault("flip bits", "Bits change.", DiskActionParser::flipBits, FILE, BITS, WHERE),
-            diskFault("truncate", "The end is gone.", DiskActionParser::truncate, FILE, BYTES, ZIPF),
-            diskFault("tear tail", "Half of the last record.", f -> new Action.TearTail(servers(f), f.get(FILE)), FILE),
-            diskFault("stale chunks", "Chunks go back.", DiskActionParser::staleChunks, FILE, CHUNK, PROBABILITY),
+            diskFault("flip bits", "Flips bits in files.", DiskActionParser::flipBits, FILE, BITS, WHERE),
+            diskFault("truncate", "Removes the end of files.", DiskActionParser::truncate, FILE, BYTES, ZIPF),
+            diskFault(
+                    "tear tail",
+                    "Leaves the last record of files partially written.",
+                    f -> new Action.TearTail(servers(f), f.get(FILE)),
+                    FILE),
+            diskFault(
+                    "stale chunks",
+                    "Reverts chunks of files to older contents.",
+                    DiskActionParser::staleChunks,
+                    FILE,
+                    CHUNK,
+                    PROBABILITY),
             diskFault(
                     "misdirect",
-                    "A write lands elsewhere.",
+                    "Puts writes at the wrong offset.",
                     f -> new Action.Misdirect(servers(f), f.get(FILE), f.get(WRITES, 1)),
                     FILE,
                     WRITES),
             diskFault(
                     "lose fsync",
-                    "A sync does nothing.",
+                    "Makes fsync succeed without persisting anything.",
                     f -> new Action.LoseFsync(servers(f), f.get(FILE), f.get(COUNT, 1)),
                     FILE,
                     COUNT),
             diskFault(
                     "fill disk",
-                    "No space left; then room again, and a restart.",
+                    "Fills the disk. Reverting it restarts the server.",
                     f -> new Action.FillDisk(servers(f))),
             diskFault(
                     "io error",
-                    "An operation fails.",
+                    "Makes disk operations fail.",
                     f -> new Action.IoError(servers(f), f.get(FILE), f.get(OPERATION), f.get(COUNT, 1)),
                     FILE,
                     OPERATION,
                     COUNT),
-            diskFault("slow disk", "Takes longer.", DiskActionParser::slowDisk, FACTOR, NetworkSpecParser.LATENCY),
+            diskFault(
+                    "slow disk",
+                    "Slows the disk by a factor or to a given latency.",
+                    DiskActionParser::slowDisk,
+                    FACTOR,
+                    NetworkSpecParser.LATENCY),
             Key.optional(
                     "budget",
                     NodeParsers.map(NetworkSpecParser.BUDGET_KEYWORD, budget -> (Action) new Action.SetBudget(budget)),
-                    "Whether the last good copy may be hit."));
+                    "Changes the disk fault budget."));
 
     private DiskActionParser() {}
 
     private static Key<Action> diskFault(
             String keyword, String description, Function<ParsedFields, Action> factory, Key<?>... extraKeys) {
         MapParser<Action> parser = ActionKeys.targetedParser(SERVERS, factory, extraKeys);
-        return Key.optional(keyword, parser.hint("target", "here it is called 'servers'"), description);
+        return Key.optional(keyword, parser.hint("target", "use 'servers'"), description);
     }
 
     private static ServerSelector servers(ParsedFields f) {
@@ -98,7 +116,8 @@ final class DiskActionParser {
         }
         var matcher = RECORD.matcher(text);
         if (!matcher.matches()) {
-            throw new SyntaxException(0, "bad place '" + text + "' (random, head, tail, or record 3)");
+            throw new SyntaxException(
+                    0, "invalid file position '" + text + "': expected random, head, tail or 'record N'");
         }
         return new FilePosition(FileRegion.RECORD, OptionalLong.of(Long.parseLong(matcher.group(1))));
     }

@@ -42,42 +42,52 @@ final class NetworkActionParser {
                             List.of(),
                             List.of("one", "majority", "halves", "bridge", "majorities-ring", "leader of X")),
                     new NodeSchema.ListOf(CommonParsers.SELECTOR.schema()))));
-    private static final Key<PartitionLayout> GROUPS =
-            Key.required("groups", LAYOUT, "Who is with whom; the rest form one more group.");
-    private static final Key<Direction> DIRECTION =
-            Key.optional("direction", NodeParsers.choice("direction", Direction.class), "Default both.");
-    private static final Key<PartitionMode> MODE =
-            Key.optional("mode", NodeParsers.choice("mode", PartitionMode.class), "Default blackhole.");
+    private static final Key<PartitionLayout> GROUPS = Key.required(
+            "groups",
+            LAYOUT,
+            "A predefined layout, a selector, or a list of selectors. Unlisted servers form one more group.");
+    private static final Key<Direction> DIRECTION = Key.optional(
+            "direction",
+            NodeParsers.choice("direction", Direction.class),
+            "Blocks traffic in both directions, or only to or from the first group or target. Default: both.");
+    private static final Key<PartitionMode> MODE = Key.optional(
+            "mode",
+            NodeParsers.choice("mode", PartitionMode.class),
+            "Drops traffic silently (blackhole) or also closes connections (reset). Default: blackhole.");
     private static final Key<Boolean> CLIENTS = Key.optional(
-            "clients", NodeParsers.choice("clients", Map.of("keep", true)), "keep: clients still reach it.");
+            "clients", NodeParsers.choice("'clients' value", Map.of("keep", true)), "Keeps clients connected.");
 
-    private static final Key<List<String>> CLUSTERS =
-            Key.required("target", NodeParsers.list(CommonParsers.nameReference(NameKind.CLUSTER)), "Two clusters.");
+    private static final Key<List<String>> CLUSTERS = Key.required(
+            "target", NodeParsers.list(CommonParsers.nameReference(NameKind.CLUSTER)), "The two clusters.");
 
     private static final Key<ServerSelector> SLOW_TARGET =
-            Key.optional("target", CommonParsers.SELECTOR, "All links of these servers.");
+            Key.optional("target", CommonParsers.SELECTOR, "Affects all links of these servers.");
     private static final Key<LinkSelector.Single> SLOW_LINK = Key.optional(
             "link",
             NodeParsers.of(
                     NetworkActionParser::parseLink, new NodeSchema.Text(List.of(), List.of("n1 -> n3", "n1 <-> n3"))),
-            "One link, or both directions of it.");
-    private static final Key<Long> OVER = Key.optional("over", CommonParsers.POSITIVE_DURATION, "Default 5s.");
+            "Affects one link, in one or both directions.");
+    private static final Key<Long> OVER = Key.optional(
+            "over",
+            CommonParsers.POSITIVE_DURATION,
+            "Period over which the servers stall; they recover over a second such period. Default: 5s.");
 
     private static final Key<List<MessageKind>> MESSAGES = Key.required(
             "messages",
-            NodeParsers.oneOrMore(NodeParsers.choice("kind of message", MessageKind.class)),
-            "Which are dropped.");
+            NodeParsers.oneOrMore(NodeParsers.choice("message type", MessageKind.class)),
+            "Message types to drop.");
     private static final Key<ServerSelector> FROM =
-            Key.optional("from", CommonParsers.SELECTOR, "Who sends; default all.");
+            Key.optional("from", CommonParsers.SELECTOR, "Senders. Default: all.");
     private static final Key<ServerSelector> TO =
-            Key.optional("to", CommonParsers.SELECTOR, "Who would get them; default all.");
-    private static final Key<Double> PROBABILITY = Key.optional("probability", CommonParsers.FRACTION, "Default 1.");
+            Key.optional("to", CommonParsers.SELECTOR, "Receivers. Default: all.");
+    private static final Key<Double> PROBABILITY =
+            Key.optional("probability", CommonParsers.FRACTION, "Probability of dropping each message. Default: 1.");
 
     private static final Key<HealTarget> HEAL_TARGET = Key.required(
             "target",
             NodeParsers.of(
                     NetworkActionParser::parseHealTarget, new NodeSchema.Text(List.of(), List.of("all", "F1", "n1"))),
-            "All, a fault, or servers.");
+            "The word all, a fault id, or a server selector.");
 
     static final List<Key<? extends Action>> ALL = List.of(
             Key.optional(
@@ -88,11 +98,11 @@ final class NetworkActionParser {
                                     DIRECTION,
                                     MODE)
                             .withShorthand(GROUPS)
-                            .hint("target", "here it is called 'groups'")),
-                    "Groups of servers lose each other."),
+                            .hint("target", "use 'groups'")),
+                    "Splits the servers into disconnected groups."),
             ActionKeys.serverAction(
                     "isolate",
-                    "Loses everybody.",
+                    "Disconnects servers from other servers and clients.",
                     f -> new Action.Isolate(f.get(ActionKeys.TARGET), direction(f), mode(f), f.get(CLIENTS, false)),
                     DIRECTION,
                     MODE,
@@ -101,7 +111,7 @@ final class NetworkActionParser {
                     "cut gateway",
                     withHints(MapParser.of(NetworkActionParser::cutGateway, CLUSTERS, DIRECTION)
                             .withShorthand(CLUSTERS)),
-                    "Two clusters lose each other."),
+                    "Disconnects two clusters."),
             Key.optional(
                     "slow",
                     withHints(MapParser.of(
@@ -112,23 +122,26 @@ final class NetworkActionParser {
                                     NetworkSpecParser.BANDWIDTH,
                                     NetworkSpecParser.LOSS)
                             .withShorthand(SLOW_TARGET)),
-                    "Links get other parameters."),
-            ActionKeys.serverAction("clog", "Links stall.", f -> new Action.Clog(f.get(ActionKeys.TARGET))),
+                    "Changes the latency, bandwidth or loss of links."),
+            ActionKeys.serverAction(
+                    "clog",
+                    "Stalls all links of the servers, for 5s by default.",
+                    f -> new Action.Clog(f.get(ActionKeys.TARGET))),
             ActionKeys.serverAction(
                     "swizzle",
-                    "Links stall one by one.",
+                    "Stalls and then releases servers in random order.",
                     f -> new Action.Swizzle(f.get(ActionKeys.TARGET), f.get(OVER, 5 * Micros.SECOND)),
                     OVER),
             Key.optional(
                     "drop",
                     withHints(MapParser.of(NetworkActionParser::drop, MESSAGES, FROM, TO, PROBABILITY)
                             .withShorthand(MESSAGES)),
-                    "Messages vanish."),
+                    "Drops messages of the given types."),
             Key.optional(
                     "heal",
                     withHints(MapParser.<Action>of(f -> new Action.Heal(f.get(HEAL_TARGET)), HEAL_TARGET)
                             .withShorthand(HEAL_TARGET)),
-                    "Removes network faults."));
+                    "Reverts network faults."));
 
     private NetworkActionParser() {}
 
@@ -171,14 +184,14 @@ final class NetworkActionParser {
                         value.location(),
                         s -> ReferenceChecker.problemIf(
                                 !suggestion.isEmpty() && !value.context().isDeclared(NameKind.SERVER, text),
-                                "unknown partition '" + text + "'" + suggestion));
+                                "unknown partition layout '" + text + "'" + suggestion));
     }
 
     private static PartitionLayout parseGroups(YamlNode value) {
         List<ServerSelector> groups =
                 value.list().stream().map(CommonParsers.SELECTOR::parse).toList();
         if (groups.isEmpty()) {
-            throw value.error("a partition needs groups: [[n1], [n2, n3]]");
+            throw value.error("'partition' requires at least one group, such as [[n1], [n2, n3]]");
         }
         Set<String> seen = new LinkedHashSet<>();
         for (ServerSelector group : groups) {
@@ -204,7 +217,7 @@ final class NetworkActionParser {
     private static Action cutGateway(ParsedFields f) {
         List<String> clusters = f.get(CLUSTERS);
         if (clusters.size() != 2 || clusters.get(0).equals(clusters.get(1))) {
-            throw f.error(CLUSTERS, "a gateway is between two clusters: [c1, c2]");
+            throw f.error(CLUSTERS, "expected two different clusters, such as [c1, c2]");
         }
         return new Action.CutGateway(clusters.get(0), clusters.get(1), direction(f));
     }
@@ -212,7 +225,8 @@ final class NetworkActionParser {
     private static LinkSelector.Single parseLink(YamlNode value) {
         Matcher link = LINK.matcher(value.text().strip());
         if (!link.matches()) {
-            throw value.error("bad link '" + value.text() + "' (n1 -> n3 for one direction, n1 <-> n3 for both)");
+            throw value.error("invalid link '" + value.text()
+                    + "': expected 'n1 -> n3' for one direction or 'n1 <-> n3' for both");
         }
         ServerSelector from = value.parse(text -> parseEndpoint(link, 1));
         ServerSelector to = value.parse(text -> parseEndpoint(link, 3));
@@ -233,12 +247,12 @@ final class NetworkActionParser {
     private static Action slow(ParsedFields f) {
         f.requireExclusive(SLOW_TARGET, SLOW_LINK, "");
         if (!f.has(SLOW_TARGET) && !f.has(SLOW_LINK)) {
-            throw f.node().error("'target' or 'link' is missing: {link: n1 -> n3, latency: 200ms}");
+            throw f.node().error("'slow' requires 'target' or 'link', such as {link: n1 -> n3, latency: 200ms}");
         }
         if (!f.has(NetworkSpecParser.LATENCY)
                 && !f.has(NetworkSpecParser.BANDWIDTH)
                 && !f.has(NetworkSpecParser.LOSS)) {
-            throw f.node().error("slow needs latency, bandwidth or loss: {target: n1, latency: 200ms}");
+            throw f.node().error("'slow' requires latency, bandwidth or loss, such as {target: n1, latency: 200ms}");
         }
         LinkSelector links = f.find(SLOW_TARGET)
                 .<LinkSelector>map(LinkSelector.OfServers::new)

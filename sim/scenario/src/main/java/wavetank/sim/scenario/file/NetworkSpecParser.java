@@ -22,45 +22,57 @@ import wavetank.sim.scenario.yaml.YamlNode;
 
 /** Parser for the {@code network} and {@code disk} sections. */
 final class NetworkSpecParser {
-    static final Key<LatencySpec> LATENCY = Key.optional("latency", CommonParsers.LATENCY, "How long a message takes.");
-    static final Key<Double> LOSS =
-            Key.optional("loss", CommonParsers.FRACTION, "Share of messages that are lost; with tcp they come late.");
+    static final Key<LatencySpec> LATENCY =
+            Key.optional("latency", CommonParsers.LATENCY, "Delay of each message or operation.");
+    static final Key<Double> LOSS = Key.optional(
+            "loss", CommonParsers.FRACTION, "Probability that a message is lost. With tcp, it is delayed instead.");
     static final Key<Long> BANDWIDTH = Key.optional("bandwidth", CommonParsers.BANDWIDTH, "Bytes per second.");
-    private static final Key<Double> DUPLICATE =
-            Key.optional("duplicate", CommonParsers.FRACTION, "Share of messages that come twice; datagram only.");
-    private static final Key<Double> REORDER =
-            Key.optional("reorder", CommonParsers.FRACTION, "Share of messages with an extra latency; datagram only.");
+    private static final Key<Double> DUPLICATE = Key.optional(
+            "duplicate",
+            CommonParsers.FRACTION,
+            "Probability that a message is duplicated. Requires the datagram transport.");
+    private static final Key<Double> REORDER = Key.optional(
+            "reorder",
+            CommonParsers.FRACTION,
+            "Probability that a message is delayed out of order. Requires the datagram transport.");
     private static final Key<Long> CAPACITY = Key.optional(
             "capacity",
             NodeParsers.longRange(1, Long.MAX_VALUE),
-            "Datagrams that may wait to leave; with tcp all may.");
+            "Maximum number of queued datagrams. Ignored with tcp.");
     private static final MapParser<LinkRule> RULE =
             MapParser.of(NetworkSpecParser::rule, LATENCY, LOSS, DUPLICATE, REORDER, BANDWIDTH, CAPACITY);
 
     private static final Pattern PAIR = Pattern.compile("\\s*(\\S+?)\\s*(<?->)\\s*(\\S+?)\\s*");
-    private static final Key<LinkRule> ROUTE = Key.optional("route", RULE, "Links within a cluster.");
-    private static final Key<LinkRule> GATEWAY = Key.optional("gateway", RULE, "Links between clusters.");
-    private static final Key<LinkRule> CLIENT = Key.optional("client", RULE, "Links of clients; always tcp.");
+    private static final Key<LinkRule> ROUTE =
+            Key.optional("route", RULE, "Links within a cluster. Default latency: lognormal(250us, 1ms).");
+    private static final Key<LinkRule> GATEWAY =
+            Key.optional("gateway", RULE, "Links between clusters. Default latency: lognormal(20ms, 35ms).");
+    private static final Key<LinkRule> CLIENT =
+            Key.optional("client", RULE, "Client connections, which always use tcp. Default latency: 100us.");
     private static final Key<Transport> TRANSPORT = Key.optional(
             "transport",
             NodeParsers.choice("transport", Transport.class),
-            "Default tcp; datagram: RAFT messages are lost, doubled, reordered.");
+            "With datagram, Raft messages can be lost, duplicated and reordered. Default: tcp.");
     static final NodeParser<NetworkSpec> NETWORK = MapParser.of(
                     NetworkSpecParser::network, ROUTE, GATEWAY, CLIENT, TRANSPORT)
             .withPatternKeys(PAIR, "n1 -> n2", RULE);
 
-    private static final Key<LatencySpec> WRITE = Key.optional("write", CommonParsers.LATENCY, "Default 30us.");
+    private static final Key<LatencySpec> WRITE =
+            Key.optional("write", CommonParsers.LATENCY, "Latency of a write. Default: 30us.");
     private static final Key<LatencySpec> FSYNC =
-            Key.optional("fsync", CommonParsers.LATENCY, "Default lognormal(1600us, 13ms).");
-    private static final Key<LatencySpec> READ =
-            Key.optional("read", CommonParsers.LATENCY, "Per 64KiB, after a crash; default 50us.");
+            Key.optional("fsync", CommonParsers.LATENCY, "Latency of an fsync. Default: lognormal(1600us, 13ms).");
+    private static final Key<LatencySpec> READ = Key.optional(
+            "read", CommonParsers.LATENCY, "Latency of reading 64KiB during crash recovery. Default: 50us.");
     static final NodeParser<DiskSpec.Budget> BUDGET_KEYWORD = NodeParsers.choice("budget", DiskSpec.Budget.class);
-    private static final Key<DiskSpec.Budget> BUDGET =
-            Key.optional("budget", BUDGET_KEYWORD, "Whether a disk fault may hit the last good copy.");
+    private static final Key<DiskSpec.Budget> BUDGET = Key.optional(
+            "budget",
+            BUDGET_KEYWORD,
+            "With recoverable, a disk fault is skipped if it would leave a group without a majority of intact"
+                    + " replicas. Default: unrestricted.");
     static final NodeParser<DiskSpec> DISK = MapParser.of(NetworkSpecParser::disk, WRITE, FSYNC, READ, BUDGET);
 
-    private static final String NEEDS_DATAGRAM = " needs transport: datagram";
-    private static final String NEVER_DATAGRAM = " is for links between servers: clients always speak tcp";
+    private static final String NEEDS_DATAGRAM = " requires 'transport: datagram'";
+    private static final String NEVER_DATAGRAM = " applies only to links between servers; clients always use tcp";
 
     private NetworkSpecParser() {}
 

@@ -26,13 +26,13 @@ final class OperationParser {
     private static final String ADMIN = "admin";
 
     private static final Key<TextTemplate> SUBJECT =
-            Key.required("subject", CommonParsers.TEMPLATE, "Subject of the request.");
+            Key.required("subject", CommonParsers.TEMPLATE, "Request subject.");
     private static final Key<TextTemplate> BODY = Key.optional(
             "body",
             NodeParsers.of(OperationParser::body, new NodeSchema.Any()),
-            "Body of the request: JSON as a text, or what becomes JSON.");
-    private static final Key<String> AS =
-            Key.optional("as", NodeParsers.text("app", ADMIN), "User; default as of commands.");
+            "Request body: a JSON string, or YAML that is converted to JSON.");
+    private static final Key<String> AS = Key.optional(
+            "as", NodeParsers.text("app", ADMIN), "User that sends the request. Default: the scenario's user.");
 
     private static final NodeParser<Optional<String>> WORKLOAD =
             NodeParsers.of(OperationParser::workload, new NodeSchema.Text(List.of(), List.of("all")));
@@ -42,24 +42,35 @@ final class OperationParser {
                     "step-down",
                     NodeParsers.of(
                             OperationParser::stepDown, new NodeSchema.Text(List.of(), List.of("ORDERS", "meta"))),
-                    "A leader is asked to hand over; nobody waits."),
+                    "Asks a group's leader to step down, without waiting."),
             Key.optional(
-                    "run", NodeParsers.map(CommonParsers.COMMAND, Action.Run::new), "A command that must succeed."),
+                    "run",
+                    NodeParsers.map(CommonParsers.COMMAND, Action.Run::new),
+                    "Runs a nats command, which must succeed."),
             Key.optional(
                     "show",
                     NodeParsers.map(CommonParsers.COMMAND, Action.Show::new),
-                    "A command whose output is shown."),
-            Key.optional("api", MapParser.of(OperationParser::api, SUBJECT, BODY, AS), "A raw request."),
+                    "Runs a nats command and ignores its exit status."),
+            Key.optional(
+                    "api",
+                    MapParser.of(OperationParser::api, SUBJECT, BODY, AS),
+                    "Sends a raw API request and prints the response."),
             Key.optional(
                     "explain",
                     NodeParsers.of(
                             OperationParser::explain,
                             new NodeSchema.Text(List.of(), List.of("placement X", "leader X"))),
-                    "A question to the simulator."),
-            Key.optional("start workload", NodeParsers.map(WORKLOAD, Action.StartWorkload::new), "Name or all."),
-            Key.optional("stop workload", NodeParsers.map(WORKLOAD, Action.StopWorkload::new), "Name or all."),
-            Key.optional("mark", NodeParsers.map(NodeParsers.text(), Action.Mark::new), "A line in the output."),
-            Key.optional("wait", NodeParsers.map(CommonParsers.DURATION, Action.Wait::new), "Time passes."));
+                    "Explains a placement, election, lag or quorum."),
+            Key.optional(
+                    "start workload",
+                    NodeParsers.map(WORKLOAD, Action.StartWorkload::new),
+                    "Starts the named workload, or all."),
+            Key.optional(
+                    "stop workload",
+                    NodeParsers.map(WORKLOAD, Action.StopWorkload::new),
+                    "Stops the named workload, or all."),
+            Key.optional("mark", NodeParsers.map(NodeParsers.text(), Action.Mark::new), "Prints a line in the output."),
+            Key.optional("wait", NodeParsers.map(CommonParsers.DURATION, Action.Wait::new), "Advances virtual time."));
 
     private OperationParser() {}
 
@@ -71,7 +82,7 @@ final class OperationParser {
 
     private static Action api(ParsedFields f) {
         if (f.get(SUBJECT).text().isBlank()) {
-            throw f.error(SUBJECT, "a request needs a subject, such as $JS.API.INFO");
+            throw f.error(SUBJECT, "'api' requires a subject, such as $JS.API.INFO");
         }
         f.find(AS).filter(user -> !user.equals(ADMIN)).ifPresent(user -> f.context()
                 .defer(f.nodeOf(AS).location(), s -> AccountParser.checkUser(s.accounts(), user)));
@@ -92,7 +103,7 @@ final class OperationParser {
         String topic = words.isEmpty() ? "" : words.get(0).text();
         if (!EXPLAIN_TOPICS.contains(topic)) {
             String suggestion = SpellingSuggester.didYouMean(topic, EXPLAIN_TOPICS);
-            throw value.error("unknown question '" + topic + "'"
+            throw value.error("unknown explain topic '" + topic + "'"
                     + (suggestion.isEmpty() ? " (known: " + String.join(", ", EXPLAIN_TOPICS) + ")" : suggestion));
         }
         return new Action.Explain(CommonParsers.TEMPLATE.parse(value), words);

@@ -138,7 +138,7 @@ final class ReferenceChecker {
             context.defer(
                     location,
                     s -> problemIf(
-                            !s.seeds().isMultiple(), "'% of seeds' needs several seeds, such as 'seed: 1..100'"));
+                            !s.seeds().isMultiple(), "'% of seeds' requires several seeds, such as 'seed: 1..100'"));
         }
     }
 
@@ -230,11 +230,11 @@ final class ReferenceChecker {
         context.defer(location, s -> {
             if (!context.labels().contains(name)) {
                 String suggestion = SpellingSuggester.didYouMean(name, context.labels());
-                return Optional.of("unknown name '$" + name + "'"
-                        + (suggestion.isEmpty() ? " (an entry gives it with 'as: " + name + "')" : suggestion));
+                return Optional.of("unknown label '$" + name + "'"
+                        + (suggestion.isEmpty() ? " (declare it in an entry with 'as: " + name + "')" : suggestion));
             }
             boolean known = isPrecededBy(s, location, entry -> entry.as().equals(Optional.of(name)));
-            return problemIf(!known, "'$" + name + "' is used before an entry gives it with 'as: " + name + "'");
+            return problemIf(!known, "'$" + name + "' is used before an entry declares it with 'as: " + name + "'");
         });
     }
 
@@ -244,7 +244,7 @@ final class ReferenceChecker {
                 location,
                 s -> problemIf(
                         !isPrecededBy(s, location, entry -> TimelineParser.selectsServers(entry.action())),
-                        "'that server' needs an action before it that chooses servers"));
+                        "'that server' requires an earlier action that selects servers"));
     }
 
     /**
@@ -275,7 +275,7 @@ final class ReferenceChecker {
                     || !s.faults().isEmpty()
                     || s.timeline().stream().anyMatch(entry -> entry.trigger() instanceof Trigger.Every);
             boolean known = isUnbounded || (id.length() <= 9 && isWithinCount(id, faults));
-            return problemIf(!known, "there is no fault " + id + " (the timeline applies " + faults + ")");
+            return problemIf(!known, "unknown fault " + id + " (faults in the timeline: " + faults + ")");
         });
     }
 

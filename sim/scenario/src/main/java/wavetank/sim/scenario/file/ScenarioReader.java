@@ -36,9 +36,10 @@ public final class ScenarioReader {
                 .orElseThrow(() -> new ScenarioException(
                         fileName,
                         SourceLocation.UNKNOWN,
-                        "the file is empty; a scenario has at least 'scenario' and 'servers'"));
+                        "the file is empty: expected at least the keys 'scenario' and 'servers'"));
         if (!root.isMap()) {
-            throw root.error("a scenario is a map with at least 'scenario' and 'servers', not " + root.describeType());
+            throw root.error(
+                    "expected a map with at least the keys 'scenario' and 'servers', but found " + root.describeType());
         }
         override.or(() -> root.find(ScenarioSchema.SERVERS.name()).flatMap(TopologyParser::readConfFiles))
                 .ifPresent(root.context()::setClusterDefinition);

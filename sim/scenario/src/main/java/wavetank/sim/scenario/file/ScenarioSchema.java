@@ -38,68 +38,86 @@ import wavetank.sim.scenario.yaml.ParsedFields;
 /** The top-level keys of a scenario file, in their conventional order. */
 final class ScenarioSchema {
     private static final Key<String> TITLE = Key.required("scenario", NodeParsers.text(), "One-line title.");
-    private static final Key<String> ABOUT = Key.optional("about", NodeParsers.text(), "Why it is interesting.");
+    private static final Key<String> ABOUT = Key.optional("about", NodeParsers.text(), "Free-form description.");
     private static final Key<String> VERSION = Key.optional(
-            "version", NodeParsers.parsed(ScenarioSchema::version, "1"), "Version of this format; default 1.");
-    private static final Key<ServerProfile> SERVER =
-            Key.optional("server", CommonParsers.PROFILE, "Whose behaviour is shown; default 2.14.5.");
-    private static final Key<TimingProfile> TIMING =
-            Key.optional("timing", NodeParsers.choice("timing", TimingProfile.class), "Default production.");
+            "version", NodeParsers.parsed(ScenarioSchema::version, "1"), "Version of the file format. Default: 1.");
+    private static final Key<ServerProfile> SERVER = Key.optional(
+            "server",
+            CommonParsers.PROFILE,
+            "The nats-server version to simulate, or textbook for Raft as in the paper. Default: 2.14.5.");
+    private static final Key<TimingProfile> TIMING = Key.optional(
+            "timing",
+            NodeParsers.choice("timing", TimingProfile.class),
+            "Raft timeouts of a production server or of the nats-server test suite. Default: production.");
     private static final Key<Seeds> SEED = Key.optional(
             "seed",
             NodeParsers.map(
                     NodeParsers.oneOrMore(NodeParsers.parsed(SeedRangeParser::parse, "42", "1..100")), Seeds::new),
-            "A number, a list or a range; default 1.");
+            "Random seeds; the scenario runs once per seed. Default: 1.");
     private static final Key<Instant> EPOCH = Key.optional(
             "epoch",
             NodeParsers.parsed(ScenarioSchema::epoch, "2026-01-01T00:00:00Z"),
-            "Wall clock at virtual time 0.");
+            "Wall-clock time at which the simulation starts. Default: 2026-01-01T00:00:00Z.");
     private static final Key<ZoneId> ZONE = Key.optional(
-            "zone", NodeParsers.parsed(ScenarioSchema::zone, "UTC", "Europe/Vienna"), "Local zone of reports.");
+            "zone",
+            NodeParsers.parsed(ScenarioSchema::zone, "UTC", "Europe/Vienna"),
+            "Time zone of reports. Default: UTC.");
     static final Key<TopologyParser.ServerList> SERVERS = Key.optional(
             "servers",
             TopologyParser.SERVERS_OR_FILES,
-            "How many servers, a list of them, or their configuration files.");
+            "The servers of a single cluster: a count, a list, or their configuration files.");
     private static final Key<String> CLUSTER =
-            Key.optional("cluster", TopologyParser.CLUSTER_NAME, "Name of the cluster; default C1.");
+            Key.optional("cluster", TopologyParser.CLUSTER_NAME, "Name of the single cluster. Default: C1.");
     private static final Key<List<Topology.Cluster>> CLUSTERS =
-            Key.optional("clusters", TopologyParser.CLUSTERS, "Several clusters, instead of servers.");
+            Key.optional("clusters", TopologyParser.CLUSTERS, "The clusters of a supercluster, instead of 'servers'.");
     private static final Key<String> META_LEADER = Key.optional(
-            "meta leader", CommonParsers.nameReference(NameKind.SERVER), "Who leads the meta group at t0.");
+            "meta leader", CommonParsers.nameReference(NameKind.SERVER), "Server that leads the meta group at t0.");
     static final Key<List<AccountSpec>> ACCOUNTS =
-            Key.optional("accounts", AccountParser.ACCOUNTS, "Default APP; $SYS always exists.");
+            Key.optional("accounts", AccountParser.ACCOUNTS, "Accounts. APP and $SYS always exist.");
     private static final Key<String> USER = Key.optional(
             "user",
             NodeParsers.text("app"),
-            "Who runs commands that name nobody; default the first account's first user.");
+            "User for commands that specify none. Default: the first user of the first JetStream account.");
     private static final Key<ServerConfig> CONFIG =
-            Key.optional("config", NodeParsers.lazy(() -> ServerConfigParser.CONFIG), "Options of the servers.");
-    private static final Key<NetworkSpec> NETWORK =
-            Key.optional("network", NodeParsers.lazy(() -> NetworkSpecParser.NETWORK), "Links.");
-    private static final Key<DiskSpec> DISK =
-            Key.optional("disk", NodeParsers.lazy(() -> NetworkSpecParser.DISK), "Disks.");
-    private static final Key<List<StreamSpec>> STREAMS =
-            Key.optional("streams", NodeParsers.lazy(() -> StreamSpecParser.STREAMS), "Streams that exist before t0.");
+            Key.optional("config", NodeParsers.lazy(() -> ServerConfigParser.CONFIG), "Options for all servers.");
+    private static final Key<NetworkSpec> NETWORK = Key.optional(
+            "network", NodeParsers.lazy(() -> NetworkSpecParser.NETWORK), "Network latency, loss and bandwidth.");
+    private static final Key<DiskSpec> DISK = Key.optional(
+            "disk", NodeParsers.lazy(() -> NetworkSpecParser.DISK), "Disk latencies and the disk fault budget.");
+    private static final Key<List<StreamSpec>> STREAMS = Key.optional(
+            "streams", NodeParsers.lazy(() -> StreamSpecParser.STREAMS), "Streams that are created before t0.");
     private static final Key<List<WorkloadSpec>> WORKLOAD =
-            Key.optional("workload", NodeParsers.lazy(() -> WorkloadParser.WORKLOADS), "What clients do.");
+            Key.optional("workload", NodeParsers.lazy(() -> WorkloadParser.WORKLOADS), "Client load.");
     static final Key<List<TimelineEntry>> TIMELINE =
-            Key.optional("timeline", NodeParsers.lazy(() -> TimelineParser.TIMELINE), "What happens.");
+            Key.optional("timeline", NodeParsers.lazy(() -> TimelineParser.TIMELINE), "Actions to perform, in order.");
     private static final Key<List<TimelineEntry>> FAULTS = Key.optional(
-            "faults", NodeParsers.lazy(() -> TimelineParser.FAULTS), "Faults at set times, beside the timeline.");
+            "faults",
+            NodeParsers.lazy(() -> TimelineParser.FAULTS),
+            "Faults at fixed times, independent of the timeline.");
     private static final Key<NemesisSpec> NEMESIS =
-            Key.optional("nemesis", NodeParsers.lazy(() -> VerificationParser.NEMESIS), "Faults by chance.");
+            Key.optional("nemesis", NodeParsers.lazy(() -> VerificationParser.NEMESIS), "Random faults.");
     private static final Key<Long> RUN_FOR = Key.optional(
-            "run for", CommonParsers.POSITIVE_DURATION, "How long, timeline included; default the last entry + 30s.");
-    private static final Key<SettleSpec> SETTLE =
-            Key.optional("settle", NodeParsers.lazy(() -> VerificationParser.SETTLE), "What is healed at the end.");
-    private static final Key<CheckSettings> CHECKS =
-            Key.optional("checks", NodeParsers.lazy(() -> VerificationParser.CHECKS), "Which checkers run.");
+            "run for",
+            CommonParsers.POSITIVE_DURATION,
+            "Length of the run from t0. Default: until 30s after the last timeline entry.");
+    private static final Key<SettleSpec> SETTLE = Key.optional(
+            "settle",
+            NodeParsers.lazy(() -> VerificationParser.SETTLE),
+            "Whether to revert faults and check recovery at the end. Default: yes.");
+    private static final Key<CheckSettings> CHECKS = Key.optional(
+            "checks", NodeParsers.lazy(() -> VerificationParser.CHECKS), "Settings of the invariant checker.");
     private static final Key<List<AllowedAnomaly>> ALLOW = Key.optional(
-            "allow", NodeParsers.lazy(() -> VerificationParser.ALLOW), "Anomalies that do not fail the run.");
-    private static final Key<List<DeclaredExpectation>> EXPECT =
-            Key.optional("expect", NodeParsers.lazy(() -> VerificationParser.EXPECT), "What must come out.");
-    private static final Key<List<NatsCommandLine>> SHOW =
-            Key.optional("show", NodeParsers.oneOrMore(CommonParsers.COMMAND), "Commands at the end.");
+            "allow",
+            NodeParsers.lazy(() -> VerificationParser.ALLOW),
+            "Invariants whose anomalies do not fail the run.");
+    private static final Key<List<DeclaredExpectation>> EXPECT = Key.optional(
+            "expect",
+            NodeParsers.lazy(() -> VerificationParser.EXPECT),
+            "Expectations evaluated at the end of the run.");
+    private static final Key<List<NatsCommandLine>> SHOW = Key.optional(
+            "show",
+            NodeParsers.oneOrMore(CommonParsers.COMMAND),
+            "Commands whose output is printed at the end of 'run for'.");
 
     static final MapParser<Scenario> SCENARIO = MapParser.of(
                     ScenarioSchema::scenario,
@@ -131,9 +149,9 @@ final class ScenarioSchema {
                     ALLOW,
                     EXPECT,
                     SHOW)
-            .hint("seeds", "here it is called 'seed', ranges too")
-            .hint("name", "the title is called 'scenario'")
-            .hint("title", "the title is called 'scenario'");
+            .hint("seeds", "use 'seed', which also accepts ranges")
+            .hint("name", "use 'scenario' for the title")
+            .hint("title", "use 'scenario' for the title");
 
     private ScenarioSchema() {}
 
@@ -176,16 +194,16 @@ final class ScenarioSchema {
     }
 
     private static Topology topology(ParsedFields f) {
-        f.requireExclusive(SERVERS, CLUSTERS, " (the servers of a cluster stand inside it)");
+        f.requireExclusive(SERVERS, CLUSTERS, " (list the servers inside each cluster)");
         f.requireExclusive(CLUSTER, CLUSTERS, "");
         if (f.has(CLUSTERS)) {
             if (f.get(CLUSTERS).isEmpty()) {
-                throw f.error(CLUSTERS, "at least one cluster is needed");
+                throw f.error(CLUSTERS, "at least one cluster is required");
             }
             return new Topology(f.get(CLUSTERS));
         }
         if (!f.has(SERVERS)) {
-            throw f.node().error("'servers' (or 'clusters') is missing");
+            throw f.node().error("missing required key 'servers' or 'clusters'");
         }
         String cluster = f.get(CLUSTER, "C1");
         f.context().declare(NameKind.CLUSTER, cluster, f.location(CLUSTER));
@@ -198,7 +216,7 @@ final class ScenarioSchema {
         boolean isFromFiles = f.has(SERVERS) && f.nodeOf(SERVERS).isMap();
         for (Key<?> key : List.of(SERVERS, CLUSTER, CLUSTERS, ACCOUNTS)) {
             if (isFromFiles && !key.equals(SERVERS)) {
-                f.requireExclusive(SERVERS, key, " (the configuration files say it)");
+                f.requireExclusive(SERVERS, key, " (the configuration files define it)");
             }
             if (f.has(key)) {
                 context.undeclareWithin(new ParseContext.Span(
@@ -239,7 +257,7 @@ final class ScenarioSchema {
 
     private static String version(String text) {
         if (!text.equals("1")) {
-            throw new SyntaxException(0, "version " + text + " of the format is not known (this is version 1)");
+            throw new SyntaxException(0, "unsupported format version " + text + ": expected 1");
         }
         return text;
     }
@@ -248,7 +266,8 @@ final class ScenarioSchema {
         try {
             return OffsetDateTime.parse(text).toInstant();
         } catch (DateTimeException e) {
-            throw new SyntaxException(0, "bad time '" + text + "' (RFC 3339, such as 2026-01-01T00:00:00Z)");
+            throw new SyntaxException(
+                    0, "invalid time '" + text + "': expected RFC 3339, such as 2026-01-01T00:00:00Z");
         }
     }
 
@@ -256,7 +275,8 @@ final class ScenarioSchema {
         try {
             return ZoneId.of(text);
         } catch (DateTimeException e) {
-            throw new SyntaxException(0, "unknown zone '" + text + "' (such as UTC or Europe/Vienna)");
+            throw new SyntaxException(
+                    0, "unknown time zone '" + text + "': expected a name such as UTC or Europe/Vienna");
         }
     }
 }

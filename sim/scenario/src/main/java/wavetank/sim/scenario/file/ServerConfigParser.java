@@ -18,21 +18,29 @@ final class ServerConfigParser {
     private static final Key<Sync> SYNC_INTERVAL = Key.optional(
             "sync_interval",
             NodeParsers.parsed(ServerConfigParser::parseSync, "2m", "always"),
-            "Between two syncs; default 2m.");
+            "Interval between fsyncs, or always to sync every write. Default: 2m.");
     private static final Key<Long> PING_INTERVAL =
-            Key.optional("ping_interval", CommonParsers.POSITIVE_DURATION, "Between two pings; default 2m.");
+            Key.optional("ping_interval", CommonParsers.POSITIVE_DURATION, "Interval between pings. Default: 2m.");
     private static final Key<Long> LAME_DUCK_DURATION = Key.optional(
-            "lame_duck_duration", CommonParsers.POSITIVE_DURATION, "Within which clients are closed; default 2m.");
+            "lame_duck_duration",
+            CommonParsers.POSITIVE_DURATION,
+            "Period over which lame duck mode disconnects clients. Default: 2m.");
     private static final Key<Long> LAME_DUCK_GRACE_PERIOD = Key.optional(
-            "lame_duck_grace_period", CommonParsers.DURATION, "Before the first of them is closed; default 10s.");
-    private static final Key<Integer> MAX_HA_ASSETS =
-            Key.optional("max_ha_assets", NodeParsers.intRange(0, Integer.MAX_VALUE), "Replicated assets per server.");
-    private static final Key<String> UNIQUE_TAG =
-            Key.optional("unique_tag", NodeParsers.text("az:"), "Prefix of the tag that tells failure zones apart.");
+            "lame_duck_grace_period",
+            CommonParsers.DURATION,
+            "Delay before lame duck mode disconnects the first client. Default: 10s.");
+    private static final Key<Integer> MAX_HA_ASSETS = Key.optional(
+            "max_ha_assets",
+            NodeParsers.intRange(0, Integer.MAX_VALUE),
+            "Maximum number of replicated streams and consumers per server.");
+    private static final Key<String> UNIQUE_TAG = Key.optional(
+            "unique_tag", NodeParsers.text("az:"), "Tag prefix whose value must differ between a stream's replicas.");
     private static final Key<Long> META_COMPACT = Key.optional(
-            "meta_compact", NodeParsers.longRange(0, Long.MAX_VALUE), "Entries of the meta group before a snapshot.");
+            "meta_compact",
+            NodeParsers.longRange(0, Long.MAX_VALUE),
+            "Number of meta log entries that triggers a snapshot.");
     private static final Key<Long> META_COMPACT_SIZE =
-            Key.optional("meta_compact_size", CommonParsers.SIZE, "Bytes of them before a snapshot.");
+            Key.optional("meta_compact_size", CommonParsers.SIZE, "Size of the meta log that triggers a snapshot.");
 
     static final NodeParser<ServerConfig> CONFIG = MapParser.of(
             ServerConfigParser::config,
@@ -54,7 +62,7 @@ final class ServerConfigParser {
         }
         long micros = DurationFormat.parse(text);
         if (micros < Micros.MILLISECOND) {
-            throw new SyntaxException(0, "bad sync_interval '" + text + "' (at least 1ms; 'always' for every write)");
+            throw new SyntaxException(0, "invalid sync_interval '" + text + "': expected at least 1ms, or 'always'");
         }
         return new Sync(false, micros);
     }

@@ -56,69 +56,72 @@ final class StreamSpecParser {
     private static final NodeParser<Long> NANOS = NodeParsers.map(CommonParsers.DURATION, CommonParsers::toNanos);
     private static final NodeParser<Integer> REPLICA_COUNT = NodeParsers.intRange(1, 5);
 
-    private static final Key<String> SRC = Key.required("src", NodeParsers.text(), "Subjects that are taken.");
-    private static final Key<String> DEST = Key.optional("dest", NodeParsers.text(), "What they become.");
-    private static final Key<Boolean> HEADERS_ONLY = Key.optional("headers_only", NodeParsers.yesNo(), "No payloads.");
+    private static final Key<String> SRC = Key.required("src", NodeParsers.text(), "Source subject pattern.");
+    private static final Key<String> DEST = Key.optional("dest", NodeParsers.text(), "Destination subject pattern.");
+    private static final Key<Boolean> HEADERS_ONLY =
+            Key.optional("headers_only", NodeParsers.yesNo(), "Republishes only the headers.");
     private static final NodeParser<SubjectTransform> TRANSFORM =
             MapParser.of(f -> new SubjectTransform(f.get(SRC), f.get(DEST, "")), SRC, DEST);
     private static final NodeParser<Republish> REPUBLISH = MapParser.of(
             f -> new Republish(f.get(SRC), f.get(DEST, ""), f.get(HEADERS_ONLY, false)), SRC, DEST, HEADERS_ONLY);
 
-    private static final Key<String> SOURCE = Key.required("name", CommonParsers.STREAM, "The stream that is copied.");
+    private static final Key<String> SOURCE = Key.required("name", CommonParsers.STREAM, "Name of the origin stream.");
     private static final Key<Long> START =
-            Key.optional("opt_start_seq", NodeParsers.longRange(0, Long.MAX_VALUE), "First sequence that is copied.");
+            Key.optional("opt_start_seq", NodeParsers.longRange(0, Long.MAX_VALUE), "First sequence to replicate.");
     private static final Key<String> SOURCE_FILTER =
-            Key.optional("filter_subject", CommonParsers.SUBJECT_PATTERN, "Subjects that are copied.");
-    private static final Key<List<SubjectTransform>> TRANSFORMS =
-            Key.optional("subject_transforms", NodeParsers.list(TRANSFORM), "New subjects of the copies.");
-    private static final Key<String> EXTERNAL_API = Key.required("api", NodeParsers.text(), "Prefix of its API.");
+            Key.optional("filter_subject", CommonParsers.SUBJECT_PATTERN, "Replicates only matching subjects.");
+    private static final Key<List<SubjectTransform>> TRANSFORMS = Key.optional(
+            "subject_transforms", NodeParsers.list(TRANSFORM), "Subject transforms for replicated messages.");
+    private static final Key<String> EXTERNAL_API =
+            Key.required("api", NodeParsers.text(), "API prefix of the origin.");
     private static final Key<String> EXTERNAL_DELIVER =
-            Key.optional("deliver", NodeParsers.text(), "Prefix of deliveries.");
+            Key.optional("deliver", NodeParsers.text(), "Delivery subject prefix.");
     private static final Key<ExternalStream> EXTERNAL = Key.optional(
             "external",
             MapParser.of(
                     f -> new ExternalStream(f.get(EXTERNAL_API), f.get(EXTERNAL_DELIVER, "")),
                     EXTERNAL_API,
                     EXTERNAL_DELIVER),
-            "A stream of another account.");
+            "Access to an origin in another account.");
     private static final NodeParser<StreamSource> STREAM_SOURCE = MapParser.of(
                     StreamSpecParser::source, SOURCE, START, SOURCE_FILTER, TRANSFORMS, EXTERNAL)
             .withShorthand(SOURCE);
 
     private static final Key<String> PLACEMENT_CLUSTER =
-            Key.optional("cluster", CommonParsers.nameReference(NameKind.CLUSTER), "Where the replicas live.");
+            Key.optional("cluster", CommonParsers.nameReference(NameKind.CLUSTER), "Cluster that hosts the replicas.");
     private static final Key<List<String>> PLACEMENT_TAGS =
-            Key.optional("tags", TopologyParser.TAGS, "Tags that its servers have.");
+            Key.optional("tags", TopologyParser.TAGS, "Tags that the servers must have.");
     private static final NodeParser<Placement> PLACEMENT = MapParser.of(
             f -> new Placement(f.get(PLACEMENT_CLUSTER, ""), f.get(PLACEMENT_TAGS, List.of()), ""),
             PLACEMENT_CLUSTER,
             PLACEMENT_TAGS);
-    private static final Key<Long> INACTIVE = Key.optional("inactive_threshold", NANOS, "Idle time of an ephemeral.");
+    private static final Key<Long> INACTIVE =
+            Key.optional("inactive_threshold", NANOS, "Idle time after which a consumer is deleted.");
     private static final Key<Integer> MAX_ACK_PENDING =
-            Key.optional("max_ack_pending", CommonParsers.MAX_INT, "Unacknowledged messages.");
+            Key.optional("max_ack_pending", CommonParsers.MAX_INT, "Maximum number of unacknowledged messages.");
     private static final NodeParser<ConsumerLimits> LIMITS = MapParser.of(
             f -> new ConsumerLimits(f.get(INACTIVE, 0L), f.get(MAX_ACK_PENDING, 0)), INACTIVE, MAX_ACK_PENDING);
 
     private static final Key<String> NAME = Key.required(
             "name",
             CommonParsers.nameDeclaration(NameKind.STREAM, text -> NameParser.assetName("stream", text)),
-            "Name of the stream.");
-    private static final Key<Integer> REPLICAS = Key.optional("replicas", REPLICA_COUNT, "1 to 5; default 1.");
-    private static final Key<Placement> PLACEMENT_KEY =
-            Key.optional("placement", PLACEMENT, "Where replicas may live.");
+            "Stream name.");
+    private static final Key<Integer> REPLICAS =
+            Key.optional("replicas", REPLICA_COUNT, "Number of replicas. Default: 1.");
+    private static final Key<Placement> PLACEMENT_KEY = Key.optional("placement", PLACEMENT, "Placement constraints.");
 
     private static final List<Setting<?>> SETTINGS = List.of(
             setting(
                     "subjects",
                     NodeParsers.oneOrMore(CommonParsers.SUBJECT_PATTERN),
-                    "What it captures.",
+                    "Subjects to capture. Default: the stream name.",
                     (c, v) -> c.subjects(v)),
             new Setting<>(REPLICAS, (c, v) -> c.numReplicas(v)),
             setting(
                     "storage",
                     CommonParsers.keywords(
                             "storage", Map.entry("file", Storage.FILE), Map.entry("memory", Storage.MEMORY)),
-                    "Default file.",
+                    "Storage type. Default: file.",
                     (c, v) -> c.storage(v)),
             setting(
                     "retention",
@@ -127,79 +130,106 @@ final class StreamSpecParser {
                             Map.entry("limits", Retention.LIMITS),
                             Map.entry("interest", Retention.INTEREST),
                             Map.entry("workqueue", Retention.WORK_QUEUE)),
-                    "Default limits.",
+                    "Retention policy. Default: limits.",
                     (c, v) -> c.retention(v)),
             setting(
                     "discard",
                     CommonParsers.keywords("discard", Map.entry("old", Discard.OLD), Map.entry("new", Discard.NEW)),
-                    "What a full stream refuses; default old.",
+                    "Whether a full stream discards old messages or rejects new ones. Default: old.",
                     (c, v) -> c.discard(v)),
-            setting("max_msgs", MAX_LONG, "Messages it keeps.", (c, v) -> c.maxMsgs(v)),
-            setting("max_bytes", MAX_SIZE, "Bytes it keeps.", (c, v) -> c.maxBytes(v)),
-            setting("max_age", NANOS, "How long it keeps them.", (c, v) -> c.maxAgeNanos(v)),
-            setting("max_msgs_per_subject", MAX_LONG, "Messages per subject.", (c, v) -> c.maxMsgsPerSubject(v)),
-            setting("max_msg_size", CommonParsers.MESSAGE_SIZE, "Largest message.", (c, v) -> c.maxMsgSize(v)),
-            setting("max_consumers", CommonParsers.MAX_INT, "Consumers it may have.", (c, v) -> c.maxConsumers(v)),
-            setting("duplicate_window", NANOS, "How long ids are kept.", (c, v) -> c.duplicateWindowNanos(v)),
-            setting("description", NodeParsers.text(), "Words about it.", (c, v) -> c.description(v)),
-            setting("mirror", STREAM_SOURCE, "The stream it mirrors.", (c, v) -> c.mirror(v)),
+            setting("max_msgs", MAX_LONG, "Maximum number of messages.", (c, v) -> c.maxMsgs(v)),
+            setting("max_bytes", MAX_SIZE, "Maximum total size.", (c, v) -> c.maxBytes(v)),
+            setting("max_age", NANOS, "Maximum message age.", (c, v) -> c.maxAgeNanos(v)),
             setting(
-                    "sources",
-                    NodeParsers.oneOrMore(STREAM_SOURCE),
-                    "The streams it copies from.",
-                    (c, v) -> c.sources(v)),
+                    "max_msgs_per_subject",
+                    MAX_LONG,
+                    "Maximum number of messages per subject.",
+                    (c, v) -> c.maxMsgsPerSubject(v)),
+            setting("max_msg_size", CommonParsers.MESSAGE_SIZE, "Maximum message size.", (c, v) -> c.maxMsgSize(v)),
+            setting(
+                    "max_consumers",
+                    CommonParsers.MAX_INT,
+                    "Maximum number of consumers.",
+                    (c, v) -> c.maxConsumers(v)),
+            setting(
+                    "duplicate_window",
+                    NANOS,
+                    "How long message ids are tracked for deduplication.",
+                    (c, v) -> c.duplicateWindowNanos(v)),
+            setting("description", NodeParsers.text(), "Description.", (c, v) -> c.description(v)),
+            setting("mirror", STREAM_SOURCE, "Stream to mirror.", (c, v) -> c.mirror(v)),
+            setting("sources", NodeParsers.oneOrMore(STREAM_SOURCE), "Streams to source from.", (c, v) -> c.sources(v)),
             new Setting<>(PLACEMENT_KEY, (c, v) -> c.placement(v)),
             setting(
                     "compression",
                     CommonParsers.keywords("compression", Map.entry("none", "none"), Map.entry("s2", "s2")),
-                    "Of message blocks.",
+                    "Compression of message blocks.",
                     (c, v) -> c.compression(v)),
-            setting("first_seq", NodeParsers.longRange(0, Long.MAX_VALUE), "First sequence.", (c, v) -> c.firstSeq(v)),
-            setting("subject_transform", TRANSFORM, "New subjects.", (c, v) -> c.subjectTransform(v)),
-            setting("republish", REPUBLISH, "Published again.", (c, v) -> c.republish(v)),
-            flag("no_ack", "No publish acknowledgements.", (c, v) -> c.noAck(v)),
-            flag("allow_direct", "Gets from any replica.", (c, v) -> c.allowDirect(v)),
-            flag("mirror_direct", "Gets from the mirror.", (c, v) -> c.mirrorDirect(v)),
-            flag("discard_new_per_subject", "Refuse per subject.", (c, v) -> c.discardNewPerSubject(v)),
-            flag("deny_delete", "No deletions.", (c, v) -> c.denyDelete(v)),
-            flag("deny_purge", "No purges.", (c, v) -> c.denyPurge(v)),
-            flag("allow_rollup_hdrs", "Roll-ups.", (c, v) -> c.allowRollup(v)),
-            flag("allow_msg_ttl", "Time to live per message.", (c, v) -> c.allowMsgTtl(v)),
-            flag("allow_atomic", "Atomic batches.", (c, v) -> c.allowAtomic(v)),
-            flag("allow_msg_counter", "Counters.", (c, v) -> c.allowMsgCounter(v)),
-            flag("allow_msg_schedules", "Scheduled messages.", (c, v) -> c.allowMsgSchedules(v)),
-            flag("allow_batched", "Fast batches.", (c, v) -> c.allowBatched(v)),
-            setting("subject_delete_marker_ttl", NANOS, "Life of markers.", (c, v) -> c.subjectDeleteMarkerTtlNanos(v)),
+            setting(
+                    "first_seq",
+                    NodeParsers.longRange(0, Long.MAX_VALUE),
+                    "Sequence of the first message.",
+                    (c, v) -> c.firstSeq(v)),
+            setting(
+                    "subject_transform",
+                    TRANSFORM,
+                    "Subject transform for incoming messages.",
+                    (c, v) -> c.subjectTransform(v)),
+            setting("republish", REPUBLISH, "Republishes stored messages.", (c, v) -> c.republish(v)),
+            flag("no_ack", "Disables publish acknowledgements.", (c, v) -> c.noAck(v)),
+            flag("allow_direct", "Allows direct gets from any replica.", (c, v) -> c.allowDirect(v)),
+            flag("mirror_direct", "Lets the mirror serve direct gets for its origin.", (c, v) -> c.mirrorDirect(v)),
+            flag(
+                    "discard_new_per_subject",
+                    "Applies 'discard: new' to the per-subject limit.",
+                    (c, v) -> c.discardNewPerSubject(v)),
+            flag("deny_delete", "Forbids deleting messages.", (c, v) -> c.denyDelete(v)),
+            flag("deny_purge", "Forbids purging.", (c, v) -> c.denyPurge(v)),
+            flag("allow_rollup_hdrs", "Allows the Nats-Rollup header.", (c, v) -> c.allowRollup(v)),
+            flag("allow_msg_ttl", "Allows per-message TTLs.", (c, v) -> c.allowMsgTtl(v)),
+            flag("allow_atomic", "Allows atomic batch publishing.", (c, v) -> c.allowAtomic(v)),
+            flag("allow_msg_counter", "Makes the stream a counter stream.", (c, v) -> c.allowMsgCounter(v)),
+            flag("allow_msg_schedules", "Allows scheduled messages.", (c, v) -> c.allowMsgSchedules(v)),
+            flag("allow_batched", "Allows fast batch publishing.", (c, v) -> c.allowBatched(v)),
+            setting(
+                    "subject_delete_marker_ttl",
+                    NANOS,
+                    "TTL of subject delete markers.",
+                    (c, v) -> c.subjectDeleteMarkerTtlNanos(v)),
             setting(
                     "persist_mode",
                     CommonParsers.keywords(
                             "persist_mode", Map.entry("default", "default"), Map.entry("async", "async")),
-                    "async ignores sync_interval: always.",
+                    "With async, the stream ignores 'sync_interval: always'.",
                     (c, v) -> c.persistMode(v)),
-            setting("consumer_limits", LIMITS, "Limits of its consumers.", (c, v) -> c.consumerLimits(v)),
+            setting("consumer_limits", LIMITS, "Limits for the stream's consumers.", (c, v) -> c.consumerLimits(v)),
             setting(
                     "metadata",
                     NodeParsers.of(StreamSpecParser::metadata, new NodeSchema.Any()),
-                    "Keys and texts.",
+                    "Map of metadata strings.",
                     (c, v) -> c.metadata(v)));
 
-    private static final Key<String> ACCOUNT =
-            Key.optional("account", CommonParsers.nameReference(NameKind.ACCOUNT), "Default the first account.");
+    private static final Key<String> ACCOUNT = Key.optional(
+            "account", CommonParsers.nameReference(NameKind.ACCOUNT), "Owning account. Default: the first account.");
     private static final Key<StreamSpec.Preload> MESSAGES = Key.optional(
-            "messages", NodeParsers.parsed(PreloadParser::parse, "1385 x 9KiB"), "Messages that it has before t0.");
+            "messages",
+            NodeParsers.parsed(PreloadParser::parse, "1385 x 9KiB"),
+            "Number and size of the messages to preload.");
     private static final Key<List<String>> PLACED_ON = Key.optional(
-            "placed on", NodeParsers.list(CommonParsers.nameReference(NameKind.SERVER)), "Exactly these servers.");
+            "placed on",
+            NodeParsers.list(CommonParsers.nameReference(NameKind.SERVER)),
+            "The servers that host the replicas. Default: chosen by the meta leader.");
     private static final Key<String> LEADER =
-            Key.optional("leader", CommonParsers.nameReference(NameKind.SERVER), "Who leads at t0.");
+            Key.optional("leader", CommonParsers.nameReference(NameKind.SERVER), "Server that leads the stream at t0.");
 
-    private static final Key<List<ConsumerSpec>> CONSUMERS =
-            Key.optional("consumers", NodeParsers.list(ConsumerSpecParser.CONSUMER), "Its consumers before t0.");
+    private static final Key<List<ConsumerSpec>> CONSUMERS = Key.optional(
+            "consumers", NodeParsers.list(ConsumerSpecParser.CONSUMER), "Consumers that are created before t0.");
 
     static final NodeParser<List<StreamSpec>> STREAMS =
             NodeParsers.list(MapParser.of(StreamSpecParser::stream, streamKeys())
-                    .hint("num_replicas", "here it is called 'replicas'")
-                    .hint("cluster", "it belongs into placement: {cluster: …}")
-                    .hint("tags", "they belong into placement: {tags: …}"));
+                    .hint("num_replicas", "use 'replicas'")
+                    .hint("cluster", "use 'placement: {cluster: …}'")
+                    .hint("tags", "use 'placement: {tags: …}'"));
 
     private StreamSpecParser() {}
 
@@ -267,8 +297,7 @@ final class StreamSpecParser {
                 stream.consumers().stream().anyMatch(c -> c.unprocessed().isPresent());
         if (hasUnprocessed && stream.config().retention() != Retention.LIMITS) {
             throw f.error(
-                    CONSUMERS,
-                    "'unprocessed' needs retention: limits; other streams keep only what is left for somebody");
+                    CONSUMERS, "'unprocessed' requires 'retention: limits'; other policies delete processed messages");
         }
     }
 
@@ -278,14 +307,14 @@ final class StreamSpecParser {
             return;
         }
         if (new LinkedHashSet<>(placed).size() < placed.size()) {
-            throw f.error(PLACED_ON, "'placed on' names a server twice");
+            throw f.error(PLACED_ON, "'placed on' lists a server twice");
         }
         int replicas = stream.config().numReplicas();
         if (placed.size() != replicas) {
-            throw f.error(PLACED_ON, "'placed on' names " + placed.size() + " servers for replicas: " + replicas);
+            throw f.error(PLACED_ON, "'placed on' lists " + placed.size() + " servers, but 'replicas' is " + replicas);
         }
         stream.leader().filter(leader -> !placed.contains(leader)).ifPresent(leader -> {
-            throw f.error(LEADER, "leader " + leader + " is not among 'placed on'");
+            throw f.error(LEADER, "leader " + leader + " is not listed in 'placed on'");
         });
         f.context()
                 .defer(
@@ -296,7 +325,7 @@ final class StreamSpecParser {
                                                 .distinct()
                                                 .count()
                                         > 1,
-                                "'placed on' names servers of several clusters: the replicas of a stream live in one"));
+                                "'placed on' lists servers of several clusters; all replicas must be in one cluster"));
     }
 
     private static void checkReplicaCount(ParsedFields f, StreamSpec stream) {
@@ -309,8 +338,8 @@ final class StreamSpecParser {
                     .orElse(replicas);
             return ReferenceChecker.problemIf(
                     replicas > largestCluster,
-                    "replicas: " + replicas + ", but " + describeEligibleClusters(s, stream) + " has " + largestCluster
-                            + " servers");
+                    "'replicas' is " + replicas + ", but " + describeEligibleClusters(s, stream) + " has "
+                            + largestCluster + " servers");
         });
     }
 
@@ -335,7 +364,7 @@ final class StreamSpecParser {
                             .orElse(Long.MAX_VALUE);
                     return ReferenceChecker.problemIf(
                             preload.count() > capacity / (preload.sizeBytes() + MESSAGE_OVERHEAD),
-                            "more messages than fit into the " + SizeFormat.format(capacity) + " that a server has ("
+                            "the messages exceed the server storage limit of " + SizeFormat.format(capacity) + " ("
                                     + (isFile ? "max_file" : "max_memory") + ")");
                 }));
     }

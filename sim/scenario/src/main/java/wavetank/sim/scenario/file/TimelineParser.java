@@ -30,24 +30,34 @@ import wavetank.sim.scenario.yaml.YamlNode;
  * options.
  */
 final class TimelineParser {
-    private static final Key<Long> AT = Key.optional("at", CommonParsers.DURATION, "Time after t0.");
+    private static final Key<Long> AT =
+            Key.optional("at", CommonParsers.DURATION, "Runs the entry at this time after t0.");
     private static final Key<Long> AFTER =
-            Key.optional("after", CommonParsers.DURATION, "Time after the end of the previous entry.");
-    private static final Key<Condition> WHEN = Key.optional("when", CommonParsers.CONDITION, "As soon as this holds.");
+            Key.optional("after", CommonParsers.DURATION, "Runs the entry this long after the previous one ends.");
+    private static final Key<Condition> WHEN =
+            Key.optional("when", CommonParsers.CONDITION, "Runs the entry as soon as the condition holds.");
     private static final Key<Long> WITHIN =
-            Key.optional("within", CommonParsers.POSITIVE_DURATION, "How long 'when' may take; default 60s.");
-    private static final Key<Long> EVERY = Key.optional("every", CommonParsers.POSITIVE_DURATION, "Again and again.");
+            Key.optional("within", CommonParsers.POSITIVE_DURATION, "Timeout for 'when'. Default: 60s.");
+    private static final Key<Long> EVERY = Key.optional(
+            "every", CommonParsers.POSITIVE_DURATION, "Repeats the entry at this interval until the end of the run.");
     private static final Key<Long> FOR =
-            Key.optional("for", CommonParsers.POSITIVE_DURATION, "After which the fault is undone.");
-    private static final Key<ServerSelector> VIA =
-            Key.optional("via", CommonParsers.SELECTOR, "The server a command goes through.");
-    private static final Key<List<TextTemplate>> ANSWERS =
-            Key.optional("answers", NodeParsers.oneOrMore(answer()), "Answers to the prompts of a command.");
+            Key.optional("for", CommonParsers.POSITIVE_DURATION, "Reverts the fault after this time.");
+    private static final Key<ServerSelector> VIA = Key.optional(
+            "via",
+            CommonParsers.SELECTOR,
+            "Server that the command connects to. Default: the first server that is up.");
+    private static final Key<List<TextTemplate>> ANSWERS = Key.optional(
+            "answers",
+            NodeParsers.oneOrMore(answer()),
+            "Replies to the command's prompts, in order. An empty string accepts the default.");
     private static final Key<List<DeclaredExpectation>> EXPECT =
-            Key.optional("expect", VerificationParser.ENTRY_EXPECT, "Checked right after the action.");
-    private static final Key<String> AS =
-            Key.optional("as", NodeParsers.parsed(NameParser::label, "victim"), "Name for the chosen servers.");
-    private static final Key<String> NOTE = Key.optional("note", NodeParsers.text(), "Words for the reader.");
+            Key.optional("expect", VerificationParser.ENTRY_EXPECT, "Expectations evaluated right after the action.");
+    private static final Key<String> AS = Key.optional(
+            "as",
+            NodeParsers.parsed(NameParser::label, "victim"),
+            "Label for the selected servers, which later entries reference as $label.");
+    private static final Key<String> NOTE =
+            Key.optional("note", NodeParsers.text(), "Text to print before the action.");
 
     /** The entry-level keys other than the action. */
     static final List<Key<?>> ENTRY_OPTIONS =
@@ -86,8 +96,8 @@ final class TimelineParser {
             if (entry.trigger() instanceof Trigger.At at && at.micros() < earliest) {
                 throw item.find(AT.name())
                         .orElse(item)
-                        .error("time goes backwards: at " + DurationFormat.format(at.micros()) + " cannot come before "
-                                + DurationFormat.format(earliest));
+                        .error("entries are out of order: 'at' is " + DurationFormat.format(at.micros())
+                                + ", but earlier entries reach " + DurationFormat.format(earliest));
             }
             earliest = earliestEnd(entry, earliest);
             checkEnd(item, earliest);
@@ -101,20 +111,21 @@ final class TimelineParser {
                 .defer(
                         value.location(),
                         scenario -> ReferenceChecker.problemIf(
-                                scenario.runForMicros().isEmpty(), "'faults' need 'run for': nothing waits for them"));
+                                scenario.runForMicros().isEmpty(),
+                                "'faults' requires 'run for', because the run does not wait for them"));
         List<TimelineEntry> faults = new ArrayList<>();
         long earliest = 0;
         for (YamlNode item : value.list()) {
             TimelineEntry entry = ENTRY.parse(item);
             if (!(entry.trigger() instanceof Trigger.At at)) {
-                throw item.error("a fault beside the timeline has a time of its own: {at: 10s, kill: n1, for: 5s}");
+                throw item.error("an entry in 'faults' requires 'at', such as {at: 10s, kill: n1, for: 5s}");
             }
             if (!(entry.action().orElse(null) instanceof Action.Fault)) {
-                throw item.error("this is no fault: it belongs in the timeline");
+                throw item.error("this action is not a fault; move it to 'timeline'");
             }
             if (at.micros() < earliest) {
-                throw item.error("time goes backwards: at " + DurationFormat.format(at.micros())
-                        + " cannot come before " + DurationFormat.format(earliest));
+                throw item.error("entries are out of order: 'at' is " + DurationFormat.format(at.micros())
+                        + ", but earlier entries reach " + DurationFormat.format(earliest));
             }
             earliest = at.micros();
             checkEnd(item, earliest);
@@ -132,7 +143,7 @@ final class TimelineParser {
             long end = scenario.runForMicros().orElse(Micros.NEVER);
             return ReferenceChecker.problemIf(
                     earliest > end,
-                    "this ends at " + DurationFormat.format(earliest)
+                    "this entry ends at " + DurationFormat.format(earliest)
                             + " at the earliest, after the end of the run (run for: " + DurationFormat.format(end)
                             + ")");
         });
@@ -155,7 +166,7 @@ final class TimelineParser {
         Trigger trigger = trigger(f);
         Optional<Action> action = action(f);
         if (action.isEmpty() && !(trigger instanceof Trigger.After) && !(trigger instanceof Trigger.OnCondition)) {
-            throw f.node().error("an entry needs an action, such as 'kill: n1'");
+            throw f.node().error("an entry requires an action, such as 'kill: n1'");
         }
         checkOptions(f, action);
         Optional<Long> duration = f.find(FOR);
@@ -177,11 +188,11 @@ final class TimelineParser {
                 f.requireExclusive(
                         TRIGGER_KEYS.get(i),
                         TRIGGER_KEYS.get(j),
-                        " (an entry has one moment; 'wait: 5s' is an entry, too)");
+                        " (an entry has one trigger; use a separate 'wait' entry for a delay)");
             }
         }
         if (f.has(WITHIN) && !f.has(WHEN)) {
-            throw f.error(WITHIN, "'within' needs 'when'");
+            throw f.error(WITHIN, "'within' requires 'when'");
         }
         if (f.has(AT)) {
             return new Trigger.At(f.get(AT));
@@ -210,9 +221,9 @@ final class TimelineParser {
             throw f.context()
                     .error(
                             f.location(second),
-                            "an entry has one action, this one has '"
+                            "an entry can have only one action, but this one has '"
                                     + ordered.get(0).name() + "' and '" + second.name()
-                                    + "': give each an entry of its own");
+                                    + "'");
         }
         return found.values().stream().findFirst();
     }
@@ -220,13 +231,13 @@ final class TimelineParser {
     private static void checkOptions(ParsedFields f, Optional<Action> action) {
         boolean command = action.orElse(null) instanceof Action.Run || action.orElse(null) instanceof Action.Show;
         boolean reversible = action.orElse(null) instanceof Action.Fault fault && fault.isReversible();
-        require(f, FOR, reversible, "goes with a fault that can be undone");
-        require(f, VIA, command || action.orElse(null) instanceof Action.Api, "goes with run, show or api");
-        require(f, ANSWERS, command, "goes with run or show");
-        require(f, AS, selectsServers(action), "goes with an action that chooses servers");
+        require(f, FOR, reversible, "is valid only with a reversible fault");
+        require(f, VIA, command || action.orElse(null) instanceof Action.Api, "is valid only with run, show or api");
+        require(f, ANSWERS, command, "is valid only with run or show");
+        require(f, AS, selectsServers(action), "is valid only with an action that selects servers");
         for (DeclaredExpectation expected : f.get(EXPECT, List.of())) {
             if (expected.expectation() instanceof Expectation.CommandFails && !command) {
-                throw f.context().error(expected.location(), "'command fails' goes with run");
+                throw f.context().error(expected.location(), "'command fails' is valid only with run or show");
             }
         }
     }

@@ -33,19 +33,19 @@ final class TopologyParser {
             CommonParsers.nameDeclaration(NameKind.SERVER, text -> NameParser.serverName("server", text));
     static final NodeParser<List<String>> TAGS = NodeParsers.oneOrMore(NodeParsers.text("ssd", "az:a"));
 
-    private static final Key<String> NAME = Key.required("name", SERVER_NAME, "Name of the server.");
-    private static final Key<List<String>> TAG_LIST = Key.optional("tags", TAGS, "Tags for placement.");
+    private static final Key<String> NAME = Key.required("name", SERVER_NAME, "Server name.");
+    private static final Key<List<String>> TAG_LIST = Key.optional("tags", TAGS, "Placement tags.");
     private static final Key<Long> MAX_MEMORY =
-            Key.optional("max_memory", CommonParsers.SIZE, "JetStream's memory; default 1GiB.");
+            Key.optional("max_memory", CommonParsers.SIZE, "JetStream memory limit. Default: 1GiB.");
     private static final Key<Long> MAX_FILE =
-            Key.optional("max_file", CommonParsers.SIZE, "JetStream's disk; default 10GiB.");
+            Key.optional("max_file", CommonParsers.SIZE, "JetStream file storage limit. Default: 10GiB.");
 
-    private static final Key<ServerConfig> CONFIG =
-            Key.optional("config", ServerConfigParser.CONFIG, "Options of this server; they win over those of all.");
+    private static final Key<ServerConfig> CONFIG = Key.optional(
+            "config", ServerConfigParser.CONFIG, "Options for this server, which override the top-level 'config'.");
     private static final Key<Integer> PORT =
-            Key.optional("port", NodeParsers.intRange(1, MAX_PORT), "For clients, when it is served.");
+            Key.optional("port", NodeParsers.intRange(1, MAX_PORT), "Client port under 'wavetank serve'.");
     private static final Key<Integer> HTTP =
-            Key.optional("http", NodeParsers.intRange(1, MAX_PORT), "For monitoring, when it is served.");
+            Key.optional("http", NodeParsers.intRange(1, MAX_PORT), "Monitoring port under 'wavetank serve'.");
 
     private static final MapParser<Topology.Server> SERVER = MapParser.of(
                     f -> new Topology.Server(
@@ -73,7 +73,7 @@ final class TopologyParser {
     private static final Key<List<String>> CONFIG_FILES = Key.required(
             "config",
             NodeParsers.oneOrMore(NodeParsers.text("n1.conf", "SERVER_NAME=n1 nats.conf")),
-            "Configuration files of real servers, one a server.");
+            "One nats-server configuration file per server.");
     private static final MapParser<List<String>> FILES = MapParser.of(f -> f.get(CONFIG_FILES), CONFIG_FILES);
 
     /** The top-level {@code servers} key: a count, a list, or configuration files, which {@link #readConfFiles} reads. */
@@ -85,9 +85,9 @@ final class TopologyParser {
     private static final Key<String> CLUSTER = Key.required(
             "name",
             CommonParsers.nameDeclaration(NameKind.CLUSTER, text -> NameParser.serverName("cluster", text)),
-            "Name of the cluster.");
+            "Cluster name.");
     private static final Key<ServerList> CLUSTER_SERVERS =
-            Key.required("servers", SERVERS, "How many servers, or a list of them.");
+            Key.required("servers", SERVERS, "A count or a list of servers.");
     static final NodeParser<List<Topology.Cluster>> CLUSTERS =
             NodeParsers.list(MapParser.of(TopologyParser::cluster, CLUSTER, CLUSTER_SERVERS));
 
@@ -99,7 +99,7 @@ final class TopologyParser {
         }
         List<Topology.Server> named = SERVER_LIST.parse(value);
         if (named.isEmpty()) {
-            throw value.error("at least one server is needed");
+            throw value.error("at least one server is required");
         }
         return new ServerList(0, named, value);
     }
@@ -131,7 +131,7 @@ final class TopologyParser {
         }
         List<String> invocations = FILES.parse(servers);
         if (invocations.isEmpty()) {
-            throw servers.error("at least one file is needed");
+            throw servers.error("at least one configuration file is required");
         }
         try {
             ConfEnvironment environment = ConfEnvironment.onDisk(new TreeMap<>());

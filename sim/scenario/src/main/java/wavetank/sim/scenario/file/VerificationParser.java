@@ -38,46 +38,57 @@ final class VerificationParser {
     private static final Key<List<NemesisSpec.FaultType>> FAULTS = Key.required(
             "faults",
             NodeParsers.oneOrMore(NodeParsers.choice("fault", NemesisSpec.FaultType.class)),
-            "What may happen.");
-    private static final Key<Long> EVERY = Key.optional("every", CommonParsers.POSITIVE_DURATION, "Default 5s.");
+            "Fault types to choose from.");
+    private static final Key<Long> EVERY =
+            Key.optional("every", CommonParsers.POSITIVE_DURATION, "Mean interval between faults. Default: 5s.");
     private static final Key<List<NemesisSpec.TargetScope>> TARGETS = Key.optional(
             "targets",
             NodeParsers.oneOrMore(NodeParsers.choice("target", NemesisSpec.TargetScope.class)),
-            "How many servers at a time.");
+            "How many servers one fault may affect. Default: all three choices.");
     private static final Key<Long> QUIET =
-            Key.optional("quiet", CommonParsers.DURATION, "No fault before; default 10s.");
-    private static final Key<Long> STABLE =
-            Key.optional("stable", CommonParsers.POSITIVE_DURATION, "How long a set of faults is used; default 30s.");
-    private static final Key<Boolean> SWARM =
-            Key.optional("swarm", NodeParsers.yesNo(), "Other faults per seed; default yes.");
-    private static final Key<Integer> MAX_CONCURRENT =
-            Key.optional("most at once", NodeParsers.intRange(1, 1_000), "Servers with a fault; default 2.");
-    private static final Key<Long> RECOVER =
-            Key.optional("recover", CommonParsers.POSITIVE_DURATION, "After which a fault is undone; default 10s.");
+            Key.optional("quiet", CommonParsers.DURATION, "Initial period without faults. Default: 10s.");
+    private static final Key<Long> STABLE = Key.optional(
+            "stable",
+            CommonParsers.POSITIVE_DURATION,
+            "How long swarm mode keeps one subset of fault types. Default: 30s.");
+    private static final Key<Boolean> SWARM = Key.optional(
+            "swarm",
+            NodeParsers.yesNo(),
+            "Gives each seed its own subset of fault types and its own rates. Default: yes.");
+    private static final Key<Integer> MAX_CONCURRENT = Key.optional(
+            "most at once",
+            NodeParsers.intRange(1, 1_000),
+            "Maximum number of servers with an active fault. Default: 2.");
+    private static final Key<Long> RECOVER = Key.optional(
+            "recover", CommonParsers.POSITIVE_DURATION, "Time after which a fault is reverted. Default: 10s.");
     private static final Key<NemesisSpec.Until> UNTIL = Key.optional(
             "until",
             NodeParsers.parsed(VerificationParser::parseUntil, "60s before end", "5m"),
-            "Default 60s before end.");
+            "Latest time for a fault. Default: 60s before end.");
     static final NodeParser<NemesisSpec> NEMESIS = MapParser.of(
             VerificationParser::nemesis, FAULTS, EVERY, TARGETS, QUIET, STABLE, SWARM, MAX_CONCURRENT, RECOVER, UNTIL);
 
     private static final Key<ServerSelector> CORE =
-            Key.optional("core", CommonParsers.SELECTOR, "Heal and check only these.");
+            Key.optional("core", CommonParsers.SELECTOR, "Heals and checks only these servers.");
     private static final Key<ServerSelector> LEAVE_DOWN =
-            Key.optional("leave down", CommonParsers.SELECTOR, "Start all but these.");
+            Key.optional("leave down", CommonParsers.SELECTOR, "Servers that are not restarted.");
     static final NodeParser<SettleSpec> SETTLE = NodeParsers.mapOr(
             MapParser.of(f -> new SettleSpec(true, f.find(CORE), f.find(LEAVE_DOWN)), CORE, LEAVE_DOWN),
             NodeParsers.map(
                     NodeParsers.yesNo(), enabled -> new SettleSpec(enabled, Optional.empty(), Optional.empty())));
 
-    private static final NodeParser<Invariant> CHECK =
+    static final NodeParser<Invariant> INVARIANT =
             NodeParsers.of(VerificationParser::parseInvariant, invariantSchema());
     private static final Key<List<Invariant>> SKIP =
-            Key.optional("skip", NodeParsers.oneOrMore(CHECK), "Switched off.");
+            Key.optional("skip", NodeParsers.oneOrMore(INVARIANT), "Invariants that are not checked.");
     private static final Key<Integer> CHECK_EVERY = Key.optional(
-            "every", NodeParsers.intRange(1, Integer.MAX_VALUE), "Costly checks at every so manieth event.");
-    private static final Key<Long> MINIMUM =
-            Key.optional("minimum", NodeParsers.longRange(0, Long.MAX_VALUE), "Acked publishes of a conclusive run.");
+            "every",
+            NodeParsers.intRange(1, Integer.MAX_VALUE),
+            "Checks the expensive invariants once per this many events. Default: 1.");
+    private static final Key<Long> MINIMUM = Key.optional(
+            "minimum",
+            NodeParsers.longRange(0, Long.MAX_VALUE),
+            "Acknowledged publishes required for a conclusive run. Default: 1 with a publish workload, otherwise 0.");
     static final NodeParser<CheckSettings> CHECKS = MapParser.of(
             f -> new CheckSettings(
                     f.get(SKIP, List.of()), f.get(CHECK_EVERY, 1), TopologyParser.optionalLong(f, MINIMUM)),
@@ -87,7 +98,8 @@ final class VerificationParser {
 
     static final NodeParser<List<AllowedAnomaly>> ALLOW = NodeParsers.of(
             VerificationParser::parseAllow,
-            new NodeSchema.AnyOf(List.of(CHECK.schema(), new NodeSchema.ListOf(CHECK.schema()), new NodeSchema.Any())));
+            new NodeSchema.AnyOf(
+                    List.of(INVARIANT.schema(), new NodeSchema.ListOf(INVARIANT.schema()), new NodeSchema.Any())));
 
     /** The top-level expectations. */
     static final NodeParser<List<DeclaredExpectation>> EXPECT =
@@ -102,7 +114,7 @@ final class VerificationParser {
     private static NemesisSpec nemesis(ParsedFields f) {
         List<NemesisSpec.FaultType> faults = f.get(FAULTS);
         if (faults.isEmpty()) {
-            throw f.error(FAULTS, "a nemesis needs at least one fault");
+            throw f.error(FAULTS, "'nemesis' requires at least one fault");
         }
         f.context()
                 .defer(
@@ -110,7 +122,7 @@ final class VerificationParser {
                         s -> ReferenceChecker.problemIf(
                                 faults.contains(NemesisSpec.FaultType.CUT_GATEWAY)
                                         && s.topology().clusters().size() < 2,
-                                "'cut gateway' needs several clusters"));
+                                "'cut gateway' requires several clusters"));
         List<NemesisSpec.TargetScope> targets = f.get(TARGETS, Arrays.asList(NemesisSpec.TargetScope.values()));
         NemesisSpec nemesis = new NemesisSpec(
                 f.nodeOf(FAULTS).location(),
@@ -129,13 +141,13 @@ final class VerificationParser {
 
     private static Optional<String> checkFaultWindow(NemesisSpec nemesis, Scenario scenario) {
         if (scenario.runForMicros().isEmpty()) {
-            return Optional.of("a nemesis needs 'run for'");
+            return Optional.of("'nemesis' requires 'run for'");
         }
         long until = nemesis.until().resolve(scenario.runForMicros().getAsLong());
         return ReferenceChecker.problemIf(
                 until <= nemesis.quietMicros(),
-                "there is no time for faults: none before " + DurationFormat.format(nemesis.quietMicros())
-                        + " (quiet), and none after " + DurationFormat.format(Math.max(0, until)) + " (until)");
+                "the nemesis has no time for faults: it starts at " + DurationFormat.format(nemesis.quietMicros())
+                        + " ('quiet') and stops at " + DurationFormat.format(Math.max(0, until)) + " ('until')");
     }
 
     private static NemesisSpec.Until parseUntil(String text) {
@@ -158,7 +170,8 @@ final class VerificationParser {
                 return id;
             }
         }
-        throw value.error("unknown check '" + text + "' (S1 to S10, D1 to D6, C1 to C6, M1 to M5, L1 to L5, H1 to H3)");
+        throw value.error("unknown invariant '" + text
+                + "' (known: S1 to S10, D1 to D6, C1 to C6, M1 to M5, L1 to L5, H1 to H3)");
     }
 
     private static List<AllowedAnomaly> parseAllow(YamlNode value) {
@@ -182,7 +195,7 @@ final class VerificationParser {
     private static DeclaredExpectation parseRunExpectation(YamlNode value) {
         DeclaredExpectation expected = parseExpectation(value);
         if (expected.expectation() instanceof Expectation.CommandFails) {
-            throw value.error("'command fails' belongs to an entry with 'run'");
+            throw value.error("'command fails' is valid only in a timeline entry with 'run'");
         }
         return expected;
     }
@@ -193,7 +206,7 @@ final class VerificationParser {
         }
         List<YamlNode.Pair> pairs = value.pairs();
         if (pairs.size() != 1) {
-            throw value.error("one expectation per item of the list");
+            throw value.error("each list item must contain exactly one expectation");
         }
         YamlNode key = pairs.get(0).key();
         YamlNode argument = pairs.get(0).value();

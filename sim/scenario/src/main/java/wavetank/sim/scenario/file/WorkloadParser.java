@@ -36,47 +36,60 @@ final class WorkloadParser {
     private static final Key<String> NAME = Key.optional(
             "name",
             CommonParsers.nameDeclaration(NameKind.WORKLOAD, WorkloadParser::validateName),
-            "What 'start workload' and 'stop workload' call it.");
-    private static final Key<String> ACCOUNT =
-            Key.optional("account", CommonParsers.nameReference(NameKind.ACCOUNT), "Default the first account.");
-    private static final Key<Long> FROM = Key.optional("from", CommonParsers.DURATION, "When it starts; default 0s.");
-    private static final Key<Long> TO_TIME = Key.optional("to time", CommonParsers.DURATION, "When it ends.");
+            "Name for 'start workload' and 'stop workload'. Default: the workload type.");
+    private static final Key<String> ACCOUNT = Key.optional(
+            "account",
+            CommonParsers.nameReference(NameKind.ACCOUNT),
+            "Account of the clients. Default: the first account.");
+    private static final Key<Long> FROM =
+            Key.optional("from", CommonParsers.DURATION, "Start time after t0. Default: 0s.");
+    private static final Key<Long> TO_TIME =
+            Key.optional("to time", CommonParsers.DURATION, "End time after t0. Default: the end of the run.");
     private static final List<Key<?>> COMMON = List.of(NAME, ACCOUNT, FROM, TO_TIME);
 
-    private static final Key<String> TO =
-            Key.required("to", NodeParsers.parsed(WorkloadParser::parseLiteralSubject, "orders.new"), "Subject.");
-    private static final Key<Rate> RATE = Key.optional("rate", CommonParsers.RATE, "Of all publishers together.");
+    private static final Key<String> TO = Key.required(
+            "to", NodeParsers.parsed(WorkloadParser::parseLiteralSubject, "orders.new"), "Subject to publish to.");
+    private static final Key<Rate> RATE = Key.optional(
+            "rate",
+            CommonParsers.RATE,
+            "Total rate. Default: 100/s for publish, 10/s for get, 1/s for delete messages.");
     private static final Key<Integer> SIZE =
-            Key.optional("size", CommonParsers.MESSAGE_SIZE, "Of a payload; default 256B.");
+            Key.optional("size", CommonParsers.MESSAGE_SIZE, "Payload size. Default: 256B.");
     private static final Key<Integer> PUBLISHERS =
-            Key.optional("publishers", NodeParsers.intRange(1, 100_000), "How many; default 1.");
-    private static final Key<Long> ACK_TIMEOUT =
-            Key.optional("ack timeout", CommonParsers.POSITIVE_DURATION, "Until it is sent again; default 5s.");
+            Key.optional("publishers", NodeParsers.intRange(1, 100_000), "Number of publishers. Default: 1.");
+    private static final Key<Long> ACK_TIMEOUT = Key.optional(
+            "ack timeout",
+            CommonParsers.POSITIVE_DURATION,
+            "Time to wait for an acknowledgement before retrying. Default: 5s.");
     private static final Key<Integer> RETRY =
-            Key.optional("retry", NodeParsers.intRange(0, 1_000), "How often it is sent again; default 3.");
+            Key.optional("retry", NodeParsers.intRange(0, 1_000), "Maximum number of retries per message. Default: 3.");
 
-    private static final Key<String> STREAM = Key.required("stream", CommonParsers.STREAM, "Name of the stream.");
+    private static final Key<String> STREAM = Key.required("stream", CommonParsers.STREAM, "Stream name.");
     private static final Key<String> CONSUMER = Key.required(
-            "consumer", NodeParsers.parsed(text -> NameParser.assetName("consumer", text)), "Name of the consumer.");
-    private static final Key<Integer> BATCH = Key.optional("batch", NodeParsers.intRange(1, 100_000), "Default 100.");
+            "consumer", NodeParsers.parsed(text -> NameParser.assetName("consumer", text)), "Name of a pull consumer.");
+    private static final Key<Integer> BATCH =
+            Key.optional("batch", NodeParsers.intRange(1, 100_000), "Messages per fetch. Default: 100.");
     private static final Key<Double> ACK = Key.optional(
             "ack",
             NodeParsers.parsed(WorkloadParser::parseAckFraction, "all", "none", "90%"),
-            "What it acknowledges; default all.");
-    private static final Key<Long> EVERY = Key.optional("every", CommonParsers.POSITIVE_DURATION, "Default 30s.");
-    private static final Key<Long> KEEP =
-            Key.optional("keep", NodeParsers.longRange(0, Long.MAX_VALUE), "Messages that stay; default 1000.");
+            "Fraction of the messages to acknowledge. Default: all.");
+    private static final Key<Long> EVERY =
+            Key.optional("every", CommonParsers.POSITIVE_DURATION, "Interval between purges. Default: 30s.");
+    private static final Key<Long> KEEP = Key.optional(
+            "keep", NodeParsers.longRange(0, Long.MAX_VALUE), "Number of messages to keep. Default: 1000.");
 
     private static final Key<KindFields> PUBLISH = Key.optional(
             "publish",
             kindParser(WorkloadParser::publish, TO, RATE, SIZE, PUBLISHERS, ACK_TIMEOUT, RETRY),
-            "Publishes and waits for acknowledgements.");
+            "Publishes messages and waits for acknowledgements.");
     private static final Key<KindFields> CONSUME = Key.optional(
-            "consume", kindParser(WorkloadParser::consume, STREAM, CONSUMER, BATCH, ACK), "Fetches and acknowledges.");
+            "consume",
+            kindParser(WorkloadParser::consume, STREAM, CONSUMER, BATCH, ACK),
+            "Fetches and acknowledges messages.");
     private static final Key<KindFields> GET = Key.optional(
             "get",
             kindParser(f -> c -> new WorkloadSpec.Get(c, f.get(STREAM), f.get(RATE, Rate.perSecond(10))), STREAM, RATE),
-            "Reads messages, a client at each server in turn.");
+            "Reads stored messages through each server in turn.");
     private static final Key<KindFields> PURGE = Key.optional(
             "purge",
             kindParser(
@@ -85,14 +98,14 @@ final class WorkloadParser {
                     STREAM,
                     EVERY,
                     KEEP),
-            "Purges again and again.");
+            "Purges the stream periodically.");
     private static final Key<KindFields> DELETE = Key.optional(
             "delete messages",
             kindParser(
                     f -> c -> new WorkloadSpec.DeleteMessages(c, f.get(STREAM), f.get(RATE, Rate.perSecond(1))),
                     STREAM,
                     RATE),
-            "Deletes single messages.");
+            "Deletes individual messages.");
     private static final List<Key<KindFields>> KINDS = List.of(PUBLISH, CONSUME, GET, PURGE, DELETE);
 
     private static final MapParser<UnnamedWorkload> WORKLOAD = MapParser.of(WorkloadParser::unnamedWorkload, allKeys());
@@ -139,8 +152,8 @@ final class WorkloadParser {
         if (kinds.size() != 1) {
             String names = String.join(", ", KINDS.stream().map(Key::name).toList());
             String problem = kinds.isEmpty()
-                    ? "a workload is one of " + names
-                    : "a workload is one of " + names + ", this has " + kinds.size() + ": give each an item of its own";
+                    ? "a workload requires one of " + names
+                    : "a workload can have only one of " + names + ", but this one has " + kinds.size();
             throw f.node().error(problem);
         }
         KindFields inner = f.get(kinds.get(0));
@@ -148,7 +161,7 @@ final class WorkloadParser {
         Optional<Long> to = findInEither(f, inner.fields(), TO_TIME);
         if (to.isPresent() && to.get() <= from) {
             ParsedFields owner = f.has(TO_TIME) ? f : inner.fields();
-            throw owner.error(TO_TIME, "'to time' is not after 'from'");
+            throw owner.error(TO_TIME, "'to time' must be later than 'from'");
         }
         String account =
                 findInEither(f, inner.fields(), ACCOUNT).orElse(f.context().firstAccount());
@@ -160,7 +173,7 @@ final class WorkloadParser {
 
     private static <T> Optional<T> findInEither(ParsedFields outer, ParsedFields inner, Key<T> key) {
         if (outer.has(key) && inner.has(key)) {
-            throw inner.context().error(inner.location(key), "'" + key.name() + "' is there twice");
+            throw inner.context().error(inner.location(key), "'" + key.name() + "' is given twice");
         }
         return outer.find(key).or(() -> inner.find(key));
     }
@@ -229,7 +242,7 @@ final class WorkloadParser {
                         s -> ReferenceChecker.problemIf(
                                 isPushConsumer(s, stream, consumer),
                                 "'" + consumer
-                                        + "' is pushed to whoever listens; 'consume' fetches (leave out its 'push: yes')"));
+                                        + "' is a push consumer, but 'consume' requires a pull consumer (remove 'push: yes')"));
         return common -> new WorkloadSpec.Consume(common, stream, consumer, f.get(BATCH, 100), f.get(ACK, 1.0));
     }
 
@@ -245,7 +258,8 @@ final class WorkloadParser {
             return text.equals("all") ? 1 : 0;
         }
         if (!text.matches("\\d{1,3}%") || Integer.parseInt(text.substring(0, text.length() - 1)) > 100) {
-            throw new SyntaxException(0, "bad share '" + text + "' (all, none, or such as 90%)");
+            throw new SyntaxException(
+                    0, "invalid ack fraction '" + text + "': expected all, none or a percentage such as 90%");
         }
         return Integer.parseInt(text.substring(0, text.length() - 1)) / 100.0;
     }
@@ -253,14 +267,14 @@ final class WorkloadParser {
     private static String parseLiteralSubject(String text) {
         if (!text.matches("[^\\s.*>]+(\\.[^\\s.*>]+)*+")) {
             throw new SyntaxException(
-                    0, "bad subject '" + text + "' (one subject without wildcards, such as orders.new)");
+                    0, "invalid subject '" + text + "': expected a subject without wildcards, such as orders.new");
         }
         return text;
     }
 
     private static String validateName(String text) {
         if (text.isBlank() || text.equals("all")) {
-            throw new SyntaxException(0, "bad workload name '" + text + "' (any text but 'all')");
+            throw new SyntaxException(0, "invalid workload name '" + text + "': must not be blank or 'all'");
         }
         return text;
     }

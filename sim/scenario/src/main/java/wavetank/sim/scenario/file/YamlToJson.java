@@ -61,7 +61,7 @@ final class YamlToJson {
                 json.writeNumber(new BigInteger(text));
             }
         } catch (NumberFormatException e) {
-            throw value.error("bad number '" + text + "'");
+            throw value.error("invalid number '" + text + "'");
         }
     }
 
@@ -69,7 +69,7 @@ final class YamlToJson {
         try {
             json.writeNumber(new BigDecimal(text));
         } catch (NumberFormatException e) {
-            throw value.error("'" + text + "' is no number of JSON");
+            throw value.error("'" + text + "' is not a valid JSON number");
         }
     }
 }

@@ -21,14 +21,14 @@ public final class ComparisonParser {
             long low = parseAt(text, between.start(1), between.group(1), numberParser);
             long high = parseAt(text, between.start(2), between.group(2), numberParser);
             if (low > high) {
-                throw new SyntaxException(0, "'" + text.strip() + "' holds for no number: the smaller one comes first");
+                throw new SyntaxException(0, "invalid range '" + text.strip() + "': the lower bound must come first");
             }
             return new NumericComparison(Operator.BETWEEN, low, high);
         }
         Matcher matcher = OPERATOR_AND_NUMBER.matcher(text);
         if (!matcher.matches() || matcher.group(3).isEmpty()) {
             throw new SyntaxException(
-                    0, "'" + text.strip() + "' compares with no number (such as ': 0', ': <= 50', '> 0')");
+                    0, "invalid comparison '" + text.strip() + "': expected a number, as in ': 0', ': <= 50' or '> 0'");
         }
         return NumericComparison.of(
                 operator(matcher.group(2)), parseAt(text, matcher.start(3), matcher.group(3), numberParser));

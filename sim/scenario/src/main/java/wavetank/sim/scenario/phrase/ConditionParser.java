@@ -72,8 +72,8 @@ public final class ConditionParser {
         return tryParse(text)
                 .orElseThrow(() -> new SyntaxException(
                         0,
-                        "'" + text.strip() + "' is no condition; nearest form: '"
-                                + PhrasePattern.nearest(text, EXAMPLES) + "'"));
+                        "invalid condition '" + text.strip() + "' (closest form: '"
+                                + PhrasePattern.nearest(text, EXAMPLES) + "')"));
     }
 
     static Optional<Condition> tryParse(String text) {
@@ -89,7 +89,7 @@ public final class ConditionParser {
     private static int parseReplicaCount(String text) {
         long count = Numbers.parse(text);
         if (count < 1 || count > 5) {
-            throw new SyntaxException(0, "bad number of replicas '" + text + "' (1 to 5)");
+            throw new SyntaxException(0, "invalid number of replicas '" + text + "': expected 1 to 5");
         }
         return (int) count;
     }

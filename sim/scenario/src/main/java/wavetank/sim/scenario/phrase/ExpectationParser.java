@@ -104,8 +104,8 @@ public final class ExpectationParser {
         }
         throw new SyntaxException(
                 0,
-                "'" + text.strip() + "' is no expectation; nearest form: '" + PhrasePattern.nearest(text, EXAMPLES)
-                        + "'");
+                "invalid expectation '" + text.strip() + "' (closest form: '" + PhrasePattern.nearest(text, EXAMPLES)
+                        + "')");
     }
 
     private static NumericComparison parseCount(String text) {
@@ -119,7 +119,7 @@ public final class ExpectationParser {
     private static double parsePercent(Matcher inSeeds) {
         String text = inSeeds.group(2);
         if (!text.matches("\\d{1,3}(\\.\\d{1,6})?") || Double.parseDouble(text) > 100) {
-            throw new SyntaxException(inSeeds.start(2), "bad share '" + text + "%' (0% to 100%)");
+            throw new SyntaxException(inSeeds.start(2), "invalid percentage '" + text + "%': expected 0% to 100%");
         }
         return Double.parseDouble(text);
     }

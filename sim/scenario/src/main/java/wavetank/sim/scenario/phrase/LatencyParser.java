@@ -11,7 +11,8 @@ import wavetank.sim.scenario.topology.LatencySpec;
 /** Parser for latency distributions such as {@code 1ms..3ms} and {@code lognormal(1ms, 8ms)}. */
 public final class LatencyParser {
     private static final String EXPECTED =
-            "such as 1ms, 1ms..3ms, normal(5ms, 1ms), exp(1ms, 3ms), lognormal(1ms, 8ms) or a list of 11 quantiles";
+            "expected a value such as 1ms, 1ms..3ms, normal(5ms, 1ms), exp(1ms, 3ms), lognormal(1ms, 8ms)"
+                    + " or a list of 11 quantiles";
     private static final Pattern CALL = Pattern.compile("(\\w+)\\s*\\(([^,()]*),([^,()]*)\\)");
 
     private LatencyParser() {}
@@ -33,13 +34,13 @@ public final class LatencyParser {
             boolean truncated = s.indexOf(')') < 0;
             throw new SyntaxException(
                     0,
-                    "bad latency '" + s + "' (" + (truncated ? "inside { } quote it: '" + s + ", …)'" : EXPECTED)
-                            + ")");
+                    "invalid latency '" + s + "': "
+                            + (truncated ? "inside { } it must be quoted, as in '" + s + ", …)'" : EXPECTED));
         }
         try {
             return new LatencySpec.Fixed(DurationFormat.parse(s));
         } catch (SyntaxException e) {
-            throw new SyntaxException(0, "bad latency '" + s + "' (" + EXPECTED + ")");
+            throw new SyntaxException(0, "invalid latency '" + s + "': " + EXPECTED);
         }
     }
 
@@ -49,21 +50,21 @@ public final class LatencyParser {
         return switch (call.group(1)) {
             case "normal" -> new LatencySpec.Normal(a, b);
             case "exp" -> {
-                require(b > a, s, "exp(min, mean): the mean is larger than the minimum");
+                require(b > a, s, "exp(min, mean) requires mean > min");
                 yield new LatencySpec.Exponential(a, b);
             }
             case "lognormal" -> {
-                require(a > 0 && b >= a, s, "lognormal(median, p99): p99 is at least the median, and that more than 0");
+                require(a > 0 && b >= a, s, "lognormal(median, p99) requires p99 >= median > 0");
                 yield new LatencySpec.Lognormal(a, b);
             }
-            default -> throw new SyntaxException(0, "bad latency '" + s + "' (" + EXPECTED + ")");
+            default -> throw new SyntaxException(0, "invalid latency '" + s + "': " + EXPECTED);
         };
     }
 
     private static LatencySpec parseRange(String s, int dots) {
         long min = parseDurationAt(0, s.substring(0, dots));
         long max = parseDurationAt(dots + 2, s.substring(dots + 2));
-        require(min <= max, s, "the shorter end first");
+        require(min <= max, s, "the lower bound must come first");
         return new LatencySpec.Uniform(min, max);
     }
 
@@ -73,19 +74,19 @@ public final class LatencyParser {
         for (String text : texts) {
             long value = DurationFormat.parse(text);
             boolean ascending = micros.isEmpty() || micros.get(micros.size() - 1) <= value;
-            require(ascending, text.strip(), "quantiles are in ascending order");
+            require(ascending, text.strip(), "quantiles must be in ascending order");
             micros.add(value);
         }
         if (micros.size() != 11) {
             throw new SyntaxException(
-                    0, "bad latency (a list has the 11 quantiles 0%, 10% … 100%, this one has " + micros.size() + ")");
+                    0, "invalid latency: expected the 11 quantiles 0%, 10% … 100%, but found " + micros.size());
         }
         return new LatencySpec.Quantiles(micros);
     }
 
     private static void require(boolean valid, String text, String expected) {
         if (!valid) {
-            throw new SyntaxException(0, "bad latency '" + text + "' (" + expected + ")");
+            throw new SyntaxException(0, "invalid latency '" + text + "': " + expected);
         }
     }
 

@@ -17,7 +17,8 @@ public final class NameParser {
     /** Validates a stream or consumer name. */
     public static String assetName(String kind, String text) {
         if (!ASSET.matcher(text).matches()) {
-            throw new SyntaxException(0, "bad " + kind + " name '" + text + "' (no spaces and none of . * > / \\ : ,)");
+            throw new SyntaxException(
+                    0, "invalid " + kind + " name '" + text + "': must not contain spaces or any of . * > / \\ : ,");
         }
         return text;
     }
@@ -25,7 +26,8 @@ public final class NameParser {
     /** Validates a server, cluster or account name. */
     public static String serverName(String kind, String text) {
         if (!SERVER.matcher(text).matches()) {
-            throw new SyntaxException(0, "bad " + kind + " name '" + text + "' (letters, digits, _ - and .)");
+            throw new SyntaxException(
+                    0, "invalid " + kind + " name '" + text + "': expected only letters, digits, '_', '-' and '.'");
         }
         return text;
     }
@@ -37,7 +39,8 @@ public final class NameParser {
     /** Validates a label declared with {@code as}. */
     public static String label(String text) {
         if (!LABEL.matcher(text).matches()) {
-            throw new SyntaxException(0, "bad name '" + text + "' (a letter, then letters, digits, _ and -)");
+            throw new SyntaxException(
+                    0, "invalid label '" + text + "': expected a letter followed by letters, digits, '_' or '-'");
         }
         return text;
     }

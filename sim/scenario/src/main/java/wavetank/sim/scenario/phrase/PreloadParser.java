@@ -19,7 +19,8 @@ public final class PreloadParser {
     public static StreamSpec.Preload parse(String text) {
         Matcher matcher = PRELOAD.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new SyntaxException(0, "bad messages '" + text.strip() + "' (count x size, such as 1385 x 9KiB)");
+            throw new SyntaxException(
+                    0, "invalid messages '" + text.strip() + "': expected COUNT x SIZE, such as 1385 x 9KiB");
         }
         return new StreamSpec.Preload(Numbers.parse(matcher.group(1)), parseMessageSize(matcher.group(2)));
     }
@@ -29,7 +30,7 @@ public final class PreloadParser {
         long size = SizeFormat.parse(text);
         if (size > MAX_PAYLOAD_BYTES) {
             throw new SyntaxException(
-                    0, "bad size '" + text + "' (a message has at most 1MiB, as with the usual max_payload)");
+                    0, "invalid message size '" + text + "': must not exceed 1MiB, the default max_payload");
         }
         return (int) size;
     }

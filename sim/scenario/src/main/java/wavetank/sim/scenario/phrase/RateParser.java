@@ -16,13 +16,14 @@ public final class RateParser {
     public static Rate parse(String text) {
         Matcher rate = RATE.matcher(text.strip());
         if (!rate.matches()) {
-            throw new SyntaxException(0, "bad rate '" + text.strip() + "' (such as 100/s, 6/m or 0.5/s)");
+            throw new SyntaxException(
+                    0, "invalid rate '" + text.strip() + "': expected a value such as 100/s, 6/m or 0.5/s");
         }
         String fraction = rate.group(2) == null ? "" : rate.group(2);
         long events = Long.parseLong(rate.group(1) + fraction);
         if (events == 0) {
             throw new SyntaxException(
-                    0, "bad rate '" + text.strip() + "' (more than 0; leave the workload out instead)");
+                    0, "invalid rate '" + text.strip() + "': must be greater than 0 (omit the workload instead)");
         }
         long scale = BigDecimal.ONE.scaleByPowerOfTen(fraction.length()).longValueExact();
         return new Rate(events, micros(rate.group(3)) * scale);

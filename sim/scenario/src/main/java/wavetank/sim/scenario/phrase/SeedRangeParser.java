@@ -18,16 +18,20 @@ public final class SeedRangeParser {
     public static Seeds.Range parse(String text) {
         Matcher range = RANGE.matcher(text.strip());
         if (!range.matches()) {
-            throw new SyntaxException(0, "bad seed '" + text.strip() + "' (a number, or a range such as 1..100)");
+            throw new SyntaxException(
+                    0, "invalid seed '" + text.strip() + "': expected a number or a range such as 1..100");
         }
         long first = Long.parseLong(range.group(1));
         long last = range.group(2) == null ? first : Long.parseLong(range.group(2));
         if (first > last) {
             throw new SyntaxException(
-                    0, "bad seed range '" + text.strip() + "' (the smaller seed first: " + last + ".." + first + ")");
+                    0,
+                    "invalid seed range '" + text.strip() + "': the smaller seed must come first, as in " + last + ".."
+                            + first);
         }
         if (last - first >= MAX_SEEDS) {
-            throw new SyntaxException(0, "bad seed range '" + text.strip() + "' (more than a million seeds)");
+            throw new SyntaxException(
+                    0, "invalid seed range '" + text.strip() + "': must not exceed one million seeds");
         }
         return new Seeds.Range(first, last);
     }

@@ -59,7 +59,7 @@ public final class SelectorParser {
     public static ServerSelector parse(String text) {
         String s = text.strip();
         if (s.length() > MAX_LENGTH) {
-            throw new SyntaxException(0, "a selector longer than " + MAX_LENGTH + " characters");
+            throw new SyntaxException(0, "the selector is longer than " + MAX_LENGTH + " characters");
         }
         if (s.startsWith("$")) {
             return new ServerSelector.Labeled(parseLabel(s));
@@ -74,7 +74,7 @@ public final class SelectorParser {
             return new ServerSelector.Server(s);
         }
         throw new SyntaxException(
-                0, "'" + s + "' selects no server; nearest form: '" + PhrasePattern.nearest(s, EXAMPLES) + "'");
+                0, "invalid server selector '" + s + "' (closest form: '" + PhrasePattern.nearest(s, EXAMPLES) + "')");
     }
 
     private static String parseLabel(String text) {

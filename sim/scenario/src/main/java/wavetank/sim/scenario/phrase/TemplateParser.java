@@ -23,7 +23,7 @@ public record TemplateParser(Predicate<String> isLabel) {
         for (int open = text.indexOf("${"); open >= 0; open = text.indexOf("${", at)) {
             int close = text.indexOf('}', open);
             if (close < 0) {
-                throw new SyntaxException(open, "a ${ is not closed");
+                throw new SyntaxException(open, "unterminated ${");
             }
             if (open > at) {
                 parts.add(new TextTemplate.Literal(text.substring(at, open)));
@@ -53,10 +53,11 @@ public record TemplateParser(Predicate<String> isLabel) {
     public NatsCommandLine parseCommand(String text) {
         List<String> words = ShellWords.split(text);
         if (words.isEmpty() || !words.get(0).equals("nats")) {
-            throw new SyntaxException(0, "a command begins with 'nats': 'nats " + firstLine(text) + "'?");
+            throw new SyntaxException(
+                    0, "a command must start with 'nats' (did you mean 'nats " + firstLine(text) + "'?)");
         }
         if (words.size() == 1) {
-            throw new SyntaxException(0, "'nats' alone does nothing (such as 'nats stream report')");
+            throw new SyntaxException(0, "'nats' requires a subcommand, as in 'nats stream report'");
         }
         return new NatsCommandLine(parse(text), arguments(words.subList(1, words.size())));
     }

@@ -23,7 +23,7 @@ public final class TopologySpecParser {
     public static Optional<String> checkSize(Topology topology) {
         int servers = topology.servers().size();
         return servers > MAX_SERVERS
-                ? Optional.of(servers + " servers are too many: at most " + MAX_SERVERS)
+                ? Optional.of("too many servers: " + servers + " (the maximum is " + MAX_SERVERS + ")")
                 : Optional.empty();
     }
 
@@ -37,11 +37,12 @@ public final class TopologySpecParser {
             int servers = valid ? Integer.parseInt(cluster.group(2)) : 0;
             if (!valid || servers < 1) {
                 throw new SyntaxException(
-                        offset, "bad topology '" + text + "' (NAME:SERVERS, such as C1:5 or c1:3,c2:3)");
+                        offset, "invalid topology '" + text + "': expected NAME:SERVERS, such as C1:5 or c1:3,c2:3");
             }
             Topology.Cluster created = Topology.cluster(cluster.group(1), servers);
             if (!names.add(created.servers().get(0).name())) {
-                throw new SyntaxException(offset, "bad topology '" + text + "' (cluster " + created.name() + " twice)");
+                throw new SyntaxException(
+                        offset, "invalid topology '" + text + "': duplicate cluster " + created.name());
             }
             clusters.add(created);
             offset += part.length() + 1;

@@ -10,7 +10,7 @@ import wavetank.core.kernel.Micros;
 
 /** Parsing and formatting of durations. Values are in virtual µs. */
 public final class DurationFormat {
-    private static final String EXPECTED = "such as 250us, 1ms, 5s, 2m, 1h or 1m30s";
+    private static final String EXPECTED = "expected a value such as 250us, 1ms, 5s, 2m, 1h or 1m30s";
     private static final Pattern PART = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)(us|µs|μs|ms|s|m|h)");
     private static final Pattern BARE_NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
     private static final CharMatcher ZERO = CharMatcher.is('0');
@@ -27,7 +27,7 @@ public final class DurationFormat {
     public static long parse(String text) {
         String s = text.strip();
         if (s.startsWith("-")) {
-            throw invalid(s, "a duration cannot be negative");
+            throw invalid(s, "must not be negative");
         }
         return parseUnsigned(s, s);
     }
@@ -43,7 +43,7 @@ public final class DurationFormat {
 
     private static long parseUnsigned(String s, String text) {
         if (BARE_NUMBER.matcher(s).matches()) {
-            throw invalid(text, "a duration needs a unit: '" + s + "s'?");
+            throw invalid(text, "missing unit (did you mean '" + s + "s'?)");
         }
         Matcher part = PART.matcher(s);
         BigDecimal sum = BigDecimal.ZERO;
@@ -52,7 +52,7 @@ public final class DurationFormat {
         while (end < s.length() && part.find(end) && part.start() == end) {
             BigDecimal unit = micros(part.group(2));
             if (lastUnit != null && unit.compareTo(lastUnit) >= 0) {
-                throw invalid(text, "largest unit first, each once: 1m30s");
+                throw invalid(text, "units must be in descending order without repeats, as in 1m30s");
             }
             sum = sum.add(new BigDecimal(part.group(1)).multiply(unit));
             lastUnit = unit;
@@ -62,13 +62,13 @@ public final class DurationFormat {
             throw invalid(text, EXPECTED);
         }
         if (sum.compareTo(MAX_MICROS) > 0) {
-            throw invalid(text, "longer than 100 years");
+            throw invalid(text, "must not exceed 100 years");
         }
         return sum.setScale(0, RoundingMode.HALF_UP).longValueExact();
     }
 
     private static SyntaxException invalid(String text, String reason) {
-        return new SyntaxException(0, "bad duration '" + text + "' (" + reason + ")");
+        return new SyntaxException(0, "invalid duration '" + text + "': " + reason);
     }
 
     private static BigDecimal micros(String unit) {

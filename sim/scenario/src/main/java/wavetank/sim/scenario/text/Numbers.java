@@ -18,7 +18,7 @@ public final class Numbers {
     public static long parse(String text) {
         String s = text.strip();
         if (!INTEGER.matcher(s).matches()) {
-            throw new SyntaxException(0, "bad number '" + text + "' (a whole number of at least 0)");
+            throw new SyntaxException(0, "invalid number '" + text + "': expected a non-negative integer");
         }
         return Long.parseLong(s.replace(",", ""));
     }

@@ -83,7 +83,7 @@ public final class ShellWords {
             }
         }
         if (position == text.length()) {
-            throw new SyntaxException(start, "a \" is not closed");
+            throw new SyntaxException(start, "unterminated double quote");
         }
         position++;
     }
@@ -91,7 +91,7 @@ public final class ShellWords {
     private int findClosing(char quote, int from) {
         int end = text.indexOf(quote, from);
         if (end < 0) {
-            throw new SyntaxException(position, quote == '}' ? "a ${ is not closed" : "a ' is not closed");
+            throw new SyntaxException(position, quote == '}' ? "unterminated ${" : "unterminated single quote");
         }
         return end;
     }

@@ -25,19 +25,20 @@ public final class SizeFormat {
 
     /** Parses {@code 256B}, {@code 4KiB}, {@code 1MB} or a plain number of bytes. */
     public static long parse(String text) {
-        return parse(text, text, "size", "such as 256B, 4KiB or 1MB");
+        return parse(text, text, "size", "expected a value such as 256B, 4KiB or 1MB");
     }
 
     /** Parses a bandwidth such as {@code 1MB/s} into bytes per second. */
     public static long parseBandwidth(String text) {
-        String expected = "such as 1MB/s or 64KiB/s";
+        String expected = "expected a value such as 1MB/s or 64KiB/s";
         String s = text.strip();
         if (!s.endsWith("/s")) {
-            throw new SyntaxException(0, "bad bandwidth '" + text + "' (" + expected + ")");
+            throw new SyntaxException(0, "invalid bandwidth '" + text + "': " + expected);
         }
         long bytes = parse(s.substring(0, s.length() - 2), text, "bandwidth", expected);
         if (bytes == 0) {
-            throw new SyntaxException(0, "bad bandwidth '" + text + "' (more than 0; 'partition' cuts a link)");
+            throw new SyntaxException(
+                    0, "invalid bandwidth '" + text + "': must be greater than 0 (use 'partition' to cut a link)");
         }
         return bytes;
     }
@@ -45,14 +46,14 @@ public final class SizeFormat {
     private static long parse(String s, String text, String kind, String expected) {
         Matcher size = SIZE.matcher(s.strip());
         if (!size.matches()) {
-            throw new SyntaxException(0, "bad " + kind + " '" + text + "' (" + expected + ")");
+            throw new SyntaxException(0, "invalid " + kind + " '" + text + "': " + expected);
         }
         BigDecimal bytes = new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(unit(size.group(2))));
         if (bytes.stripTrailingZeros().scale() > 0) {
-            throw new SyntaxException(0, "bad " + kind + " '" + text + "' (not a whole number of bytes)");
+            throw new SyntaxException(0, "invalid " + kind + " '" + text + "': must be a whole number of bytes");
         }
         if (bytes.compareTo(BigDecimal.valueOf(1L << 60)) > 0) {
-            throw new SyntaxException(0, "bad " + kind + " '" + text + "' (more than 1 EiB)");
+            throw new SyntaxException(0, "invalid " + kind + " '" + text + "': must not exceed 1 EiB");
         }
         return bytes.longValueExact();
     }

@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * The infrastructure that a scenario declares: clusters and servers, server options and versions, accounts, network
+ * links and disks. All types are immutable values.
+ */
 @NullMarked
 package wavetank.sim.scenario.topology;
 

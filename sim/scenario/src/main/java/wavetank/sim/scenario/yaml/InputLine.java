@@ -71,7 +71,7 @@ public final class InputLine {
 
     private YamlNode parseYaml(int from, int to) {
         String padded = linePadding() + " ".repeat(text.codePointCount(0, from)) + text.substring(from, to);
-        YamlNode parsed = YamlReader.read(source, padded).orElseThrow(() -> error(from, "nothing is there"));
+        YamlNode parsed = YamlReader.read(source, padded).orElseThrow(() -> error(from, "expected a value"));
         return new YamlNode(parsed.node(), context);
     }
 

@@ -69,11 +69,11 @@ public final class MapParser<T> implements NodeParser<T> {
         } else if (shorthand != null) {
             fields.parse(shorthand, value.location(), value);
         } else {
-            throw value.error("a map is wanted here, such as {" + example() + "}, not " + value.describeType());
+            throw value.error("expected a map such as {" + example() + "}, but found " + value.describeType());
         }
         for (Key<?> key : keys.values()) {
             if (key.required() && !fields.has(key)) {
-                throw value.error("'" + key.name() + "' is missing");
+                throw value.error("missing required key '" + key.name() + "'");
             }
         }
         return factory.apply(fields);
@@ -101,7 +101,8 @@ public final class MapParser<T> implements NodeParser<T> {
     private ScenarioException unknownKeyError(YamlNode.Pair pair) {
         String name = pair.key().keyText();
         if (pair.value().isNull() && name.endsWith(")")) {
-            return pair.key().error("unknown key '" + name + "' (inside { } a value with a comma needs quotes)");
+            return pair.key()
+                    .error("unknown key '" + name + "' (inside { }, a value that contains a comma must be quoted)");
         }
         String hint = hints.get(name);
         String suggestion = hint != null ? " (" + hint + ")" : SpellingSuggester.didYouMean(name, keys.keySet());

@@ -58,7 +58,7 @@ public final class NodeParsers {
     private static String parseNonBlank(YamlNode value) {
         String text = value.text();
         if (text.isBlank()) {
-            throw value.error("an empty text");
+            throw value.error("expected a non-empty string");
         }
         return text;
     }
@@ -84,7 +84,7 @@ public final class NodeParsers {
         long n = number ? Long.parseLong(text) : 0;
         if (!number || n < min || n > max) {
             String bounds = max >= Integer.MAX_VALUE ? "of at least " + min : "from " + min + " to " + max;
-            throw value.error("bad number '" + text + "' (a whole number " + bounds + ")");
+            throw value.error("invalid number '" + text + "': expected an integer " + bounds);
         }
         return n;
     }
@@ -99,8 +99,8 @@ public final class NodeParsers {
         boolean number = text.matches("[-+]?(\\d{1,15}(\\.\\d{0,15})?|\\.\\d{1,15})");
         double d = number ? Double.parseDouble(text) : 0;
         if (!number || d < min || d > max) {
-            throw value.error(
-                    "bad number '" + text + "' (a number from " + formatBound(min) + " to " + formatBound(max) + ")");
+            throw value.error("invalid number '" + text + "': expected a number from " + formatBound(min) + " to "
+                    + formatBound(max));
         }
         return d;
     }
@@ -117,7 +117,7 @@ public final class NodeParsers {
         return switch (value.text()) {
             case "yes", "Yes", "YES", "true", "True", "TRUE" -> true;
             case "no", "No", "NO", "false", "False", "FALSE" -> false;
-            default -> throw value.error("'" + value.text() + "' is neither yes nor no");
+            default -> throw value.error("invalid boolean '" + value.text() + "': expected yes or no");
         };
     }
 
@@ -162,7 +162,7 @@ public final class NodeParsers {
         List<T> items = new ArrayList<>();
         for (YamlNode value : values) {
             if (value.isNull()) {
-                throw value.error("an empty item");
+                throw value.error("a list item must not be empty");
             }
             items.add(itemParser.parse(value));
         }

@@ -109,7 +109,9 @@ public final class ParseContext {
         if (other != null) {
             SourceLocation first = location.compareTo(other) < 0 ? location : other;
             SourceLocation second = first.equals(other) ? location : other;
-            throw error(second, kind.keyword() + " '" + name + "' is there twice (first in line " + first.line() + ")");
+            throw error(
+                    second,
+                    "duplicate " + kind.keyword() + " '" + name + "' (first declared on line " + first.line() + ")");
         }
     }
 

@@ -93,7 +93,9 @@ public final class ParsedFields {
             SourceLocation location =
                     location(first).compareTo(location(second)) > 0 ? location(first) : location(second);
             throw context()
-                    .error(location, "'" + first.name() + "' and '" + second.name() + "' exclude each other" + suffix);
+                    .error(
+                            location,
+                            "'" + first.name() + "' and '" + second.name() + "' are mutually exclusive" + suffix);
         }
     }
 }

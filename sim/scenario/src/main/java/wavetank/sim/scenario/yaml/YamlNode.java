@@ -88,7 +88,7 @@ public final class YamlNode {
         if (node instanceof ScalarNode scalar && !isNull()) {
             return scalar.getValue();
         }
-        throw error("a text is wanted here, not " + describeType());
+        throw error("expected a string, but found " + describeType());
     }
 
     /** Parses the scalar's text, converting syntax errors to exceptions located in the file. */
@@ -143,7 +143,7 @@ public final class YamlNode {
                     .map(n -> new YamlNode(n, context))
                     .toList();
         }
-        throw error("a list is wanted here, not " + describeType());
+        throw error("expected a list, but found " + describeType());
     }
 
     /** Returns the pairs of a map with merge keys resolved. A duplicate key is an error. */
@@ -151,7 +151,7 @@ public final class YamlNode {
         if (node instanceof MappingNode) {
             return List.copyOf(byKey().values());
         }
-        throw error("a map is wanted here, not " + describeType());
+        throw error("expected a map, but found " + describeType());
     }
 
     private Map<String, Pair> byKey() {
@@ -163,7 +163,7 @@ public final class YamlNode {
             if (key.isMergeKey()) {
                 merged.addAll(value.isList() ? value.list() : List.of(value));
             } else if (pairs.put(key.keyText(), new Pair(key, value)) != null) {
-                throw key.error("key '" + key.keyText() + "' is there twice");
+                throw key.error("duplicate key '" + key.keyText() + "'");
             }
         }
         for (YamlNode from : merged) {
@@ -185,7 +185,7 @@ public final class YamlNode {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();
         }
-        throw error("a key is a text, not " + describeType());
+        throw error("expected a string as key, but found " + describeType());
     }
 
     /** Returns the value for a key, or empty if the key is absent or this node is not a map. */
@@ -199,8 +199,8 @@ public final class YamlNode {
     /** Describes the node's type for use in error messages. */
     public String describeType() {
         if (isNull()) {
-            return "nothing";
+            return "an empty value";
         }
-        return isMap() ? "a map" : isList() ? "a list" : "a text";
+        return isMap() ? "a map" : isList() ? "a list" : "a string";
     }
 }

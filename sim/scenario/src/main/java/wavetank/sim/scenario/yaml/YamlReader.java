@@ -60,7 +60,9 @@ public final class YamlReader {
                 openAnchors.pop();
             } else if (event instanceof AliasEvent alias
                     && openAnchors.contains(alias.getAlias().toString())) {
-                throw context.error(toLocation(event.getStartMark()), "'*" + alias.getAlias() + "' contains itself");
+                throw context.error(
+                        toLocation(event.getStartMark()),
+                        "alias '*" + alias.getAlias() + "' refers to a node that contains it");
             }
             return event;
         }
@@ -91,7 +93,7 @@ public final class YamlReader {
         } catch (MarkedYamlEngineException e) {
             throw syntaxError(e);
         } catch (YamlEngineException e) {
-            throw context.error(SourceLocation.UNKNOWN, "not YAML: " + firstLine(String.valueOf(e.getMessage())));
+            throw context.error(SourceLocation.UNKNOWN, "invalid YAML: " + firstLine(String.valueOf(e.getMessage())));
         }
     }
 
@@ -103,7 +105,7 @@ public final class YamlReader {
             if (!isPrintable(c)) {
                 String hex = String.format(Locale.ROOT, "U+%04X", c);
                 throw context.error(
-                        new SourceLocation(line, column), "not YAML: the character " + hex + " is not printable");
+                        new SourceLocation(line, column), "invalid YAML: the character " + hex + " is not printable");
             }
             boolean newLine = c == '\n' || (c == '\r' && !text.startsWith("\n", at + 1));
             line += newLine ? 1 : 0;
@@ -123,32 +125,32 @@ public final class YamlReader {
         boolean isDetectedLate = LATE_DETECTED_PROBLEMS.stream().anyMatch(problem::startsWith);
         String hint = hint(problem);
         if (hint.isEmpty() && problem.startsWith("expected ',' or ") && contextStart.line() < problemLocation.line()) {
-            hint = " (the bracket in line " + contextStart.line() + " is not closed)";
+            hint = " (the bracket on line " + contextStart.line() + " is not closed)";
         }
-        return context.error(isDetectedLate ? contextStart : problemLocation, "not YAML: " + problem + hint);
+        return context.error(isDetectedLate ? contextStart : problemLocation, "invalid YAML: " + problem + hint);
     }
 
     private static String hint(String problem) {
         if (problem.startsWith("expected chomping or indentation")) {
-            return " (a value that begins with > or | needs quotes: '>= 5')";
+            return " (quote a value that starts with > or |, as in '>= 5')";
         }
         if (problem.startsWith("mapping values are not allowed")) {
-            return " (a text with ': ' in it needs quotes)";
+            return " (quote a string that contains ': ')";
         }
         if (problem.startsWith("expected ',' or '}', but got [")) {
-            return " (inside { } a text with [ ] in it needs quotes)";
+            return " (inside { }, quote a string that contains [ ])";
         }
         if (problem.startsWith("found unexpected end of stream")) {
-            return " (the quote that begins here is not closed)";
+            return " (the quote that starts here is not closed)";
         }
         if (problem.startsWith("could not find expected ':'")) {
-            return " (a key ends with ': ')";
+            return " (a key must be followed by ': ')";
         }
         if (problem.endsWith("that cannot start any token") || problem.startsWith("unexpected character found")) {
-            return " (a text that begins with one of * & > | % @ ` needs quotes)";
+            return " (quote a string that starts with one of * & > | % @ `)";
         }
         if (problem.startsWith("but found another document")) {
-            return " (a file has one scenario)";
+            return " (a file can contain only one scenario)";
         }
         return "";
     }

@@ -95,8 +95,8 @@ final class ClusterConfReaderTest {
         assertThatThrownBy(() -> environment.readCluster("nats.conf", "nats.conf"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessage(
-                        "nats.conf:1:14: server 'n1' is there twice (first at nats.conf:1:14; '--name n2' behind a file"
-                                + " gives it another)");
+                        "nats.conf:1:14: duplicate server 'n1' (first declared at nats.conf:1:14; append '--name n2'"
+                                + " to the file name to rename it)");
     }
 
     @Test
@@ -121,7 +121,7 @@ final class ClusterConfReaderTest {
         assertThat(result.accounts().get(2).users()).containsExactly(new AccountSpec.User("root", "r"));
         assertThat(result.user()).isEqualTo("shop");
         assertThat(result.warnings())
-                .containsExactly("users/accounts.conf:6:17: warning: the system account 'SYS' is called $SYS here");
+                .containsExactly("users/accounts.conf:6:17: warning: the system account 'SYS' is renamed to $SYS");
     }
 
     @Test
@@ -133,8 +133,8 @@ final class ClusterConfReaderTest {
                 .readCluster("n1.conf", "n2.conf");
         assertThat(result.warnings())
                 .containsExactly(
-                        "n1.conf:4:1: warning: 'leafnodes' is not simulated: there are no leaf nodes (as in n2.conf)",
-                        "n1.conf:6:1: warning: 'tls' is not simulated: connections are plain (as in n2.conf)");
+                        "n1.conf:4:1: warning: 'leafnodes' is not simulated: leaf nodes are not supported (also in n2.conf)",
+                        "n1.conf:6:1: warning: 'tls' is not simulated: connections are plain TCP (also in n2.conf)");
     }
 
     @Test
@@ -151,8 +151,8 @@ final class ClusterConfReaderTest {
                         .readAsTwoServers("n1.conf")
                         .warnings())
                 .containsExactly(
-                        "n1.conf:4:44: warning: cluster 'C2' has no server here: it is not simulated",
-                        "n1.conf:3:41: warning: 3 routes and files of 2 servers: who has no file is not simulated");
+                        "n1.conf:4:44: warning: cluster 'C2' is not simulated, because no file defines a server in it",
+                        "n1.conf:3:41: warning: 3 routes, but files for only 2 servers; the others are not simulated");
     }
 
     @Test
@@ -163,7 +163,7 @@ final class ClusterConfReaderTest {
                         .readAsTwoServers("n1.conf")
                         .warnings())
                 .containsExactly(
-                        "n1.conf:2:1: warning: 'ping_interval: 2m' means 2000000 seconds; \"2m\" in quotes is a duration");
+                        "n1.conf:2:1: warning: 'ping_interval: 2m' means 2000000 seconds; write \"2m\" in quotes for a duration");
     }
 
     @ParameterizedTest
@@ -171,19 +171,19 @@ final class ClusterConfReaderTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "server_nam: n1 | 1:1: unknown key 'server_nam' in a server's file (did you mean 'server_name'?)",
-                "jetstream{} | 1:1: 'jetstream{}' has no value (a space is missing before {)",
-                "jetstream { | 1:11: the block has no closing }",
-                "cluster{ x | 1:1: unknown key 'cluster{' in a server's file (a space is missing before {)",
-                "port: x | 1:7: 'port' is a whole number, not 'x'",
-                "server_name: [a | 1:14: the list has no closing ]",
-                "server_name: \"a | 1:14: the closing \" is missing",
-                "server_name: $X | 1:14: the variable $X is nowhere set: neither by a key above nor in the environment",
-                "include other.conf | 1:9: 'other.conf' cannot be read (no such file",
+                "server_nam: n1 | 1:1: unknown key 'server_nam' in section 'top level' (did you mean 'server_name'?)",
+                "jetstream{} | 1:1: 'jetstream{}' has no value (add a space before '{')",
+                "jetstream { | 1:11: unterminated block: expected a closing }",
+                "cluster{ x | 1:1: unknown key 'cluster{' in section 'top level' (add a space before '{')",
+                "port: x | 1:7: 'port' must be an integer, but is 'x'",
+                "server_name: [a | 1:14: unterminated list: expected a closing ]",
+                "server_name: \"a | 1:14: unterminated string: expected a closing \"",
+                "server_name: $X | 1:14: undefined variable $X: set it earlier in the file or in the environment",
+                "include other.conf | 1:9: cannot read 'other.conf': the file is missing",
                 "include test.conf | 1:9: 'test.conf' includes itself: test.conf → test.conf",
-                "server_name: n1; jetstream { max_file: \"10GB\" } | 1:40: bad size '10GB' (in quotes \"512M\" or \"1G\"",
+                "server_name: n1; jetstream { max_file: \"10GB\" } | 1:40: invalid size '10GB': expected \"512M\" or \"1G\" with quotes",
                 "server_name: n1; lame_duck_duration: \"5s\" | 1:38: 'lame_duck_duration' must be at least 30s",
-                "port: 4222 | 1:1: 'server_name' is missing",
+                "port: 4222 | 1:1: missing 'server_name'",
                 "server_name: n1; jetstream: off | 1:14: no server has JetStream",
                 "server_name: n1; jetstream: on | 1:14: 'n1' has no 'cluster'",
                 "server_name: n1; cluster { port: 6222 } | 1:26: the cluster has no 'name'"
@@ -210,7 +210,7 @@ final class ClusterConfReaderTest {
                         gateway { name: B, port: 2, gateways: [{name: A, url: "nats://a:2"}] }
                         """);
         assertThatThrownBy(() -> environment.readCluster("a.conf", "b.conf"))
-                .hasMessageContaining("no gateway joins the clusters 'A' and 'B'");
+                .hasMessageContaining("no gateway connects the clusters 'A' and 'B'");
         assertThat(environment
                         .readCluster("a.conf", "b.conf", "c.conf")
                         .topology()

@@ -20,32 +20,35 @@ final class ConfSamples {
 
     /** Fragments of the errors that wavetank reports but {@code nats-server -t} does not. */
     private static final List<String> EXTRA_CHECKS = List.of(
-            "'server_name' is missing",
+            "missing 'server_name'",
             "the cluster has no 'name'",
-            "they must have one name",
+            "must match the cluster name",
             "this gateway has no 'name'",
             "has no 'url'",
-            "is a URL, such as",
+            "must be a URL such as",
             "must be shorter than lame_duck_duration",
-            "there is no account",
-            "(letters, digits, _ - and .)",
+            "unknown account",
+            "expected only letters, digits",
             "no server has JetStream",
-            "one server makes no JetStream cluster",
+            "requires at least two servers",
             "has no 'cluster'",
-            "no gateway joins the clusters",
+            "no gateway connects the clusters",
             "must be at least 1ms",
-            "the name of this user is empty");
+            "the user name must not be empty");
 
     private ConfSamples() {}
 
-    /** Returns all samples. Each starts with a line {@code === valid: NAME} or {@code === wrong: NAME}. */
+    /** Returns all samples. Each starts with a line {@code === valid: NAME} or {@code === invalid: NAME}. */
     static List<Sample> all() {
         List<Sample> all = new ArrayList<>();
-        for (String part : resource("verdicts.txt").split("(?m)^=== ", -1)) {
+        for (String part : resource("samples.txt").split("(?m)^=== ", -1)) {
             if (!part.isEmpty()) {
                 int line = part.indexOf('\n');
                 String header = part.substring(0, line);
-                all.add(new Sample(header.substring(7), header.startsWith("valid"), part.substring(line + 1)));
+                all.add(new Sample(
+                        header.substring(header.indexOf(' ') + 1),
+                        header.startsWith("valid"),
+                        part.substring(line + 1)));
             }
         }
         return all;

@@ -12,14 +12,14 @@ import wavetank.sim.scenario.conf.ConfSection.Support;
  * Checks that the server configuration reference lists every key. {@code -Dgolden.rewrite=true} regenerates the table.
  */
 final class ConfigurationPageTest {
-    private static final Path PAGE = Path.of("docs", "configuration.md");
+    private static final Path PAGE = Path.of("docs", "reference", "server-configuration.md");
     private static final String START = "<!-- keys -->\n";
     private static final String END = "<!-- end of keys -->";
 
     @Test
     void listsEveryKey() throws IOException {
         StringBuilder keys = new StringBuilder(
-                "| block | simulated | without effect here | named in a warning |\n|---|---|---|---|\n");
+                "| Section | Simulated | Ignored (no effect on a simulation) | Not simulated (warning) |\n|---|---|---|---|\n");
         for (ConfSection section : ConfSchema.ALL) {
             keys.append("| ").append(section.name());
             for (Support support : Support.values()) {

@@ -71,7 +71,7 @@ class ActionLineParserTest {
             })
     void parsesLikeTheEquivalentFileEntry(String line, String entry) {
         if (line.equals("start that server")) {
-            assertThatThrownBy(() -> parseLine(line)).hasMessageContaining("needs an action before it");
+            assertThatThrownBy(() -> parseLine(line)).hasMessageContaining("requires an earlier action");
             return;
         }
         assertThat(parseLine(line).toString().replaceFirst("SourceLocation\\[[^]]*]", ""))
@@ -84,18 +84,18 @@ class ActionLineParserTest {
             value = {
                 "kil n1-c1; 1:1: unknown action 'kil' (did you mean 'kill'?)",
                 "kill n9-c1; 1:6: unknown server 'n9-c1' (did you mean 'n1-c1'?)",
-                "kill; 1:5: 'kill' needs to know which: 'kill n1'",
-                "advance; 1:8: 'advance' needs to know how long: 'advance 5s'",
-                "advance 5; 1:9: bad duration '5' (a duration needs a unit: '5s'?)",
+                "kill; 1:5: 'kill' requires a target, as in 'kill n1'",
+                "advance; 1:8: 'advance' requires a duration, as in 'advance 5s'",
+                "advance 5; 1:9: invalid duration '5': missing unit (did you mean '5s'?)",
                 "kill n1-c1 --fro 5s; 1:18: unknown key 'fro' (known: target, during, occurrence)",
-                "until ORDERS is happy; 1:7: 'ORDERS is happy' is no condition; nearest form: 'X is current'",
-                "wipe n1-c1 --for 5s; 1:18: 'for' goes with a fault that can be undone",
+                "until ORDERS is happy; 1:7: invalid condition 'ORDERS is happy' (closest form: 'X is current')",
+                "wipe n1-c1 --for 5s; 1:18: 'for' is valid only with a reversible fault",
                 "kill leader of ODRERS; 1:16: unknown stream 'ODRERS' (did you mean 'ORDERS'?)",
-                "explain why; 1:9: unknown question 'why'",
-                "heal F9; 1:6: there is no fault F9 (the timeline applies 0)",
-                "api; 1:4: a request needs a subject, such as $JS.API.INFO",
-                "budget; 1:7: 'budget' needs to know which: 'budget unrestricted'",
-                "kill n1-c1 --for 5s --for 6s; 1:27: '--for' is there twice",
+                "explain why; 1:9: unknown explain topic 'why'",
+                "heal F9; 1:6: unknown fault F9 (faults in the timeline: 0)",
+                "api; 1:4: 'api' requires a subject, such as $JS.API.INFO",
+                "budget; 1:7: 'budget' requires a value, as in 'budget unrestricted'",
+                "kill n1-c1 --for 5s --for 6s; 1:27: '--for' is given twice",
                 "kill n1-c1 --for; 1:17: '--for' has no value",
             })
     void reportsErrorsWithLocationAndHint(String line, String message) {
@@ -108,6 +108,6 @@ class ActionLineParserTest {
     void listsAndDescribesVerbs() {
         assertThat(ActionLineParser.verbs())
                 .contains("kill", "lame duck", "nats", "advance", "until", "partition", "explain");
-        assertThat(ActionLineParser.describe("kill")).contains("SIGKILL.");
+        assertThat(ActionLineParser.describe("kill")).contains("Kills the server process (SIGKILL).");
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.scenario.ScenarioException;
 
 /**
- * Golden test of the parser's error messages. Each case in {@code mistakes.txt} consists of a snippet, {@code ----},
+ * Golden test of the parser's error messages. Each case in {@code errors.txt} consists of a snippet, {@code ----},
  * the message and a blank line. A snippet without {@code scenario:} is appended to a minimal header.
  * {@code -Dgolden.rewrite=true} regenerates the messages.
  */
@@ -22,7 +22,7 @@ final class ScenarioErrorsTest {
 
     @Test
     void reportsEveryErrorWithLocationAndHint() throws IOException {
-        List<Case> cases = cases(ScenarioResources.text("mistakes.txt"));
+        List<Case> cases = cases(ScenarioResources.text("errors.txt"));
         StringBuilder actual = new StringBuilder();
         for (Case testCase : cases) {
             actual.append(testCase.comment())
@@ -32,17 +32,17 @@ final class ScenarioErrorsTest {
                     .append("\n\n");
         }
         if (Boolean.getBoolean("golden.rewrite")) {
-            Files.writeString(ScenarioResources.path("mistakes.txt"), actual);
+            Files.writeString(ScenarioResources.path("errors.txt"), actual);
         }
         assertThat(cases).hasSizeGreaterThan(100);
-        assertThat(actual.toString()).isEqualTo(ScenarioResources.text("mistakes.txt"));
-        assertThat(actual.toString()).doesNotContain("\nno mistake");
+        assertThat(actual.toString()).isEqualTo(ScenarioResources.text("errors.txt"));
+        assertThat(actual.toString()).doesNotContain("\nno error");
     }
 
     private static String message(String yaml) {
         try {
             ScenarioReader.read("test.yaml", toScenario(yaml));
-            return "no mistake";
+            return "no error";
         } catch (ScenarioException e) {
             return String.valueOf(e.getMessage());
         }

@@ -65,7 +65,7 @@ final class PhraseParsersTest {
         assertThatThrownBy(() -> SelectorParser.parse("all but [n1, leadr of X]"))
                 .isInstanceOfSatisfying(
                         SyntaxException.class, e -> assertThat(e.offset()).isEqualTo(12))
-                .hasMessageContaining("nearest form: 'leader of X'");
+                .hasMessageContaining("closest form: 'leader of X'");
     }
 
     @Test
@@ -187,7 +187,7 @@ final class PhraseParsersTest {
     void parsesTopologyOption() {
         assertThat(TopologySpecParser.parse("c1:3,C2:2").serverNames())
                 .containsExactly("n1-c1", "n2-c1", "n3-c1", "n1-c2", "n2-c2");
-        assertThatThrownBy(() -> TopologySpecParser.parse("c1:3,C1:2")).hasMessageContaining("cluster C1 twice");
+        assertThatThrownBy(() -> TopologySpecParser.parse("c1:3,C1:2")).hasMessageContaining("duplicate cluster C1");
         assertThatThrownBy(() -> TopologySpecParser.parse("c1")).hasMessageContaining("NAME:SERVERS");
     }
 

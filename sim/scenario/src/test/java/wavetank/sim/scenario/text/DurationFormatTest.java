@@ -37,7 +37,7 @@ final class DurationFormatTest {
     void rejectsInvalidDurations(String text) {
         assertThatThrownBy(() -> DurationFormat.parse(text))
                 .isInstanceOf(SyntaxException.class)
-                .hasMessageStartingWith("bad duration '");
+                .hasMessageStartingWith("invalid duration '");
     }
 
     @ParameterizedTest
