@@ -2,7 +2,6 @@ package wavetank.core.raft;
 
 import org.jspecify.annotations.Nullable;
 import wavetank.core.kernel.Event;
-import wavetank.core.raft.log.EntryArray;
 import wavetank.core.raft.log.EntryBatch;
 
 /**
@@ -107,7 +106,7 @@ public class Message extends Event {
             case APPEND_RESPONSE -> APPEND_RESPONSE_SIZE;
             case VOTE_REQUEST -> VOTE_REQUEST_SIZE;
             case VOTE_RESPONSE -> VOTE_RESPONSE_SIZE;
-            case PROPOSAL -> batch().encodedSize() - EntryArray.framingSize(batch().entryCount());
+            case PROPOSAL -> batch().dataSize();
             case REMOVE_PEER -> Long.BYTES;
             default -> throw new AssertionError(kind);
         };

@@ -2,8 +2,6 @@ package wavetank.core.raft;
 
 import static wavetank.core.kernel.Micros.MILLISECOND;
 
-import wavetank.core.raft.state.Membership;
-
 /** Computes the health and lag that a node reports for itself and its peers. */
 final class RaftHealth {
     /** NATS {@code Healthy} waits up to 10 ms for the applied index to advance. */
@@ -50,8 +48,7 @@ final class RaftHealth {
         for (long remaining = node.peers(); remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
             if (peer == node.self()
-                    || Membership.isWithin(
-                            node.lastContact(peer), now, node.timings().lostQuorum())) {
+                    || hasContactWithin(node, peer, now, node.timings().lostQuorum())) {
                 reachable++;
             }
         }
@@ -76,7 +73,11 @@ final class RaftHealth {
 
     /** Returns whether the peer was in contact within two heartbeat intervals, as in NATS. */
     private static boolean hasRecentContact(RaftView node, int peer, long now) {
-        return Membership.isWithin(
-                node.lastContact(peer), now, 2 * node.timings().heartbeat() + 1);
+        return hasContactWithin(node, peer, now, 2 * node.timings().heartbeat() + 1);
+    }
+
+    private static boolean hasContactWithin(RaftView node, int peer, long now, long period) {
+        long lastContact = node.lastContact(peer);
+        return lastContact != RaftView.NO_CONTACT && now - lastContact < period;
     }
 }

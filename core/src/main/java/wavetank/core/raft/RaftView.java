@@ -1,7 +1,7 @@
 package wavetank.core.raft;
 
+import wavetank.core.kernel.PeerSets;
 import wavetank.core.raft.log.EntryBatch;
-import wavetank.core.raft.state.Membership;
 
 /**
  * Read-only view of a Raft node, for state machines, reports, checkers and traces. Peers are server indexes, peer sets
@@ -9,7 +9,10 @@ import wavetank.core.raft.state.Membership;
  */
 public interface RaftView {
     /** The peer index that means no peer, no leader or no vote. */
-    int NO_PEER = -1;
+    int NO_PEER = PeerSets.NO_PEER;
+
+    /** The result of {@link #lastContact} for a peer that has sent no message. */
+    long NO_CONTACT = -1;
 
     /** Returns this node's peer index. */
     int self();
@@ -89,7 +92,7 @@ public interface RaftView {
     int clusterSize();
 
     default int quorumSize() {
-        return Membership.quorumOf(clusterSize());
+        return PeerSets.quorumOf(clusterSize());
     }
 
     boolean isObserver();
@@ -104,7 +107,7 @@ public interface RaftView {
      */
     boolean isOutOfResources();
 
-    /** Returns the time of the last message from {@code peer}, or -1 if there was none. */
+    /** Returns the time of the last message from {@code peer}, or {@link #NO_CONTACT}. */
     long lastContact(int peer);
 
     /** Returns the highest index that {@code peer} acknowledged to this leader. */

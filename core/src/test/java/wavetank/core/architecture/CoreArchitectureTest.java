@@ -1,5 +1,7 @@
 package wavetank.core.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -100,6 +102,28 @@ final class CoreArchitectureTest {
         assertThatThrownBy(() -> rule.check(imported))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining(violator.getSimpleName());
+    }
+
+    @Test
+    void raftPackagesAreLayered() {
+        SortedMap<String, List<String>> layers = new TreeMap<>();
+        allow(layers, "raft.log", "kernel");
+        allow(layers, "raft.storage", "kernel", "raft.log");
+        allow(layers, "raft", "kernel", "raft.log", "raft.storage");
+        allow(layers, "raft.state", "kernel", "raft.log", "raft");
+        allow(layers, "raft.node", "kernel", "raft.log", "raft.storage", "raft", "raft.state");
+        PackageRules.layers(layers).check(CORE.that(resideInAPackage("wavetank.core.raft..")));
+    }
+
+    @Test
+    void jetStreamDoesNotDependOnRaftInternals() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("wavetank.core.raft..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("wavetank.core.raft.node", "wavetank.core.raft.state")
+                .check(CORE);
     }
 
     @Test

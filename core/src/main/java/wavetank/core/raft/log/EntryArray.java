@@ -3,10 +3,10 @@ package wavetank.core.raft.log;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.raft.state.Membership;
+import wavetank.core.kernel.PeerSets;
 
 /** Array-backed batch, used for everything except a single {@link Operation}. */
-public final class EntryArray implements EntryBatch {
+final class EntryArray implements EntryBatch {
     /** Bytes preceding each entry: length (4) and type (1). */
     private static final int ENTRY_OVERHEAD = 5;
 
@@ -39,7 +39,7 @@ public final class EntryArray implements EntryBatch {
     }
 
     /** Returns the size in bytes of an append entry with that many entries, excluding their data. */
-    public static int framingSize(int entries) {
+    static int framingSize(int entries) {
         return OVERHEAD + ENTRY_OVERHEAD * entries;
     }
 
@@ -81,9 +81,9 @@ public final class EntryArray implements EntryBatch {
         long changed = peers;
         for (int i = 0; i < entries.length && !operationsOnly; i++) {
             if (entries[i] instanceof Entry.AddPeer add) {
-                changed |= Membership.bit(add.peer());
+                changed |= PeerSets.of(add.peer());
             } else if (entries[i] instanceof Entry.RemovePeer remove) {
-                changed &= ~Membership.bit(remove.peer());
+                changed &= ~PeerSets.of(remove.peer());
             }
         }
         return changed;

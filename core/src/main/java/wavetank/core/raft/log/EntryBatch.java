@@ -32,6 +32,11 @@ public sealed interface EntryBatch permits Operation, EntryArray {
     /** Returns the encoded size in bytes of the append entry that carries this batch. */
     int encodedSize();
 
+    /** Returns the size in bytes of the entries' data, without any framing. */
+    default int dataSize() {
+        return encodedSize() - EntryArray.framingSize(entryCount());
+    }
+
     /** Returns whether the batch contains no Raft control entries. */
     boolean operationsOnly();
 

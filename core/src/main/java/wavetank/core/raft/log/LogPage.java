@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The entries and commit offsets of an aligned range of 128 log indexes. A page is immutable while it is referenced, so
  * logs with the same contents can share it.
  */
-public final class LogPage {
+final class LogPage {
     static final int SIZE = 128;
 
     /** Null for indexes that the writing log did not contain. */
@@ -25,7 +25,7 @@ public final class LogPage {
         return index / SIZE;
     }
 
-    public static int positionOf(long index) {
+    static int positionOf(long index) {
         return (int) index & (SIZE - 1);
     }
 

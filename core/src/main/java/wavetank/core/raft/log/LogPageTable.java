@@ -2,13 +2,15 @@ package wavetank.core.raft.log;
 
 import it.unimi.dsi.fastutil.objects.ObjectArrayList;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.raft.storage.RaftStorage;
 
 /**
  * The ordered pages of one log, and a free list of the pages it released last. Any log of the same group may reuse the
  * free pages.
  */
 final class LogPageTable {
+    /** The free list is dropped when it exceeds the pages in use by this factor. */
+    private static final int MAX_FREE_RATIO = 8;
+
     private final ObjectArrayList<LogPage> pages = new ObjectArrayList<>();
     private final ObjectArrayList<LogPage> freePages = new ObjectArrayList<>();
 
@@ -26,31 +28,27 @@ final class LogPageTable {
     }
 
     /**
-     * Appends the page for {@code index} with the entries that start at {@code slot}. Shares the page of another log in
-     * the group if one has the same contents.
+     * Appends the other table's page for {@code index} if it matches the entries that start at {@code slot}. Returns
+     * whether it did.
      */
-    void add(
-            long index,
-            @Nullable EntryBatch[] slots,
-            @Nullable CommitOffsets offsets,
-            int slot,
-            @Nullable RaftStorage[] group) {
-        int position = LogPage.positionOf(index);
-        LogPageTable donor = this;
-        for (RaftStorage storage : group) {
-            LogPageTable other = storage == null ? null : storage.log.pages();
-            if (other == null) {
-                continue;
-            }
-            if (other.covers(index) && other.at(index).matches(position, slots, offsets, slot)) {
-                retain(index, other.at(index));
-                return;
-            }
-            donor = other.freePages.isEmpty() ? donor : other;
+    boolean tryShare(
+            LogPageTable other, long index, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
+        if (!other.covers(index) || !other.at(index).matches(LogPage.positionOf(index), slots, offsets, slot)) {
+            return false;
         }
-        LogPage page = donor.freePages.isEmpty() ? new LogPage() : donor.freePages.pop();
-        page.write(position, slots, offsets, slot);
+        retain(index, other.at(index));
+        return true;
+    }
+
+    /** Appends a page with the entries that start at {@code slot}, reusing a free page of {@code donor} if it has one. */
+    void add(LogPageTable donor, long index, @Nullable EntryBatch[] slots, @Nullable CommitOffsets offsets, int slot) {
+        LogPage page = donor.hasFreePage() ? donor.freePages.pop() : new LogPage();
+        page.write(LogPage.positionOf(index), slots, offsets, slot);
         retain(index, page);
+    }
+
+    boolean hasFreePage() {
+        return !freePages.isEmpty();
     }
 
     private void retain(long index, LogPage page) {
@@ -68,7 +66,7 @@ final class LogPageTable {
      * needed.
      */
     void dropBefore(long index) {
-        if (pages.size() * RaftLog.SHRINK_FACTOR < freePages.size()) {
+        if (pages.size() * MAX_FREE_RATIO < freePages.size()) {
             freePages.clear();
         }
         int count = (int) Math.max(0, Math.min(pages.size(), LogPage.numberOf(index) - firstPageNumber));

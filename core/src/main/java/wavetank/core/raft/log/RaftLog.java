@@ -6,8 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.raft.storage.FileCorruption;
-import wavetank.core.raft.storage.RaftStorage;
 
 /**
  * The write-ahead log of one member. For each index from {@code first} to {@code last} it stores the entry batch, its
@@ -17,7 +15,12 @@ import wavetank.core.raft.storage.RaftStorage;
  * array; older ones move to pages that the logs of a group share (see {@link #moveToPages}). Byte counts are those that the
  * NATS store would report.
  */
-public final class RaftLog implements FileCorruption.RecordFile {
+public final class RaftLog {
+    /** The owner of a log whose pages other replicas may share. */
+    public interface Owner {
+        RaftLog log();
+    }
+
     /** Bytes per record in a file store: 22 for the header and 8 for the hash (NATS {@code fileStoreMsgSizeRaw}). */
     public static final int FILE_RECORD_OVERHEAD = 30;
 
@@ -25,7 +28,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
     public static final int MEMORY_RECORD_OVERHEAD = 16;
 
     /** Memory is released when the capacity exceeds the used size by this factor. */
-    static final int SHRINK_FACTOR = 8;
+    private static final int SHRINK_FACTOR = 8;
 
     private static final int MIN_SLOTS = 2;
     private static final int SMALL_LOG_SLOTS = 64;
@@ -74,25 +77,18 @@ public final class RaftLog implements FileCorruption.RecordFile {
         recordOverhead = (byte) bytesPerRecord;
     }
 
-    @Override
     public long first() {
         return first;
     }
 
     /** Returns the last index, or {@code first() - 1} if the log is empty. */
-    @Override
     public long last() {
         return last;
     }
 
-    @Override
-    public long size(long index) {
+    /** Returns the size in bytes of the record at {@code index}, which must be in the log. */
+    public long recordSize(long index) {
         return (long) recordOverhead + entriesAt(index).encodedSize();
-    }
-
-    @Override
-    public long size() {
-        return bytes;
     }
 
     public boolean isEmpty() {
@@ -351,7 +347,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
     private long bytesOf(long from, long to) {
         long sum = 0;
         for (long index = from; index <= to; index++) {
-            sum += size(index);
+            sum += recordSize(index);
         }
         return sum;
     }
@@ -360,7 +356,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
         if (slot(last) < 0) {
             unpageLast();
         }
-        bytes -= size(last);
+        bytes -= recordSize(last);
         slots[slot(last--)] = null;
     }
 
@@ -408,7 +404,7 @@ public final class RaftLog implements FileCorruption.RecordFile {
      *
      * @param group the replicas whose pages may be shared
      */
-    public void moveToPages(long index, @Nullable RaftStorage[] group) {
+    public void moveToPages(long index, @Nullable Owner[] group) {
         long end = index - LogPage.positionOf(index);
         int freed = slot(end);
         int usedSlots = slot(last + 1);
@@ -417,16 +413,32 @@ public final class RaftLog implements FileCorruption.RecordFile {
         }
         pages = pages == null ? new LogPageTable() : pages;
         for (long from = first + pagedCount; from < end; from += LogPage.SIZE - LogPage.positionOf(from)) {
-            pages.add(from, slots, commitOffsets, slot(from), group);
+            addPage(pages, from, group);
         }
         shiftSlots(freed);
         pagedCount += freed;
         shrink(usedSlots);
     }
 
-    @Nullable
-    LogPageTable pages() {
-        return pages;
+    /** Appends the page that starts at {@code index}, shared with another replica if one has the same contents. */
+    private void addPage(LogPageTable table, long index, @Nullable Owner[] group) {
+        LogPageTable donor = table;
+        for (Owner owner : group) {
+            LogPageTable other = owner == null ? null : owner.log().pages;
+            if (other == null) {
+                continue;
+            }
+            if (table.tryShare(other, index, slots, commitOffsets, slot(index))) {
+                return;
+            }
+            donor = other.hasFreePage() ? other : donor;
+        }
+        table.add(donor, index, slots, commitOffsets, slot(index));
+    }
+
+    /** Returns whether {@code index} is the first index of a page. */
+    public static boolean startsPage(long index) {
+        return LogPage.positionOf(index) == 0;
     }
 
     private LogPage pageOf(long index) {

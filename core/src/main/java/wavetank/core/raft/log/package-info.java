@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * The replicated log: entry types, entry batches and the in-memory {@link wavetank.core.raft.log.RaftLog}. This is the
+ * lowest Raft package and depends only on the kernel.
+ */
 @NullMarked
 package wavetank.core.raft.log;
 

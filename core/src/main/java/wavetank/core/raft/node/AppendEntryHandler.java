@@ -6,7 +6,7 @@ import wavetank.core.raft.RaftEffects;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
-import wavetank.core.raft.state.CatchupState;
+import wavetank.core.raft.state.ElectionTimer;
 
 /**
  * Handles append entries (NATS {@code processAppendEntry}). The order of the checks matches NATS and is significant.
@@ -15,94 +15,71 @@ import wavetank.core.raft.state.CatchupState;
  * inbox.
  */
 final class AppendEntryHandler {
-    /** NATS {@code pauseQuorumThreshold}. */
-    private static final long PAUSE_QUORUM_THRESHOLD = 100_000;
-
-    /** NATS {@code paeWarnThreshold}. */
-    private static final long RESUME_QUORUM_THRESHOLD = 10_000;
-
     private AppendEntryHandler() {}
 
-    /**
-     * Handles a live or catch-up append entry.
-     *
-     * <p>The assertions keep this method above HotSpot's inlining limit of 325 bytes, which makes replication about 4%
-     * faster.
-     */
-    static void onAppendEntry(RaftNode node, long now, Message message, RaftEffects out) {
+    static void onAppendEntry(RaftState node, long now, Message message, RaftEffects out) {
         boolean live = message.kind == Message.APPEND_ENTRY;
-        assert message.from != node.self : message;
+        // The assertions also keep this method above HotSpot's inlining limit, which makes replication slightly faster.
+        assert message.from != node.self() : message;
         assert message.prevIndex >= 0 && message.commit >= 0 : message;
         assert live == (message.inbox == 0) : message;
         assert !live || message.leaderTerm == 0 : message;
-        if (node.rare.outOfResources || (!live && !isSubscribed(node, message.inbox))) {
+        if (node.isOutOfResources() || (!live && !node.catchup.acceptsInbox(message.inbox))) {
             return;
         }
-        if (!node.transferTarget) {
-            node.resetElectionTimer(now);
+        if (!node.isTransferTarget()) {
+            node.electionTimer.reset(now);
         }
         long leaderTerm = message.leaderTerm != 0 ? message.leaderTerm : message.term;
-        if (node.role != Role.FOLLOWER && !yieldToLeader(node, now, message.from, leaderTerm, out)) {
+        if (node.role() != Role.FOLLOWER && !yieldToLeader(node, now, message.from, leaderTerm, out)) {
             return;
         }
         if (!live && isFromEarlierCatchup(node, message)) {
             return;
         }
-        if (leaderTerm != node.term && !reconcileTerm(node, message, leaderTerm, live, out)) {
+        if (leaderTerm != node.term() && !reconcileTerm(node, message, leaderTerm, live, out)) {
             return;
         }
-        if (node.catchup != null && !passesCatchup(node, now, message, live, out)) {
+        if (node.isCatchingUp() && !updateCatchup(node, now, message, live, out)) {
             return;
         }
         if (live) {
             recordLeader(node, now, message.from, out);
         }
-        if (!dropsForOverrun(node, out)
-                && (extendsLog(node, message) || LogConflictResolver.resolve(node, now, message, live, out))) {
+        if (node.profile().protectsFromOverrun() && dropIfOverrun(node, out)) {
+            return;
+        }
+        if (extendsLog(node, message) || LogConflictResolver.resolve(node, now, message, live, out)) {
             accept(node, now, message, live, out);
         }
     }
 
     /** Returns whether the entry directly follows this node's last entry (Raft §5.3). */
-    private static boolean extendsLog(RaftNode node, Message message) {
-        return message.prevTerm == node.lastTerm && message.prevIndex == node.lastIndex;
+    private static boolean extendsLog(RaftState node, Message message) {
+        return message.prevTerm == node.lastTerm() && message.prevIndex == node.lastIndex();
     }
 
     // ---- sender and term checks
 
-    /**
-     * Returns whether the node listens on the inbox. It still does after a catch-up completes, but not after one is
-     * cancelled.
-     */
-    private static boolean isSubscribed(RaftNode node, long inbox) {
-        CatchupState running = node.catchup;
-        CatchupState last = running == null ? node.rare.endedCatchup : running;
-        return last != null && last.acceptsInbox(inbox, running != null);
-    }
-
-    /**
-     * Makes a leader or candidate follow a leader of an equal or higher term. Returns false if the entry must be
-     * dropped.
-     */
-    private static boolean yieldToLeader(RaftNode node, long now, int sender, long leaderTerm, RaftEffects out) {
-        if (leaderTerm < node.term) {
-            if (node.role == Role.LEADER) {
-                out.appendResponse(sender, node.term, node.lastIndex, false, 0);
+    /** Makes a leader or candidate follow a leader of an equal or higher term. Returns false if the entry must be dropped. */
+    private static boolean yieldToLeader(RaftState node, long now, int sender, long leaderTerm, RaftEffects out) {
+        if (leaderTerm < node.term()) {
+            if (node.role() == Role.LEADER) {
+                rejectStaleTerm(node, sender, out);
                 return false;
             }
             return true;
         }
-        if (leaderTerm > node.term) {
+        if (leaderTerm > node.term()) {
             node.adoptTerm(leaderTerm);
         }
-        node.becomeFollower(now, sender, out);
-        return node.role != Role.CLOSED;
+        node.becomeFollower(now, sender, TransitionReason.LEADER_DISCOVERED, out);
+        return node.role() != Role.CLOSED;
     }
 
-    private static boolean isFromEarlierCatchup(RaftNode node, Message message) {
-        CatchupState catchup = node.catchup;
-        boolean current = catchup != null && catchup.inbox == message.inbox;
-        return !current && (message.leaderTerm == 0 || message.prevIndex < node.lastIndex);
+    private static boolean isFromEarlierCatchup(RaftState node, Message message) {
+        return !node.catchup.isActiveInbox(message.inbox)
+                && (message.leaderTerm == 0 || message.prevIndex < node.lastIndex());
     }
 
     /**
@@ -110,94 +87,82 @@ final class AppendEntryHandler {
      * must be dropped.
      */
     private static boolean reconcileTerm(
-            RaftNode node, Message message, long leaderTerm, boolean live, RaftEffects out) {
-        if (leaderTerm > node.term) {
+            RaftState node, Message message, long leaderTerm, boolean live, RaftEffects out) {
+        if (leaderTerm > node.term()) {
             node.adoptTerm(leaderTerm);
             return !live || node.persistVote(out);
         }
         if (live) {
-            out.appendResponse(message.from, node.term, node.lastIndex, false, 0);
+            rejectStaleTerm(node, message.from, out);
         }
         return !live && message.leaderTerm == 0;
+    }
+
+    private static void rejectStaleTerm(RaftState node, int sender, RaftEffects out) {
+        out.appendResponse(sender, node.term(), node.lastIndex(), false, 0);
     }
 
     /**
      * Completes or restarts the active catch-up as needed. Returns false for a live entry that must be dropped because
      * the catch-up continues.
      */
-    private static boolean passesCatchup(RaftNode node, long now, Message message, boolean live, RaftEffects out) {
-        CatchupState catchup = node.catchup;
-        if (catchup == null) {
-            return true;
-        }
-        if (catchup.isDone(node.lastTerm, node.lastIndex)) {
-            catchup.completedInbox = catchup.inbox;
+    private static boolean updateCatchup(RaftState node, long now, Message message, boolean live, RaftEffects out) {
+        if (node.catchup.isDone(node.lastTerm(), node.lastIndex())) {
+            node.catchup.markCompleted();
             node.endCatchup(out);
             return true;
         }
-        if (live && catchup.isStalled(node.lastIndex, now)) {
-            requestCatchup(node, now, message, out);
+        if (live && node.catchup.isStalled(node.lastIndex(), now)) {
+            LogConflictResolver.requestCatchup(node, now, message, out);
         }
         return !live;
     }
 
-    /** Requests the missing entries from the leader, to be sent to a new inbox (NATS {@code createCatchup}). */
-    static void requestCatchup(RaftNode node, long now, Message message, RaftEffects out) {
-        CatchupState begun = node.beginCatchup(now, message.prevTerm, message.prevIndex);
-        out.appendResponse(message.from, node.lastTerm, node.lastIndex, false, begun.inbox);
-    }
-
     /** Records the sender as the current leader and updates its last contact time. */
-    private static void recordLeader(RaftNode node, long now, int from, RaftEffects out) {
-        if (from != node.leader) {
-            node.updateLeader(from, out);
+    private static void recordLeader(RaftState node, long now, int sender, RaftEffects out) {
+        if (sender != node.leader()) {
+            node.updateLeader(sender, out);
             node.persistVote(out);
-            node.resetElectionTimer(now);
-            out.leadershipChanged(false, node.term);
+            node.electionTimer.reset(now);
+            out.leadershipChanged(false, node.term());
         }
-        node.members.recordContact(from, now);
+        node.members.recordContact(sender, now);
     }
 
-    /**
-     * Returns whether the entry must be dropped without a response because the state machine lags too far behind the
-     * commit index.
-     */
-    private static boolean dropsForOverrun(RaftNode node, RaftEffects out) {
-        return (node.quorumPaused || node.commit - node.applied > RESUME_QUORUM_THRESHOLD)
-                && node.profile.protectsFromOverrun
-                && updateOverrun(node, out);
+    /** Pauses or resumes the quorum according to the apply backlog. Returns true if the entry must be dropped. */
+    private static boolean dropIfOverrun(RaftState node, RaftEffects out) {
+        boolean overrun = node.overrun.isOverrun(node.progress.effectiveCommit() - node.progress.effectiveApplied());
+        if (overrun != node.overrun.isQuorumPaused()) {
+            setQuorumPaused(node, overrun, out);
+        }
+        if (overrun) {
+            node.endCatchup(out);
+        }
+        return overrun;
     }
 
-    private static boolean updateOverrun(RaftNode node, RaftEffects out) {
-        long commit = Math.max(node.commit, node.snapshotIndex);
-        long applied = Math.max(node.applied, node.snapshotIndex);
-        if (commit - applied <= (node.quorumPaused ? RESUME_QUORUM_THRESHOLD : PAUSE_QUORUM_THRESHOLD)) {
-            if (node.quorumPaused) {
-                node.quorumPaused = false;
-                warnOverrun("Quorum resumed: commit " + commit + ", applied " + applied, node, out);
-            }
-            return false;
+    private static void setQuorumPaused(RaftState node, boolean paused, RaftEffects out) {
+        long commit = node.progress.effectiveCommit();
+        long applied = node.progress.effectiveApplied();
+        String walSize = ", WAL size " + ByteSize.format(node.logBytes());
+        if (paused) {
+            node.overrun.pauseQuorum();
+            out.log(
+                    LogLevel.WARN,
+                    "Quorum paused, falling behind: commit " + commit + " != applied " + applied + walSize);
+        } else {
+            node.overrun.resumeQuorum();
+            out.log(LogLevel.WARN, "Quorum resumed: commit " + commit + ", applied " + applied + walSize);
         }
-        if (!node.quorumPaused) {
-            node.quorumPaused = true;
-            node.ownRare().overruns++;
-            warnOverrun("Quorum paused, falling behind: commit " + commit + " != applied " + applied, node, out);
-        }
-        node.endCatchup(out);
-        return true;
-    }
-
-    private static void warnOverrun(String text, RaftNode node, RaftEffects out) {
-        out.log(LogLevel.WARN, text + ", WAL size " + ByteSize.format(node.log.bytes()));
     }
 
     // ---- accepting an entry
 
     /**
-     * Stores the entry, updates the commit index and acknowledges a live entry. Catch-up entries must not count towards
-     * a quorum.
+     * Stores the entry, updates the commit index and acknowledges a live entry. Catch-up entries must not count towards a
+     * quorum.
      */
-    private static void accept(RaftNode node, long now, Message message, boolean live, RaftEffects out) {
+    private static void accept(RaftState node, long now, Message message, boolean live, RaftEffects out) {
         EntryBatch entries = message.batch();
         if (entries.entryCount() > 0) {
             if (!node.store(now, message.term, message.commit, entries, out)) {
@@ -208,69 +173,56 @@ final class AppendEntryHandler {
                 onControlEntriesStored(node, now, entries, live, out);
             }
         }
-        if (message.commit > node.commit) {
+        if (message.commit > node.commit()) {
             updateCommit(node, now, message.commit, out);
         }
         if (live) {
-            if (node.rare.lostLog != null) {
-                node.rare.lostLog.onLiveEntry(node, now, message);
-            }
+            node.advanceLogLossRecovery(now, message.prevIndex);
             acknowledge(node, message.from, out);
         }
     }
 
     /**
-     * Acknowledges the last index. A node that is recovering from log loss acknowledges index 0, which only shows that
-     * it is alive.
+     * Acknowledges the last index. A node that is recovering from log loss acknowledges index 0, which only shows that it
+     * is alive.
      */
-    private static void acknowledge(RaftNode node, int to, RaftEffects out) {
-        if (node.role != Role.CLOSED) {
-            assert node.endsInLastTerm() : node.log;
-            out.appendResponse(to, node.lastTerm, node.rare.lostLog == null ? node.lastIndex : 0, true, 0);
+    private static void acknowledge(RaftState node, int leader, RaftEffects out) {
+        if (node.role() != Role.CLOSED) {
+            assert node.log.isEmpty() || node.termAt(node.lastIndex()) == node.lastTerm() : node.log;
+            out.appendResponse(leader, node.lastTerm(), node.isRecoveringFromLogLoss() ? 0 : node.lastIndex(), true, 0);
         }
     }
 
     /** Applies the effects that control entries have before they are committed. Also called during log replay. */
-    static void onControlEntriesStored(RaftNode node, long now, EntryBatch entries, boolean live, RaftEffects out) {
+    static void onControlEntriesStored(RaftState node, long now, EntryBatch entries, boolean live, RaftEffects out) {
         for (int i = 0; i < entries.entryCount(); i++) {
             Entry entry = entries.entry(i);
             if (entry instanceof Entry.AddPeer add) {
-                node.profile.membershipProtocol.onStored(node, now, add.peer(), false, out);
+                node.protocol.onStored(node, now, add.peer(), false, out);
             } else if (entry instanceof Entry.RemovePeer remove) {
-                node.profile.membershipProtocol.onStored(node, now, remove.peer(), true, out);
-            } else if (entry instanceof Entry.LeaderTransfer transfer && live && transfer.peer() == node.self) {
+                node.protocol.onStored(node, now, remove.peer(), true, out);
+            } else if (entry instanceof Entry.LeaderTransfer transfer && live && transfer.peer() == node.self()) {
                 onLeadershipTransfer(node, now);
             }
         }
     }
 
-    /** Handles a leadership transfer to this node. */
-    private static void onLeadershipTransfer(RaftNode node, long now) {
-        if (node.paused) {
-            node.transferTarget = true;
-        } else if (!node.observer) {
-            node.transferTarget = true;
-            node.electionAt = now + ElectionHandler.TRANSFER_CAMPAIGN_MICROS;
+    /** Handles a leadership transfer to this node. A paused node campaigns when it resumes. */
+    private static void onLeadershipTransfer(RaftState node, long now) {
+        if (node.isPaused()) {
+            node.markTransferTarget();
+        } else if (!node.isObserver()) {
+            node.markTransferTarget();
+            node.electionTimer.fireAt(now + ElectionTimer.TRANSFER_DELAY);
         }
     }
 
-    private static void updateCommit(RaftNode node, long now, long commit, RaftEffects out) {
-        if (node.catchup != null) {
-            signalCatchup(node, out);
-        }
-        if (node.paused) {
-            node.ownRare().pausedCommit = commit;
+    private static void updateCommit(RaftState node, long now, long commit, RaftEffects out) {
+        node.signalCatchup(out);
+        if (node.isPaused()) {
+            node.progress.deferCommit(commit);
         } else {
             CommitHandler.advance(node, now, commit, out);
-        }
-    }
-
-    /** Notifies the state machine of the active catch-up, once per catch-up (NATS {@code sendCatchupSignal}). */
-    static void signalCatchup(RaftNode node, RaftEffects out) {
-        CatchupState catchup = node.catchup;
-        if (catchup != null && !catchup.signalled) {
-            catchup.signalled = true;
-            out.catchupChanged(true);
         }
     }
 }

@@ -1,133 +1,147 @@
 package wavetank.core.raft.node;
 
+import static wavetank.core.kernel.PeerSets.NO_PEER;
+
+import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftEffects;
-import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
+import wavetank.core.raft.state.ElectionTimer;
+import wavetank.core.raft.storage.RaftSnapshot;
 
 /** Advances the commit index and tracks the progress of the state machine. */
 final class CommitHandler {
-    /**
-     * Commit outcomes: all entries committed; stopped at a missing or unreadable entry; stopped at the leader's own
-     * removal.
-     */
-    static final int DONE = 0;
+    /** The result of committing a range of entries. */
+    enum Outcome {
+        COMMITTED,
 
-    static final int STOPPED = 1;
-    static final int REMOVED = 2;
+        /** Committing stopped at an entry that is not in the log. */
+        ENTRY_MISSING,
+
+        /** Committing stopped at the leader's own removal, and the leader must leave the group. */
+        LEADER_REMOVED
+    }
 
     private CommitHandler() {}
 
     /** Commits up to {@code to} and notifies the host if the commit index advanced. */
-    static int advance(RaftNode node, long now, long to, RaftEffects out) {
-        long previousCommit = node.commit;
-        int outcome = commitTo(node, now, to, out);
-        if (node.commit > previousCommit) {
-            out.committed(node.commit);
+    static Outcome advance(RaftState node, long now, long to, RaftEffects out) {
+        long previousCommit = node.commit();
+        Outcome outcome = commitTo(node, now, to, out);
+        if (node.commit() > previousCommit) {
+            out.committed(node.commit());
         }
         return outcome;
     }
 
-    static int commitTo(RaftNode node, long now, long to, RaftEffects out) {
-        for (long index = node.commit + 1; index <= to; index++) {
-            int outcome = commit(node, now, index, out);
-            if (outcome != DONE) {
+    /** Commits up to {@code to} without notifying the host. */
+    static Outcome commitTo(RaftState node, long now, long to, RaftEffects out) {
+        for (long index = node.commit() + 1; index <= to; index++) {
+            Outcome outcome = commit(node, now, index, out);
+            if (outcome != Outcome.COMMITTED) {
                 return outcome;
             }
         }
-        return DONE;
+        return Outcome.COMMITTED;
     }
 
     /** Commits one index (NATS {@code applyCommit}). Skips indexes that the node's snapshot already covers. */
-    private static int commit(RaftNode node, long now, long index, RaftEffects out) {
-        if (node.role == Role.LEADER) {
-            node.leaderState.acks.drop(index);
+    private static Outcome commit(RaftState node, long now, long index, RaftEffects out) {
+        if (node.role() == Role.LEADER) {
+            node.leaderState.acks().drop(index);
         }
-        if (index <= node.snapshotIndex) {
-            return DONE;
+        if (index <= node.snapshotIndex()) {
+            return Outcome.COMMITTED;
         }
         if (!node.log.contains(index)) {
             if (index < node.log.first()) {
                 LogTruncator.resetUnreadable(node, now, index, out);
             }
-            return STOPPED;
+            return Outcome.ENTRY_MISSING;
         }
-        node.commit = index;
+        node.progress.setCommit(index);
         EntryBatch entries = node.log.entriesAt(index);
-        return entries.operationsOnly() ? DONE : commitControlEntries(node, now, index, entries, out);
+        return entries.operationsOnly() ? Outcome.COMMITTED : commitControlEntries(node, now, index, entries, out);
     }
 
     /** Acts on committed membership and snapshot entries. */
-    private static int commitControlEntries(RaftNode node, long now, long index, EntryBatch entries, RaftEffects out) {
+    private static Outcome commitControlEntries(
+            RaftState node, long now, long index, EntryBatch entries, RaftEffects out) {
         for (int i = 0; i < entries.entryCount(); i++) {
             Entry entry = entries.entry(i);
             if (entry instanceof Entry.PeerState state) {
-                if (node.role != Role.LEADER) {
-                    node.profile.membershipProtocol.onCommitted(node, now, index, state, out);
+                if (node.role() != Role.LEADER) {
+                    node.protocol.onPeerStateCommitted(node, now, index, state, out);
                 }
             } else if (entry instanceof Entry.AddPeer add) {
-                node.profile.membershipProtocol.onCommitted(node, now, index, add.peer(), false, out);
+                node.protocol.onCommitted(node, now, index, add.peer(), false, out);
             } else if (entry instanceof Entry.RemovePeer remove) {
-                node.profile.membershipProtocol.onCommitted(node, now, index, remove.peer(), true, out);
-                boolean leaderRemoved = remove.peer() == node.self && node.role == Role.LEADER;
-                if (leaderRemoved && node.profile.membershipProtocol.onLeaderRemoved(node, now, out)) {
-                    return REMOVED;
+                node.protocol.onCommitted(node, now, index, remove.peer(), true, out);
+                boolean leaderRemoved = remove.peer() == node.self() && node.role() == Role.LEADER;
+                if (leaderRemoved && node.protocol.onLeaderRemoved(node, now, out)) {
+                    return Outcome.LEADER_REMOVED;
                 }
             } else if (entry instanceof Entry.Snapshot && entries.entryCount() == 1) {
                 SnapshotHandler.scheduleInstall(node, index);
             }
         }
-        return DONE;
+        return Outcome.COMMITTED;
     }
 
     // ---- state machine progress
 
     /** Records the state machine's progress (NATS {@code Processed}). */
-    static void onProcessed(RaftNode node, long now, long index, long appliedIndex, RaftEffects out) {
-        if (index > node.commit) {
+    static void onProcessed(RaftState node, long now, long index, long appliedIndex, RaftEffects out) {
+        if (index > node.commit()) {
             return;
         }
-        node.processed = Math.max(node.processed, index);
-        long applied = Math.min(appliedIndex, index);
-        if (applied > node.applied) {
-            node.applied = applied;
-            node.appliedAt = now;
+        node.progress.recordProcessed(now, index, appliedIndex);
+        long snapshotEntry = node.progress.pendingSnapshotEntry();
+        if (snapshotEntry != 0 && node.processed() >= snapshotEntry) {
+            SnapshotHandler.installFromEntry(node, snapshotEntry, out);
         }
-        if (node.rare.installAt != 0 && node.processed >= node.rare.installAt) {
-            SnapshotHandler.installScheduled(node, out);
-        }
-        if (node.leaderState.announceIndex != 0 && node.processed >= node.leaderState.announceIndex) {
-            LeaderHandler.announce(node, now, out);
+        if (node.leaderState.isReadyToAnnounce(node.processed())) {
+            node.announceLeadership(now, out);
         }
     }
 
     /** Stops committing until {@link #resume} (NATS {@code PauseApply}). */
-    static void pause(RaftNode node, long now, RaftEffects out) {
-        if (node.role == Role.CLOSED) {
+    static void pause(RaftState node, long now, RaftEffects out) {
+        if (node.role() == Role.CLOSED) {
             return;
         }
-        if (node.role != Role.FOLLOWER) {
-            node.becomeFollower(now, RaftView.NO_PEER, out);
+        if (node.role() != Role.FOLLOWER) {
+            node.becomeFollower(now, NO_PEER, TransitionReason.APPLY_PAUSED, out);
         }
-        node.paused = true;
-        node.ownRare().pausedCommit = Math.max(node.rare.pausedCommit, node.commit);
-        node.electionAt = now + ElectionHandler.OBSERVER_MICROS;
+        node.progress.pause();
+        node.electionTimer.fireAt(now + ElectionTimer.OBSERVER_DELAY);
     }
 
     /** Commits what was deferred while paused (NATS {@code ResumeApply}). */
-    static void resume(RaftNode node, long now, RaftEffects out) {
-        if (!node.paused || node.role == Role.CLOSED) {
+    static void resume(RaftState node, long now, RaftEffects out) {
+        if (!node.isPaused() || node.role() == Role.CLOSED) {
             return;
         }
-        node.resetElectionTimer(now);
-        if (node.rare.pausedCommit > node.commit) {
-            advance(node, now, node.rare.pausedCommit, out);
+        node.electionTimer.reset(now);
+        advance(node, now, node.highestKnownCommit(), out);
+        node.progress.resume();
+        if (node.isTransferTarget()) {
+            node.electionTimer.fireAt(now + ElectionTimer.TRANSFER_DELAY);
         }
-        node.paused = false;
-        node.ownRare().pausedCommit = 0;
-        if (node.transferTarget) {
-            node.electionAt = now + ElectionHandler.TRANSFER_CAMPAIGN_MICROS;
+    }
+
+    /** Pauses the node and rewinds it to its snapshot (NATS {@code DrainAndReplaySnapshot}). Returns false if there is none. */
+    static boolean rewindToSnapshot(RaftState node, long now, RaftEffects out) {
+        RaftSnapshot snapshot = node.storage.readableSnapshot();
+        if (snapshot == null || node.role() == Role.CLOSED) {
+            return false;
         }
+        out.log(LogLevel.WARN, "Draining and replaying snapshot");
+        pause(node, now, out);
+        node.endCatchup(out);
+        node.progress.setCommit(snapshot.index());
+        out.snapshotReceived(snapshot.index());
+        return true;
     }
 }

@@ -10,35 +10,35 @@ import wavetank.core.raft.log.Entry;
  * <p>Additions and removals take effect on commit, except that the leader applies a removal as soon as it proposes it
  * and never reverts it. The leader counts acknowledgements from members and non-members, and always counts itself.
  */
-public final class ConcurrentMembershipProtocol implements MembershipProtocol {
+final class ConcurrentMembershipProtocol implements MembershipProtocol {
     @Override
-    public MembershipResult validate(RaftNode node, int peer, boolean removal) {
+    public MembershipResult validate(RaftState node, int peer, boolean removal) {
         return MembershipResult.PROPOSED;
     }
 
     /** NATS {@code ProposeAddPeer}, {@code ProposeRemovePeer} with {@code doRemovePeerAsLeader}. */
     @Override
-    public void propose(RaftNode node, long now, int peer, boolean removal, RaftEffects out) {
+    public void propose(RaftState node, long now, int peer, boolean removal, RaftEffects out) {
         if (!removal) {
-            node.leaderState.proposals.add(new Entry.AddPeer(peer));
+            node.leaderState.proposals().add(new Entry.AddPeer(peer));
             return;
         }
-        node.leaderState.proposals.add(new Entry.RemovePeer(peer));
-        MembershipHandler.recordRemoval(node, now, peer, true);
-        MembershipHandler.apply(node, now, peer, true);
+        node.leaderState.proposals().add(new Entry.RemovePeer(peer));
+        PeerSetUpdater.updateRemovalMark(node, now, peer, true);
+        PeerSetUpdater.apply(node, now, peer, true);
     }
 
     @Override
-    public void onStored(RaftNode node, long now, int peer, boolean removal, RaftEffects out) {
+    public void onStored(RaftState node, long now, int peer, boolean removal, RaftEffects out) {
         // The change takes effect on commit.
     }
 
     /** NATS {@code applyCommit}. */
     @Override
-    public void onCommitted(RaftNode node, long now, long index, int peer, boolean removal, RaftEffects out) {
-        MembershipHandler.recordRemoval(node, now, peer, removal);
-        MembershipHandler.apply(node, now, peer, removal);
-        boolean noPeersLeft = node.members.peers == 0;
+    public void onCommitted(RaftState node, long now, long index, int peer, boolean removal, RaftEffects out) {
+        PeerSetUpdater.updateRemovalMark(node, now, peer, removal);
+        PeerSetUpdater.apply(node, now, peer, removal);
+        boolean noPeersLeft = node.peers() == 0;
         if (!noPeersLeft) {
             node.persistPeers(out);
         }
@@ -46,19 +46,19 @@ public final class ConcurrentMembershipProtocol implements MembershipProtocol {
 
     /** Steps down in favor of the most up-to-date peer and keeps running as a follower. */
     @Override
-    public boolean onLeaderRemoved(RaftNode node, long now, RaftEffects out) {
-        node.becomeFollower(now, node.members.mostAdvanced(node.self), out);
+    public boolean onLeaderRemoved(RaftState node, long now, RaftEffects out) {
+        node.becomeFollower(now, node.members.mostAdvanced(node.self()), TransitionReason.REMOVED, out);
         return false;
     }
 
     @Override
-    public boolean countsAcksFrom(RaftNode node, int peer) {
+    public boolean countsAcksFrom(RaftState node, int peer) {
         return true;
     }
 
     /** NATS {@code trackResponse}. */
     @Override
-    public int countReplicas(RaftNode node, long index) {
-        return node.leaderState.acks.count(index, node.commit) + 1;
+    public int countReplicas(RaftState node, long index) {
+        return node.leaderState.acks().count(index, node.commit()) + 1;
     }
 }

@@ -1,19 +1,13 @@
 package wavetank.core.raft.node;
 
-import static wavetank.core.kernel.Micros.HOUR;
-import static wavetank.core.kernel.Micros.MILLISECOND;
 import static wavetank.core.kernel.Micros.SECOND;
+import static wavetank.core.kernel.PeerSets.NO_PEER;
 
-import wavetank.core.kernel.RandomSource;
 import wavetank.core.kernel.RandomStream;
 import wavetank.core.raft.Message;
 import wavetank.core.raft.RaftEffects;
-import wavetank.core.raft.RaftTimings;
-import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
-import wavetank.core.raft.state.CatchupState;
-import wavetank.core.raft.state.LeaderState;
-import wavetank.core.raft.state.Membership;
+import wavetank.core.raft.state.ElectionTimer;
 
 /**
  * Leader election: election timeouts, vote requests and vote counting.
@@ -22,20 +16,6 @@ import wavetank.core.raft.state.Membership;
  * deposes the leader.
  */
 final class ElectionHandler {
-    /** NATS {@code minCampaignTimeout}, {@code maxCampaignTimeout} (exclusive). */
-    private static final long CAMPAIGN_MIN_MICROS = 100 * MILLISECOND;
-
-    private static final long CAMPAIGN_MAX_MICROS = 800 * MILLISECOND;
-
-    /** NATS {@code CampaignImmediately}: half of the minimum campaign delay. */
-    static final long IMMEDIATE_CAMPAIGN_MICROS = CAMPAIGN_MIN_MICROS / 2;
-
-    /** NATS {@code xferCampaign}. */
-    static final long TRANSFER_CAMPAIGN_MICROS = 10 * MILLISECOND;
-
-    /** NATS {@code observerModeInterval}. */
-    static final long OBSERVER_MICROS = 48 * HOUR;
-
     /** NATS {@code switchToCandidate}: minimum time between two lost-quorum notifications. */
     private static final long LOST_QUORUM_SIGNAL_INTERVAL = 20 * SECOND;
 
@@ -43,171 +23,128 @@ final class ElectionHandler {
 
     // ---- election timer
 
-    /**
-     * Returns the deadline (virtual µs) of an election timer reset at {@code armedAt} (NATS
-     * {@code randElectionTimeout}).
-     */
-    static long electionDeadline(long armedAt, RaftTimings timings, RandomSource random, int group, int self) {
-        long spread = timings.electionMax() - timings.electionMin();
-        return armedAt
-                + timings.electionMin()
-                + random.below(spread, RandomStream.ELECTION_TIMEOUT, group, self, armedAt);
-    }
-
-    /** Handles an election timeout on a follower or candidate (NATS {@code runAsFollower}, {@code runAsCandidate}). */
-    static void onTimeout(RaftNode node, long now, RaftEffects out) {
-        if (node.role == Role.CANDIDATE) {
-            becomeCandidate(node, now, out);
+    /** Handles an election timeout (NATS {@code runAsFollower}, {@code runAsCandidate}). */
+    static void onTimeout(RaftState node, long now, RaftEffects out) {
+        if (node.role() == Role.CANDIDATE) {
+            // A candidate that cannot start a new term repeats its request in the current one.
+            tryBecomeCandidate(node, now, out);
             requestVotes(node, now, out);
-        } else if (node.rare.outOfResources) {
-            node.resetElectionTimer(now);
-        } else if (node.observer) {
-            node.electionAt = now + OBSERVER_MICROS;
-        } else if (node.catchup != null) {
+        } else if (node.isOutOfResources()) {
+            node.electionTimer.reset(now);
+        } else if (node.isObserver()) {
+            node.electionTimer.fireAt(now + ElectionTimer.OBSERVER_DELAY);
+        } else if (node.isCatchingUp()) {
             waitForCatchup(node, now, out);
-        } else if (becomeCandidate(node, now, out)) {
+        } else if (tryBecomeCandidate(node, now, out)) {
             requestVotes(node, now, out);
         }
     }
 
-    private static void waitForCatchup(RaftNode node, long now, RaftEffects out) {
-        CatchupState catchup = node.catchup;
-        if (catchup != null && catchup.isStalled(node.lastIndex, now)) {
+    private static void waitForCatchup(RaftState node, long now, RaftEffects out) {
+        if (node.catchup.isStalled(node.lastIndex(), now)) {
             node.endCatchup(out);
         }
-        node.resetElectionTimer(now);
+        node.electionTimer.reset(now);
     }
 
-    /** Schedules an election after {@code delay} µs unless this node is the leader (NATS {@code Campaign}). */
-    static void campaign(RaftNode node, long now, long delay) {
-        if (node.role != Role.LEADER) {
-            node.electionAt = now + delay;
+    /** Schedules an election after a short random delay (NATS {@code Campaign}, {@code randCampaignTimeout}). */
+    static void campaign(RaftState node, long now) {
+        long spread = ElectionTimer.CAMPAIGN_MAX_DELAY - ElectionTimer.CAMPAIGN_MIN_DELAY;
+        scheduleElection(node, now + ElectionTimer.CAMPAIGN_MIN_DELAY + node.draw(spread, RandomStream.CAMPAIGN, now));
+    }
+
+    /** Schedules an election on the group's preferred first leader (NATS {@code CampaignImmediately}). */
+    static void campaignImmediately(RaftState node, long now) {
+        node.markPreferredLeader();
+        node.resetInitializing(now);
+        scheduleElection(node, now + ElectionTimer.CAMPAIGN_MIN_DELAY / 2);
+    }
+
+    private static void scheduleElection(RaftState node, long time) {
+        if (node.role() != Role.LEADER) {
+            node.electionTimer.fireAt(time);
         }
-    }
-
-    /** Returns a random campaign delay in µs (NATS {@code randCampaignTimeout}). */
-    static long campaignDelay(RaftNode node, long now) {
-        return CAMPAIGN_MIN_MICROS + node.draw(CAMPAIGN_MAX_MICROS - CAMPAIGN_MIN_MICROS, RandomStream.CAMPAIGN, now);
     }
 
     // ---- campaigning
 
     /**
-     * Starts a new term as candidate (NATS {@code switchToCandidate}). Returns false if the node cannot campaign yet,
-     * in which case it retries later, or if it cannot persist the term.
+     * Starts a new term as candidate (NATS {@code switchToCandidate}). Returns false if the node cannot campaign yet, in
+     * which case it retries later, or if it cannot persist the term.
      */
-    private static boolean becomeCandidate(RaftNode node, long now, RaftEffects out) {
-        if (node.observer || node.paused || node.processed < node.commit) {
-            node.electionAt = now + node.timings.electionMin() / 4;
+    private static boolean tryBecomeCandidate(RaftState node, long now, RaftEffects out) {
+        if (node.isObserver() || node.isPaused() || node.processed() < node.commit()) {
+            node.electionTimer.fireAt(now + node.timings().electionMin() / 4);
             return false;
         }
-        if (mustWait(node)) {
-            node.electionAt = now + node.timings.electionMin();
+        if (!node.protocol.canCampaign(node) || (node.isRecoveringFromLogLoss() && node.lastIndex() > 0)) {
+            node.electionTimer.fireAt(now + node.timings().electionMin());
             return false;
         }
-        if (node.role == Role.CANDIDATE) {
+        if (node.role() == Role.CANDIDATE) {
             signalLostQuorum(node, now, out);
         }
-        node.adoptTerm(node.term + 1);
-        node.quorumPaused = false;
-        node.updateLeader(RaftView.NO_PEER, out);
-        node.role = Role.CANDIDATE;
-        node.resetElectionTimer(now);
-        return node.persistVote(out);
-    }
-
-    /** Returns whether a pending membership change or an unfinished recovery from log loss prevents campaigning. */
-    private static boolean mustWait(RaftNode node) {
-        return !node.profile.membershipProtocol.canCampaign(node) || (node.rare.lostLog != null && node.lastIndex > 0);
+        return node.becomeCandidate(now, out);
     }
 
     /** Notifies the state machine, at a limited rate, that the group has no quorum. */
-    private static void signalLostQuorum(RaftNode node, long now, RaftEffects out) {
-        long last = Math.max(node.created, node.rare.lostQuorumSignalledAt);
+    private static void signalLostQuorum(RaftState node, long now, RaftEffects out) {
+        long last = Math.max(node.startedAt(), node.lostQuorumSignalledAt());
         if (now - last > LOST_QUORUM_SIGNAL_INTERVAL && LeaderHandler.hasLostQuorum(node, now)) {
-            out.leadershipChanged(false, node.term);
-            node.ownRare().lostQuorumSignalledAt = now;
+            out.leadershipChanged(false, node.term());
+            node.recordLostQuorumSignal(now);
         }
     }
 
-    /**
-     * Persists a vote for this node, requests votes from the peers and counts its own (NATS {@code requestVote},
-     * {@code runAsCandidate}).
-     */
-    private static void requestVotes(RaftNode node, long now, RaftEffects out) {
-        LeaderState office = node.ownLeaderState();
-        office.votes = 0;
-        office.emptyVotes = 0;
-        node.vote = node.self;
-        if (node.role != Role.CANDIDATE || !node.persistVote(out)) {
-            node.vote = RaftView.NO_PEER;
+    /** Votes for this node and requests votes from the peers (NATS {@code requestVote}, {@code runAsCandidate}). */
+    private static void requestVotes(RaftState node, long now, RaftEffects out) {
+        node.tally.start(node.term());
+        if (node.role() != Role.CANDIDATE || !node.voteFor(node.self(), out)) {
+            node.withdrawVote();
             return;
         }
-        out.voteRequest(node.term, node.lastTerm, node.lastIndex);
-        countVote(node, now, node.self, node.rare.lostLog != null, out);
+        out.voteRequest(node.term(), node.lastTerm(), node.lastIndex());
+        countVote(node, now, node.self(), node.isRecoveringFromLogLoss(), out);
     }
 
-    /**
-     * Counts a granted vote or steps down on a higher term (NATS {@code runAsCandidate}, {@code runAsLeader}).
-     * Rejections are not counted.
-     */
-    static void onVoteResponse(RaftNode node, long now, Message message, RaftEffects out) {
-        if (node.role == Role.LEADER) {
-            stepDownOnHigherTerm(node, now, message, out);
-        } else if (node.role == Role.CANDIDATE) {
-            if (message.success && message.term == node.term) {
-                countVote(node, now, message.from, message.empty, out);
-            } else if (message.term > node.term) {
-                node.adoptTerm(message.term);
-                node.becomeFollower(now, RaftView.NO_PEER, out);
+    /** Counts a granted vote or steps down on a higher term (NATS {@code runAsCandidate}, {@code runAsLeader}). */
+    static void onVoteResponse(RaftState node, long now, Message response, RaftEffects out) {
+        if (node.role() == Role.FOLLOWER) {
+            return;
+        }
+        if (response.term > node.term()) {
+            // As in NATS, a leader steps down without adopting the term.
+            if (node.role() == Role.CANDIDATE) {
+                node.adoptTerm(response.term);
             }
+            node.becomeFollower(now, NO_PEER, TransitionReason.HIGHER_TERM, out);
+        } else if (node.role() == Role.CANDIDATE && response.success && response.term == node.term()) {
+            countVote(node, now, response.from, response.empty, out);
         }
     }
 
-    /** Steps down if the response has a higher term. As in NATS, the leader does not adopt that term. */
-    private static void stepDownOnHigherTerm(RaftNode node, long now, Message message, RaftEffects out) {
-        if (message.term > node.term) {
-            node.becomeFollower(now, RaftView.NO_PEER, out);
-        }
-    }
-
-    private static void countVote(RaftNode node, long now, int voter, boolean empty, RaftEffects out) {
+    private static void countVote(RaftState node, long now, int voter, boolean emptyLog, RaftEffects out) {
         node.members.recordContact(voter, now);
-        if (countsVoteOf(node, voter)) {
-            if (empty) {
-                node.leaderState.emptyVotes |= Membership.bit(voter);
-            } else {
-                node.leaderState.votes |= Membership.bit(voter);
-            }
+        // NATS shouldCountVoteFromPeer: non-members count while the peer set is incomplete.
+        if (node.members.contains(voter) || !node.members.isComplete()) {
+            node.tally.record(node.term(), voter, emptyLog);
         }
         if (hasWon(node)) {
-            LeaderHandler.becomeLeader(node, now, out);
+            LeaderHandler.onElected(node, now, out);
         }
     }
 
-    /**
-     * Returns whether the vote counts (NATS {@code shouldCountVoteFromPeer}). Non-members count only while the peer set
-     * is smaller than the cluster size.
-     */
-    private static boolean countsVoteOf(RaftNode node, int voter) {
-        return node.members.contains(voter) || node.members.size() < node.members.clusterSize;
-    }
-
-    /**
-     * Returns whether a quorum of peers with logs voted for this node, or the whole cluster did if some logs are empty.
-     */
-    private static boolean hasWon(RaftNode node) {
-        int votes = Long.bitCount(node.leaderState.votes);
-        boolean unanimous = votes + Long.bitCount(node.leaderState.emptyVotes) == node.members.clusterSize;
-        return votes >= node.members.quorum() || (unanimous && canWinWithEmptyVotes(node));
+    private static boolean hasWon(RaftState node) {
+        return node.tally.hasQuorum(node.clusterSize())
+                || (node.tally.isUnanimous(node.clusterSize()) && canWinWithEmptyVotes(node));
     }
 
     /**
      * Returns whether votes from peers with empty logs can elect this node. In {@code textbook}, only if its own log is
      * empty too.
      */
-    private static boolean canWinWithEmptyVotes(RaftNode node) {
-        return node.lastIndex == 0 || !node.profile.guardsAgainstLogLoss();
+    private static boolean canWinWithEmptyVotes(RaftState node) {
+        return node.lastIndex() == 0 || !node.profile().guardsAgainstLogLoss();
     }
 
     // ---- voting
@@ -216,65 +153,58 @@ final class ElectionHandler {
      * Handles a vote request (NATS {@code processVoteRequest}; Raft §5.2, §5.4.1). Nodes that are observers, paused or
      * catching up also vote.
      */
-    static void onVoteRequest(RaftNode node, long now, Message message, RaftEffects out) {
-        boolean empty = hasUntrustedLog(node);
-        if (message.term < node.term) {
-            out.voteResponse(message.from, node.term, false, empty);
+    static void onVoteRequest(RaftState node, long now, Message request, RaftEffects out) {
+        boolean emptyLog = mayHaveLostLog(node);
+        if (request.term < node.term()) {
+            out.voteResponse(request.from, node.term(), false, emptyLog);
             return;
         }
-        if (message.term > node.term && !advanceTerm(node, now, message.term, out)) {
+        if (request.term > node.term() && !advanceTerm(node, now, request.term, out)) {
             return;
         }
-        boolean canVote = node.vote == RaftView.NO_PEER || node.vote == message.from;
-        boolean reportEmpty = empty && !(canVote && node.initializing);
+        boolean canVote = node.canVoteFor(request.from);
+        // A new node's log is empty because it has no data yet, so its vote counts normally.
+        boolean reportEmpty = emptyLog && !(canVote && node.isInitializing());
         boolean granted = false;
-        if (canVote && isUpToDate(node, message.prevTerm, message.prevIndex)) {
-            granted = grant(node, now, message.from, out);
-        } else if (node.vote == RaftView.NO_PEER && node.role != Role.CANDIDATE) {
-            node.electionAt = now + campaignDelay(node, now);
+        if (canVote && isUpToDate(node, request.prevTerm, request.prevIndex)) {
+            granted = grantVote(node, now, request.from, out);
+        } else if (node.votedFor() == NO_PEER && node.role() != Role.CANDIDATE) {
+            // This node's log is newer than the candidate's, so it campaigns early.
+            campaign(node, now);
         }
-        if (granted || node.role != Role.CLOSED) {
-            out.voteResponse(message.from, node.term, granted, reportEmpty);
+        if (granted || node.role() != Role.CLOSED) {
+            out.voteResponse(request.from, node.term(), granted, reportEmpty);
         }
     }
 
-    /**
-     * Returns whether this node may have lost its log. The {@code textbook} profile tracks log loss explicitly; the
-     * NATS profiles suspect every empty log.
-     */
-    private static boolean hasUntrustedLog(RaftNode node) {
-        return node.profile.guardsAgainstLogLoss() ? node.rare.lostLog != null : node.lastIndex == 0;
+    /** The {@code textbook} profile tracks log loss explicitly; the NATS profiles suspect every empty log. */
+    private static boolean mayHaveLostLog(RaftState node) {
+        return node.profile().guardsAgainstLogLoss() ? node.isRecoveringFromLogLoss() : node.lastIndex() == 0;
     }
 
-    /**
-     * Becomes a follower in a higher term, even if the current leader is alive. Returns false if the request must be
-     * dropped because the term could not be persisted.
-     */
-    private static boolean advanceTerm(RaftNode node, long now, long newTerm, RaftEffects out) {
-        if (node.role != Role.FOLLOWER) {
-            node.becomeFollower(now, RaftView.NO_PEER, out);
+    /** Becomes a follower in a higher term. Returns false if the request must be dropped because the write failed. */
+    private static boolean advanceTerm(RaftState node, long now, long newTerm, RaftEffects out) {
+        if (node.role() != Role.FOLLOWER) {
+            node.becomeFollower(now, NO_PEER, TransitionReason.HIGHER_TERM, out);
         }
         node.endCatchup(out);
         node.adoptTerm(newTerm);
-        return node.persistVote(out) || node.profile.grantsUnpersistedVotes;
+        return node.persistVote(out) || node.profile().grantsUnpersistedVotes();
     }
 
     /** Returns whether the candidate's log is at least as up to date as this node's (Raft §5.4.1). */
-    private static boolean isUpToDate(RaftNode node, long candidateTerm, long candidateIndex) {
-        return candidateTerm > node.lastTerm || (candidateTerm == node.lastTerm && candidateIndex >= node.lastIndex);
+    private static boolean isUpToDate(RaftState node, long candidateTerm, long candidateIndex) {
+        return candidateTerm > node.lastTerm()
+                || (candidateTerm == node.lastTerm() && candidateIndex >= node.lastIndex());
     }
 
-    /**
-     * Persists the vote before it is sent. Returns false if the write fails and the profile does not grant unpersisted
-     * votes.
-     */
-    private static boolean grant(RaftNode node, long now, int candidate, RaftEffects out) {
-        node.vote = (byte) candidate;
-        if (!node.persistVote(out) && !node.profile.grantsUnpersistedVotes) {
-            node.vote = RaftView.NO_PEER;
+    /** Persists the vote before it is sent. Returns false if the vote must be refused because the write failed. */
+    private static boolean grantVote(RaftState node, long now, int candidate, RaftEffects out) {
+        if (!node.voteFor(candidate, out) && !node.profile().grantsUnpersistedVotes()) {
+            node.withdrawVote();
             return false;
         }
-        node.resetElectionTimer(now);
+        node.electionTimer.reset(now);
         return true;
     }
 }

@@ -29,7 +29,7 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
 
     /** Returns the node of an active member. Waking a member creates a new node and a new storage object. */
     public final RaftNode node() {
-        assert node != null : "the member rests";
+        assert node != null : "the member is quiesced";
         return node;
     }
 
@@ -50,7 +50,7 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
     }
 
     private QuiescedNode quiescedNode() {
-        return requireNonNull(quiesced, "the member is awake");
+        return requireNonNull(quiesced, "the member is not quiesced");
     }
 
     private QuiescedGroup quiescedGroup() {
@@ -65,32 +65,32 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
 
     /** See {@link RaftNode#needsSnapshot}. */
     public final boolean needsSnapshot() {
-        return SnapshotHandler.isNeeded(node != null ? node.storage.snapshot : quiescedNode().snapshot, applied());
+        return SnapshotHandler.isNeeded(node != null ? node.storage.snapshot() : quiescedNode().snapshot, applied());
     }
 
     @Override
     public final int self() {
-        return node != null ? node.self : quiescedNode().self;
+        return node != null ? node.self() : quiescedNode().self;
     }
 
     @Override
     public final RaftProfile profile() {
-        return node != null ? node.profile : quiescedNode().profile;
+        return node != null ? node.profile() : quiescedNode().profile;
     }
 
     @Override
     public final RaftTimings timings() {
-        return node != null ? node.timings : quiescedGroup().timings;
+        return node != null ? node.timings() : quiescedGroup().timings;
     }
 
     @Override
     public final Role role() {
-        return node != null ? node.role : quiescedNode().role();
+        return node != null ? node.role() : quiescedNode().role();
     }
 
     @Override
     public final boolean isLeader() {
-        return node != null ? node.announced : quiescedNode().isLeader();
+        return node != null ? node.isLeader() : quiescedNode().isLeader();
     }
 
     @Override
@@ -100,17 +100,17 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
 
     @Override
     public final int leader() {
-        return node != null ? node.leader : quiescedGroup().leader;
+        return node != null ? node.leader() : quiescedGroup().leader;
     }
 
     @Override
     public final boolean hadLeader() {
-        return node == null || node.hadLeader;
+        return node == null || node.hadLeader();
     }
 
     @Override
     public final long startedAt() {
-        return node != null ? node.created : quiescedNode().created;
+        return node != null ? node.startedAt() : quiescedNode().startedAt;
     }
 
     @Override
@@ -120,12 +120,12 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
 
     @Override
     public final long term() {
-        return node != null ? node.term : quiescedGroup().term;
+        return node != null ? node.term() : quiescedGroup().term;
     }
 
     @Override
     public final int votedFor() {
-        return node != null ? node.vote : quiescedNode().vote;
+        return node != null ? node.votedFor() : quiescedNode().vote;
     }
 
     @Override
@@ -135,7 +135,7 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
 
     @Override
     public final long commit() {
-        return node != null ? node.commit : quiescedGroup().index;
+        return node != null ? node.commit() : quiescedGroup().index;
     }
 
     @Override
@@ -145,32 +145,32 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
 
     @Override
     public final long processed() {
-        return node != null ? node.processed : quiescedGroup().index;
+        return node != null ? node.processed() : quiescedGroup().index;
     }
 
     @Override
     public final long applied() {
-        return node != null ? node.applied : quiescedGroup().index;
+        return node != null ? node.applied() : quiescedGroup().index;
     }
 
     @Override
     public final long appliedAt() {
-        return node != null ? node.appliedAt : quiescedNode().appliedAt;
+        return node != null ? node.appliedAt() : quiescedNode().appliedAt;
     }
 
     @Override
     public final long lastIndex() {
-        return node != null ? node.lastIndex : quiescedGroup().index;
+        return node != null ? node.lastIndex() : quiescedGroup().index;
     }
 
     @Override
     public final long lastTerm() {
-        return node != null ? node.lastTerm : quiescedGroup().term;
+        return node != null ? node.lastTerm() : quiescedGroup().term;
     }
 
     @Override
     public final long snapshotIndex() {
-        return node != null ? node.snapshotIndex : quiescedNode().snapshotIndex();
+        return node != null ? node.snapshotIndex() : quiescedNode().snapshotIndex();
     }
 
     @Override
@@ -180,11 +180,7 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
 
     @Override
     public final long desiredPeers() {
-        return node != null
-                ? node.desiredPeers()
-                : profile()
-                        .membershipProtocol
-                        .desiredPeers(peers(), quiescedNode().extra.rare());
+        return node != null ? node.desiredPeers() : quiescedNode().desiredPeers();
     }
 
     @Override
@@ -194,12 +190,12 @@ public abstract class HostedNode implements RaftView, SkippedHeartbeats {
 
     @Override
     public final boolean isObserver() {
-        return node != null ? node.observer : quiescedNode().extra.observer();
+        return node != null ? node.isObserver() : quiescedNode().isObserver();
     }
 
     @Override
     public final boolean isPaused() {
-        return node != null && node.paused;
+        return node != null && node.isPaused();
     }
 
     @Override

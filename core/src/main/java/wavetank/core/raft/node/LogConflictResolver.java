@@ -16,14 +16,14 @@ final class LogConflictResolver {
     private LogConflictResolver() {}
 
     /** Truncates the log, installs a snapshot or requests a catch-up. Returns true if the entry can now be appended. */
-    static boolean resolve(RaftNode node, long now, Message message, boolean live, RaftEffects out) {
-        if (message.prevIndex <= node.lastIndex) {
+    static boolean resolve(RaftState node, long now, Message message, boolean live, RaftEffects out) {
+        if (message.prevIndex <= node.lastIndex()) {
             return resolveOverlap(node, now, message, live, out);
         }
-        if (node.catchup == null) {
-            AppendEntryHandler.requestCatchup(node, now, message, out);
+        if (!node.isCatchingUp()) {
+            requestCatchup(node, now, message, out);
         } else if (SnapshotHandler.isSnapshotAndPeers(message.batch())) {
-            SnapshotHandler.receive(node, now, message, out);
+            SnapshotHandler.installFromLeader(node, now, message, out);
         } else {
             out.log(LogLevel.WARN, "Expected first catchup entry to be a snapshot and peerstate, will retry");
             node.endCatchup(out);
@@ -31,9 +31,15 @@ final class LogConflictResolver {
         return false;
     }
 
+    /** Requests the missing entries from the leader, to be sent to a new inbox (NATS {@code createCatchup}). */
+    static void requestCatchup(RaftState node, long now, Message message, RaftEffects out) {
+        node.catchup.start(now, message.prevTerm, message.prevIndex, node.lastIndex());
+        out.appendResponse(message.from, node.lastTerm(), node.lastIndex(), false, node.catchup.inbox());
+    }
+
     /** Handles an entry whose predecessor is at or before this node's last index. */
-    private static boolean resolveOverlap(RaftNode node, long now, Message message, boolean live, RaftEffects out) {
-        if (message.prevIndex < node.commit) {
+    private static boolean resolveOverlap(RaftState node, long now, Message message, boolean live, RaftEffects out) {
+        if (message.prevIndex < node.commit()) {
             return false;
         }
         long localTerm = node.log.termAt(message.prevIndex);
@@ -43,7 +49,7 @@ final class LogConflictResolver {
         if (localTerm == 0) {
             return resolveUnknownPredecessor(node, now, message, live, out);
         }
-        if (message.prevIndex - 1 >= node.commit) {
+        if (message.prevIndex - 1 >= node.commit()) {
             LogTruncator.truncate(node, now, node.log.prevTermAt(message.prevIndex), message.prevIndex - 1, out);
             node.endCatchup(out);
         }
@@ -52,11 +58,11 @@ final class LogConflictResolver {
 
     /** Handles an entry whose predecessor is no longer in the log, so that the terms cannot be compared. */
     private static boolean resolveUnknownPredecessor(
-            RaftNode node, long now, Message message, boolean live, RaftEffects out) {
-        if (live && message.prevTerm == node.lastTerm) {
+            RaftState node, long now, Message message, boolean live, RaftEffects out) {
+        if (live && message.prevTerm == node.lastTerm()) {
             return false;
         }
-        if (message.prevIndex == node.lastIndex) {
+        if (message.prevIndex == node.lastIndex()) {
             LogTruncator.truncate(node, now, message.prevTerm, message.prevIndex, out);
         } else if (followsSnapshot(node, message)) {
             if (truncateTo(node, now, message.prevTerm, message.prevIndex, out)) {
@@ -69,13 +75,13 @@ final class LogConflictResolver {
         return false;
     }
 
-    private static boolean followsSnapshot(RaftNode node, Message message) {
-        RaftSnapshot snapshot = node.storage.snapshot;
+    private static boolean followsSnapshot(RaftState node, Message message) {
+        RaftSnapshot snapshot = node.storage.snapshot();
         return snapshot != null && snapshot.index() == message.prevIndex && snapshot.term() == message.prevTerm;
     }
 
-    private static boolean truncateTo(RaftNode node, long now, long term, long index, RaftEffects out) {
+    private static boolean truncateTo(RaftState node, long now, long term, long index, RaftEffects out) {
         LogTruncator.truncate(node, now, term, index, out);
-        return node.role != Role.CLOSED;
+        return node.role() != Role.CLOSED;
     }
 }

@@ -13,38 +13,28 @@ final class LogTruncator {
      * Truncates the log so that it ends at {@code term} and {@code index} (NATS {@code truncateWAL}). Reverts a later
      * membership change and lowers the commit, processed and applied indexes. The node's current term does not change.
      */
-    static void truncate(RaftNode node, long now, long term, long index, RaftEffects out) {
-        if (!node.writable(WriteKind.LOG, out)) {
+    static void truncate(RaftState node, long now, long term, long index, RaftEffects out) {
+        if (!node.tryWrite(WriteKind.LOG, out)) {
             return;
         }
-        if (index == 0 && node.commit > 0) {
+        if (index == 0 && node.commit() > 0) {
             out.log(LogLevel.WARN, "Resetting WAL state");
         }
         node.storage.syncIfDue(now);
         node.storage.truncateLog(index);
-        node.lastTerm = term;
-        node.lastIndex = index;
+        node.setLastEntry(term, index);
         if (node.members.changeIndex() > index) {
-            MembershipHandler.undo(node, now, out);
+            PeerSetUpdater.revertPendingChange(node, now, out);
         }
-        discardStateAfter(node, index);
-        out.truncated(index);
-    }
-
-    private static void discardStateAfter(RaftNode node, long index) {
         if (node.storage.snapshotIndex() > index) {
             node.storage.loseSnapshot();
         }
-        if (node.rare.installAt > index) {
-            node.ownRare().installAt = 0;
-        }
-        node.commit = Math.min(node.commit, index);
-        node.processed = Math.min(node.processed, node.commit);
-        node.applied = Math.min(node.applied, node.processed);
+        node.progress.truncateTo(index);
+        out.truncated(index);
     }
 
     /** Discards the whole log (NATS {@code resetWAL}). */
-    static void reset(RaftNode node, long now, RaftEffects out) {
+    static void reset(RaftState node, long now, RaftEffects out) {
         truncate(node, now, 0, 0, out);
     }
 
@@ -52,10 +42,10 @@ final class LogTruncator {
      * Discards the log because an entry to commit cannot be read (NATS {@code applyCommit}). A leader first becomes a
      * follower of the most up-to-date peer.
      */
-    static void resetUnreadable(RaftNode node, long now, long index, RaftEffects out) {
+    static void resetUnreadable(RaftState node, long now, long index, RaftEffects out) {
         out.log(LogLevel.WARN, "Got an error loading " + index + " index: no message found - will reset");
-        if (node.role == Role.LEADER) {
-            node.becomeFollower(now, node.members.mostAdvanced(node.self), out);
+        if (node.role() == Role.LEADER) {
+            node.becomeFollower(now, node.members.mostAdvanced(node.self()), TransitionReason.LOG_UNREADABLE, out);
         }
         reset(node, now, out);
         node.endCatchup(out);

@@ -7,37 +7,37 @@ import wavetank.core.raft.log.Entry;
 /**
  * Strategy for membership changes: when a change takes effect, and which acknowledgements count while it is pending.
  */
-public interface MembershipProtocol {
+interface MembershipProtocol {
     /**
      * Returns {@link MembershipResult#PROPOSED} if the leader may start the change, otherwise the reason for rejecting
      * it.
      */
-    MembershipResult validate(RaftNode node, int peer, boolean removal);
+    MembershipResult validate(RaftState node, int peer, boolean removal);
 
     /** Starts a validated change on the leader. */
-    void propose(RaftNode node, long now, int peer, boolean removal, RaftEffects out);
+    void propose(RaftState node, long now, int peer, boolean removal, RaftEffects out);
 
     /** Called when a follower has stored the change as its last entry, or when recovery replays it from the log. */
-    void onStored(RaftNode node, long now, int peer, boolean removal, RaftEffects out);
+    void onStored(RaftState node, long now, int peer, boolean removal, RaftEffects out);
 
     /** Called when the change at {@code index} is committed on this node. */
-    void onCommitted(RaftNode node, long now, long index, int peer, boolean removal, RaftEffects out);
+    void onCommitted(RaftState node, long now, long index, int peer, boolean removal, RaftEffects out);
 
     /** Called when a peer state entry is committed on a node that is not the leader. */
-    default void onCommitted(RaftNode node, long now, long index, Entry.PeerState state, RaftEffects out) {
-        MembershipHandler.adoptPeerState(node, now, state.peers(), state.clusterSize(), out);
+    default void onPeerStateCommitted(RaftState node, long now, long index, Entry.PeerState state, RaftEffects out) {
+        PeerSetUpdater.replace(node, now, state.peers(), state.clusterSize(), out);
     }
 
     /**
      * Called when the leader's own removal is committed. Returns whether the node must now leave the group and close.
      */
-    boolean onLeaderRemoved(RaftNode node, long now, RaftEffects out);
+    boolean onLeaderRemoved(RaftState node, long now, RaftEffects out);
 
     /** Returns whether the leader counts acknowledgements from {@code peer}. */
-    boolean countsAcksFrom(RaftNode node, int peer);
+    boolean countsAcksFrom(RaftState node, int peer);
 
     /** Returns whether the membership state allows this node to become a candidate. */
-    default boolean canCampaign(RaftNode node) {
+    default boolean canCampaign(RaftState node) {
         return true;
     }
 
@@ -54,15 +54,10 @@ public interface MembershipProtocol {
     }
 
     /** Handles the peer set assigned by the state machine (NATS {@code UpdateKnownPeers}). */
-    default void updateKnownPeers(RaftNode node, long now, long peers, RaftEffects out) {
-        MembershipHandler.adoptPeerState(node, now, peers, Long.bitCount(peers), out);
-    }
-
-    /** Returns the peer set that the state machine last assigned, given the current {@code peers}. */
-    default long desiredPeers(long peers, RareState rare) {
-        return peers;
+    default void updateKnownPeers(RaftState node, long now, long peers, RaftEffects out) {
+        PeerSetUpdater.replace(node, now, peers, Long.bitCount(peers), out);
     }
 
     /** Returns the number of replicas of {@code index} that count towards the quorum, including the leader's own. */
-    int countReplicas(RaftNode node, long index);
+    int countReplicas(RaftState node, long index);
 }

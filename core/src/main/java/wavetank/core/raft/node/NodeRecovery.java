@@ -4,50 +4,46 @@ import wavetank.core.raft.LogLevel;
 import wavetank.core.raft.RaftEffects;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.RaftLog;
-import wavetank.core.raft.state.LogLossRecovery;
 import wavetank.core.raft.storage.RaftSnapshot;
-import wavetank.core.raft.storage.TermVoteFile;
+import wavetank.core.raft.storage.RaftStorage;
 
 /** Restores a starting node from its persisted state (NATS {@code initRaftNode}). */
 final class NodeRecovery {
     private NodeRecovery() {}
 
-    static void start(RaftNode node, long now, RaftEffects out) {
-        boolean isNew = node.initializing;
-        assert !node.storage.isEmpty() : "storage without a peer set";
-        node.storage.load(node.profile.discardsCorruptReplicas());
-        node.term = node.storage.term;
-        node.vote =
-                // like a vote for itself, an unknown vote blocks all other candidates
-                node.storage.vote == TermVoteFile.UNKNOWN_PEER ? node.self : node.storage.vote;
-        prepareLog(node);
-        if (node.storage.snapshotCorrupt && !handleCorruptSnapshot(node, out)) {
+    static void start(RaftState node, long now, RaftEffects out) {
+        RaftStorage storage = node.storage;
+        assert !storage.isEmpty() : "storage has no peer set";
+        boolean isNew = node.isInitializing();
+        storage.load(node.profile().discardsCorruptReplicas());
+        // Like a vote for itself, a vote for an unknown peer blocks all other candidates.
+        node.restoreTermAndVote(now, storage.term(), storage.hasVotedForUnknownPeer() ? node.self() : storage.vote());
+        storage.openLog();
+        if (storage.isSnapshotCorrupt() && !handleCorruptSnapshot(node, out)) {
             return;
         }
-        RaftSnapshot snapshot = node.storage.snapshot;
+        RaftSnapshot snapshot = storage.snapshot();
         if (snapshot == null) {
-            node.members.replace(node.storage.peers, node.storage.clusterSize);
+            node.members.replace(storage.peers(), storage.clusterSize());
         } else {
             recoverSnapshot(node, now, snapshot, out);
         }
         replay(node, now, out);
-        node.resetElectionTimer(now);
-        node.initializing = isNew && node.lastIndex == 0;
-        node.scaleUp &= node.initializing;
-        node.observer |= node.scaleUp;
-        LogLossRecovery.detect(node, now, isNew);
+        node.electionTimer.reset(now);
+        node.finishReplay();
+        detectLogLoss(node, now, isNew);
         notifyStateMachine(node, out);
     }
 
     /**
-     * Handles a corrupt snapshot according to the profile (NATS {@code loadLastSnapshot}). Returns false if the node
-     * must not start.
+     * Handles a corrupt snapshot according to the profile (NATS {@code loadLastSnapshot}). Returns false if the node must
+     * not start.
      */
-    private static boolean handleCorruptSnapshot(RaftNode node, RaftEffects out) {
+    private static boolean handleCorruptSnapshot(RaftState node, RaftEffects out) {
         out.log(LogLevel.WARN, "Snapshot corrupt, checksums did not match");
-        switch (node.profile.corruptSnapshotPolicy) {
+        switch (node.profile().corruptSnapshotPolicy()) {
             case REFUSE_TO_START -> {
-                node.stop();
+                node.close(TransitionReason.SNAPSHOT_CORRUPT);
                 out.closed();
                 return false;
             }
@@ -62,22 +58,11 @@ final class NodeRecovery {
      * Starts from the first log entry and ignores the missing prefix (NATS v2.12.1 {@code initRaftNode}). The prefix is
      * treated as applied although the state machine never receives it.
      */
-    private static void recoverFromLogOnly(RaftNode node) {
+    private static void recoverFromLogOnly(RaftState node) {
         if (!node.log.isEmpty()) {
-            node.lastIndex = node.log.first() - 1;
-            node.lastTerm = node.log.prevTermAt(node.log.first());
-            node.commit = Math.min(node.lastIndex, node.log.commitAt(node.log.first()));
-            node.processed = node.commit;
-            node.applied = node.commit;
-        }
-    }
-
-    /** Sets the record overhead for the store type. An in-memory store restarts without log and snapshot. */
-    private static void prepareLog(RaftNode node) {
-        node.log.setRecordOverhead(
-                node.storage.isFile() ? RaftLog.FILE_RECORD_OVERHEAD : RaftLog.MEMORY_RECORD_OVERHEAD);
-        if (!node.storage.isFile()) {
-            node.storage.loseMemory();
+            long first = node.log.first();
+            node.setLastEntry(node.log.prevTermAt(first), first - 1);
+            node.progress.skipTo(Math.min(first - 1, node.log.commitAt(first)), 0);
         }
     }
 
@@ -85,48 +70,54 @@ final class NodeRecovery {
      * Restores the snapshot's position and peer set (NATS {@code setupLastSnapshot}). The snapshot counts as committed
      * but not yet applied.
      */
-    private static void recoverSnapshot(RaftNode node, long now, RaftSnapshot snapshot, RaftEffects out) {
-        node.lastIndex = snapshot.index();
-        node.lastTerm = snapshot.term();
-        node.commit = snapshot.index();
-        node.snapshotIndex = snapshot.index();
-        MembershipHandler.adoptPeerState(node, now, snapshot.peers(), snapshot.clusterSize(), out);
+    private static void recoverSnapshot(RaftState node, long now, RaftSnapshot snapshot, RaftEffects out) {
+        node.setLastEntry(snapshot.term(), snapshot.index());
+        node.progress.setCommit(snapshot.index());
+        node.progress.setSnapshotIndex(snapshot.index());
+        PeerSetUpdater.replace(node, now, snapshot.peers(), snapshot.clusterSize(), out);
         node.log.compactTo(snapshot.index());
     }
 
-    /** Replays the entries after the snapshot and commits up to the commit index stored with them. */
-    private static void replay(RaftNode node, long now, RaftEffects out) {
-        if (!node.log.isEmpty() && node.log.first() != node.lastIndex + 1) {
+    /** Replays the readable entries after the snapshot and commits up to the commit index stored with them. */
+    private static void replay(RaftState node, long now, RaftEffects out) {
+        RaftLog log = node.log;
+        if (!log.isEmpty() && log.first() != node.lastIndex() + 1) {
             out.log(LogLevel.WARN, "Misaligned WAL, will truncate");
-            node.storage.truncateLog(node.lastIndex);
+            node.storage.truncateLog(node.lastIndex());
         }
         long unreadable = node.storage.firstUnreadable();
         if (unreadable != 0) {
-            truncateUnreadable(node, unreadable, out);
+            out.log(LogLevel.WARN, "Could not load " + unreadable + " from WAL");
+            node.storage.truncateLog(Math.max(node.lastIndex(), unreadable - 1));
         }
-        for (long index = node.log.first(); node.log.contains(index); index++) {
-            node.lastIndex = index;
-            node.lastTerm = node.log.termAt(index);
-            EntryBatch entries = node.log.entriesAt(index);
+        for (long index = log.first(); log.contains(index); index++) {
+            node.setLastEntry(log.termAt(index), index);
+            EntryBatch entries = log.entriesAt(index);
             if (!entries.operationsOnly()) {
                 AppendEntryHandler.onControlEntriesStored(node, now, entries, false, out);
             }
-            CommitHandler.commitTo(node, now, node.log.commitAt(index), out);
+            CommitHandler.commitTo(node, now, log.commitAt(index), out);
         }
     }
 
-    /** Truncates the log before an unreadable entry (NATS {@code initRaftNode}). */
-    private static void truncateUnreadable(RaftNode node, long index, RaftEffects out) {
-        out.log(LogLevel.WARN, "Could not load " + index + " from WAL");
-        node.storage.truncateLog(Math.max(node.lastIndex, index - 1));
+    /** Starts log loss recovery if the log was discarded, or is empty although the node is not a founding member. */
+    private static void detectLogLoss(RaftState node, long now, boolean isNew) {
+        RaftStorage storage = node.storage;
+        if (isNew && !node.isScalingUp()) {
+            storage.markFoundingMember();
+        }
+        boolean lost = storage.isLogLost() || (!storage.isFoundingMember() && node.lastIndex() == 0);
+        if (lost && node.profile().guardsAgainstLogLoss()) {
+            node.startLogLossRecovery(now);
+        }
     }
 
-    private static void notifyStateMachine(RaftNode node, RaftEffects out) {
-        if (node.snapshotIndex > 0) {
-            out.snapshotReceived(node.snapshotIndex);
+    private static void notifyStateMachine(RaftState node, RaftEffects out) {
+        if (node.snapshotIndex() > 0) {
+            out.snapshotReceived(node.snapshotIndex());
         }
-        if (node.commit > node.snapshotIndex) {
-            out.committed(node.commit);
+        if (node.commit() > node.snapshotIndex()) {
+            out.committed(node.commit());
         }
     }
 }

@@ -3,7 +3,6 @@ package wavetank.core.raft.node;
 import wavetank.core.kernel.RandomSource;
 import wavetank.core.raft.RaftTimings;
 import wavetank.core.raft.log.RaftLog;
-import wavetank.core.raft.state.LeaderState;
 
 /**
  * The immutable state that all members of a quiesced group share, including the leader's timers. Per-member state is in
@@ -36,33 +35,23 @@ public final class QuiescedGroup {
     final long campaignedAt;
 
     final long leaderSince;
-    private final long quorumCheckAt;
+    final long quorumCheckAt;
 
     /** Captures the state of a leader for which {@link Quiescence#canQuiesceLeader} is true. */
     public QuiescedGroup(RaftNode leader) {
         this.group = leader.group;
-        this.timings = leader.timings;
+        this.timings = leader.timings();
         this.random = leader.random;
-        this.leader = leader.self;
-        this.term = leader.term;
-        this.index = leader.lastIndex;
-        this.peers = leader.members.peers;
-        this.clusterSize = leader.members.clusterSize;
+        this.leader = (byte) leader.self();
+        this.term = leader.term();
+        this.index = leader.lastIndex();
+        this.peers = leader.peers();
+        this.clusterSize = (short) leader.clusterSize();
         this.log = leader.log;
-        this.syncInterval = leader.storage.syncTimer.interval();
+        this.syncInterval = leader.storage.syncTimer().interval();
         this.voters = leader.voters();
-        this.campaignedAt = leader.members.lastContact(leader.self);
-        this.leaderSince = leader.leaderState.leaderSince;
-        this.quorumCheckAt = leader.leaderState.quorumCheckAt;
-    }
-
-    /** Restores the leader's timers. The last append is at least one interval older than the last heartbeat. */
-    void restoreLeader(LeaderState leaderState, long lastHeartbeatAt) {
-        leaderState.leaderSince = leaderSince;
-        leaderState.lastAppendAt = lastHeartbeatAt - timings.heartbeat();
-        leaderState.heartbeatAt = lastHeartbeatAt + timings.heartbeat();
-        leaderState.quorumCheckAt = quorumCheckAt > lastHeartbeatAt
-                ? quorumCheckAt
-                : LeaderHandler.nextTick(quorumCheckAt, timings.lostQuorumCheck(), lastHeartbeatAt);
+        this.campaignedAt = leader.members.lastContact(leader.self());
+        this.leaderSince = leader.leaderSince();
+        this.quorumCheckAt = leader.leaderState.quorumCheckAt();
     }
 }

@@ -1,11 +1,16 @@
 package wavetank.core.raft.node;
 
 import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.PeerSets;
 import wavetank.core.raft.RaftOptions;
 import wavetank.core.raft.RaftProfile;
+import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.log.RaftLog;
+import wavetank.core.raft.state.CatchupState;
+import wavetank.core.raft.state.ElectionTimer;
 import wavetank.core.raft.state.Membership;
+import wavetank.core.raft.state.PeerAdmission;
 import wavetank.core.raft.storage.RaftSnapshot;
 import wavetank.core.raft.storage.RaftStorage;
 
@@ -17,54 +22,86 @@ import wavetank.core.raft.storage.RaftStorage;
  */
 final class QuiescedNode {
     /**
-     * State that has its default value on most members.
+     * State that has its default value on most members, which then share {@link #NONE}.
      *
      * @param voters the peers that voted for a follower in its last campaign
-     * @param members the membership, or null if it can be derived from the group and the skipped heartbeats
-     * @param restoreStorage the storage, or null if it has no faults and matches the group
+     * @param catchup null if the node has never requested a catch-up
+     * @param admission null if it is empty
+     * @param members null if it can be derived from the group and the skipped heartbeats
+     * @param storage null if it has no faults and matches the group
      */
-    record ExtraState(
+    private record ExtraState(
             boolean observer,
             boolean scaleUp,
             long voters,
-            RareState rare,
+            long onlinePeers,
+            long grownAt,
+            long lostQuorumSignalledAt,
+            int overrunCount,
+            @Nullable CatchupState catchup,
+            @Nullable PeerAdmission admission,
             @Nullable Membership members,
-            @Nullable RaftStorage restoreStorage) {
-        static final ExtraState NONE = new ExtraState(false, false, 0, RareState.NONE, null, null);
+            @Nullable RaftStorage storage) {
+        static final ExtraState NONE =
+                new ExtraState(false, false, 0, PeerSets.ALL, Membership.NEVER_GROWN, 0, 0, null, null, null, null);
 
-        static ExtraState of(RaftNode node, QuiescedGroup group, long contacts) {
-            long voters = node.role == Role.LEADER ? 0 : node.voters();
-            boolean defaultMembers = node.members.hasProgressOnlyFor(contacts, node.role == Role.LEADER);
+        static ExtraState of(RaftState node, QuiescedGroup group, long contacts) {
+            boolean isLeader = node.role() == Role.LEADER;
             boolean defaultStorage = node.storage.isFaultFree()
                     && node.isVotePersisted()
                     && node.arePeersPersisted()
-                    && node.storage.syncTimer.interval() == group.syncInterval;
-            if (!node.observer
-                    && !node.scaleUp
-                    && voters == 0
-                    && node.rare == RareState.NONE
-                    && defaultMembers
-                    && defaultStorage) {
-                return NONE;
-            }
-            return new ExtraState(
-                    node.observer,
-                    node.scaleUp,
-                    voters,
-                    node.rare,
-                    defaultMembers ? null : node.members,
+                    && node.storage.syncTimer().interval() == group.syncInterval;
+            ExtraState extra = new ExtraState(
+                    node.isObserver(),
+                    node.isScalingUp(),
+                    isLeader ? 0 : node.voters(),
+                    node.onlinePeers(),
+                    node.members.grownAt(),
+                    node.lostQuorumSignalledAt(),
+                    node.overrunCount(),
+                    node.catchup.inbox() == 0 ? null : node.catchup,
+                    node.admission.isEmpty() ? null : node.admission,
+                    node.members.hasProgressOnlyFor(contacts, isLeader) ? null : node.members,
                     defaultStorage ? null : node.storage);
+            return extra.isDefault() ? NONE : extra;
+        }
+
+        private boolean isDefault() {
+            return !observer
+                    && !scaleUp
+                    && voters == 0
+                    && onlinePeers == NONE.onlinePeers
+                    && grownAt == NONE.grownAt
+                    && lostQuorumSignalledAt == 0
+                    && overrunCount == 0
+                    && catchup == null
+                    && admission == null
+                    && members == null
+                    && storage == null;
+        }
+
+        void restore(RaftState node) {
+            node.setOnline(onlinePeers);
+            node.members.recordGrowth(grownAt);
+            node.recordLostQuorumSignal(lostQuorumSignalledAt);
+            node.overrun.restore(overrunCount);
+            if (catchup != null) {
+                node.catchup.copyFrom(catchup);
+            }
+            if (admission != null) {
+                node.admission.restore(admission);
+            }
         }
     }
 
     final QuiescedGroup group;
     final byte self;
     final RaftProfile profile;
-    final long created;
+    final long startedAt;
     final byte vote;
     final long appliedAt;
-    final ExtraState extra;
     private final boolean initializing;
+    private final ExtraState extra;
 
     // ---- storage
 
@@ -72,7 +109,7 @@ final class QuiescedNode {
     final RaftLog log;
 
     final @Nullable RaftSnapshot snapshot;
-    private final int unsynced;
+    private final int unsyncedCount;
     private final long nextSync;
     private final int storeNumber;
     private final boolean isFile;
@@ -83,22 +120,22 @@ final class QuiescedNode {
      *
      * @param running the set of running members
      */
-    QuiescedNode(RaftNode node, QuiescedGroup group, long running) {
+    QuiescedNode(RaftState node, QuiescedGroup group, long running) {
         this.group = group;
-        this.self = node.self;
-        this.profile = node.profile;
-        this.created = node.created;
-        this.vote = node.vote;
-        this.appliedAt = node.appliedAt;
-        this.extra = ExtraState.of(node, group, isLeader() ? running : Membership.bit(group.leader));
-        this.initializing = node.initializing;
+        this.self = (byte) node.self();
+        this.profile = node.profile();
+        this.startedAt = node.startedAt();
+        this.vote = (byte) node.votedFor();
+        this.appliedAt = node.appliedAt();
+        this.initializing = node.isInitializing();
+        this.extra = ExtraState.of(node, group, isLeader() ? running : PeerSets.of(group.leader));
         this.log = isLeader() || node.log.isSmallAndEqualTo(group.log) ? group.log : node.log;
-        this.snapshot = node.storage.snapshot;
-        this.unsynced = (int) node.log.unsyncedCount();
-        this.nextSync = node.storage.syncTimer.next();
+        this.snapshot = node.storage.snapshot();
+        this.unsyncedCount = (int) node.log.unsyncedCount();
+        this.nextSync = node.storage.syncTimer().next();
         this.storeNumber = node.storage.number();
         this.isFile = node.storage.isFile();
-        this.foundingMember = node.storage.foundingMember;
+        this.foundingMember = node.storage.isFoundingMember();
     }
 
     boolean isLeader() {
@@ -109,17 +146,26 @@ final class QuiescedNode {
         return isLeader() ? Role.LEADER : Role.FOLLOWER;
     }
 
+    boolean isObserver() {
+        return extra.observer;
+    }
+
     long voters() {
         return isLeader() ? group.voters : extra.voters;
+    }
+
+    long desiredPeers() {
+        if (!profile.changesPeersOnlyThroughLog()) {
+            return group.peers;
+        }
+        return extra.admission == null ? 0 : extra.admission.desiredPeers();
     }
 
     long snapshotIndex() {
         return snapshot == null ? 0 : snapshot.index();
     }
 
-    /**
-     * Returns the last contact with {@code peer}: a skipped heartbeat or response, or a message from before quiescence.
-     */
+    /** Returns the last contact with {@code peer}: a skipped heartbeat or response, or a message from before quiescence. */
     long lastContact(int peer, SkippedHeartbeats heartbeats) {
         if (heartbeats.receivesFrom(peer)) {
             return heartbeats.lastReceivedFrom(peer);
@@ -127,7 +173,7 @@ final class QuiescedNode {
         if (extra.members != null) {
             return extra.members.lastContact(peer);
         }
-        return isLeader() && peer == self ? group.campaignedAt : Membership.NO_CONTACT;
+        return isLeader() && peer == self ? group.campaignedAt : RaftView.NO_CONTACT;
     }
 
     long replicated(int peer, SkippedHeartbeats heartbeats) {
@@ -138,10 +184,11 @@ final class QuiescedNode {
     }
 
     long deadline(SkippedHeartbeats heartbeats) {
-        return isLeader()
-                ? heartbeats.lastHeartbeatAt() + group.timings.heartbeat()
-                : ElectionHandler.electionDeadline(
-                        heartbeats.lastReceivedFrom(group.leader), group.timings, group.random, group.group, self);
+        if (isLeader()) {
+            return heartbeats.lastHeartbeatAt() + group.timings.heartbeat();
+        }
+        long resetAt = heartbeats.lastReceivedFrom(group.leader);
+        return ElectionTimer.deadlineIfResetAt(resetAt, group.timings, group.random, group.group, self);
     }
 
     // ---- waking
@@ -150,38 +197,36 @@ final class QuiescedNode {
     RaftNode wake(SkippedHeartbeats heartbeats) {
         RaftOptions options =
                 new RaftOptions(group.group, self, profile, group.timings, !initializing, false, extra.observer);
-        RaftNode node = new RaftNode(
-                options, extra.restoreStorage == null ? restoreStorage() : extra.restoreStorage, group.random);
-        node.created = created;
-        node.scaleUp = extra.scaleUp;
-        node.rare = extra.rare;
-        node.term = group.term;
-        node.vote = vote;
-        restoreIndexes(node);
+        RaftNode node = new RaftNode(options, extra.storage == null ? restoreStorage() : extra.storage, group.random);
+        node.restoreTermAndVote(startedAt, group.term, vote);
+        node.restoreRole(group.leader, extra.scaleUp);
+        node.setLastEntry(group.term, group.index);
+        node.progress.skipTo(group.index, appliedAt);
+        node.progress.setSnapshotIndex(snapshotIndex());
+        node.tally.restore(voters());
         restoreMembers(node.members, heartbeats);
-        restoreRole(node, heartbeats);
+        extra.restore(node);
+        if (isLeader()) {
+            node.leaderState.restore(group.leaderSince, group.quorumCheckAt, heartbeats.lastHeartbeatAt());
+        } else {
+            node.electionTimer.reset(node.lastContact(group.leader));
+        }
         return node;
     }
 
     private RaftStorage restoreStorage() {
-        RaftStorage storage = new RaftStorage(log == group.log && !isLeader() ? log.copy(unsynced) : log);
+        RaftStorage storage = new RaftStorage(log == group.log && !isLeader() ? log.copy(unsyncedCount) : log);
         storage.writeVote(group.term, vote);
         storage.writePeers(group.peers, group.clusterSize);
-        storage.snapshot = snapshot;
-        storage.foundingMember = foundingMember;
+        if (snapshot != null) {
+            storage.writeSnapshot(snapshot);
+        }
+        if (foundingMember) {
+            storage.markFoundingMember();
+        }
         storage.assignToDisk(storeNumber, isFile);
-        storage.syncTimer.restore(nextSync, group.syncInterval);
+        storage.syncTimer().restore(nextSync, group.syncInterval);
         return storage;
-    }
-
-    private void restoreIndexes(RaftNode node) {
-        node.lastTerm = group.term;
-        node.lastIndex = group.index;
-        node.commit = group.index;
-        node.processed = group.index;
-        node.applied = group.index;
-        node.appliedAt = appliedAt;
-        node.snapshotIndex = snapshotIndex();
     }
 
     private void restoreMembers(Membership members, SkippedHeartbeats heartbeats) {
@@ -189,21 +234,6 @@ final class QuiescedNode {
         for (long remaining = group.peers; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
             members.restoreProgress(peer, lastContact(peer, heartbeats), replicated(peer, heartbeats));
-        }
-    }
-
-    private void restoreRole(RaftNode node, SkippedHeartbeats heartbeats) {
-        node.leader = group.leader;
-        node.hadLeader = true;
-        if (voters() != 0) {
-            node.ownLeaderState().votes = voters();
-        }
-        if (isLeader()) {
-            node.role = Role.LEADER;
-            node.announced = true;
-            group.restoreLeader(node.ownLeaderState(), heartbeats.lastHeartbeatAt());
-        } else {
-            node.resetElectionTimer(node.members.lastContact(group.leader));
         }
     }
 }

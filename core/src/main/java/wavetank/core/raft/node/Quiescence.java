@@ -1,9 +1,9 @@
 package wavetank.core.raft.node;
 
+import wavetank.core.kernel.PeerSets;
 import wavetank.core.raft.Message;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.log.EntryBatch;
-import wavetank.core.raft.state.Membership;
 
 /**
  * Decides when a group can be quiesced.
@@ -26,12 +26,12 @@ public final class Quiescence {
      * @param roundTrip the maximum time from a heartbeat to its response, in µs
      */
     public static boolean canQuiesceLeader(RaftNode node, long now, long running, long roundTrip) {
-        return node.role == Role.LEADER
-                && node.announced
-                && node.leaderState.heartbeatAt == now
-                && node.leaderState.activeCatchups == null
-                && node.leaderState.proposals.isEmpty()
-                && now - node.leaderState.lastAppendAt >= node.timings.heartbeat()
+        return node.role() == Role.LEADER
+                && node.isLeader()
+                && node.leaderState.heartbeatAt() == now
+                && !node.leaderState.hasCatchups()
+                && node.leaderState.proposals().isEmpty()
+                && node.leaderState.isIdle(now)
                 && isIdle(node)
                 && isQuorumCheckAligned(node, now)
                 && keepsQuorum(node, now, running, roundTrip);
@@ -43,53 +43,53 @@ public final class Quiescence {
      * @param delay the maximum latency of a heartbeat, in µs
      */
     public static boolean canQuiesceFollower(RaftNode node, RaftNode leader, long delay) {
-        long heartbeat = node.timings.heartbeat();
-        return node.role == Role.FOLLOWER
-                && node.leader == leader.self
-                && node.term == leader.term
-                && node.lastIndex == leader.lastIndex
-                && node.members.peers == leader.members.peers
-                && node.members.clusterSize == leader.members.clusterSize
+        long heartbeat = node.timings().heartbeat();
+        return node.role() == Role.FOLLOWER
+                && node.leader() == leader.self()
+                && node.term() == leader.term()
+                && node.lastIndex() == leader.lastIndex()
+                && node.peers() == leader.peers()
+                && node.clusterSize() == leader.clusterSize()
                 && isIdle(node)
-                && node.timings.electionMin() > 2 * heartbeat + delay
-                && leader.members.replicated(node.self) == node.lastIndex;
+                && node.timings().electionMin() > 2 * heartbeat + delay
+                && leader.members.replicated(node.self()) == node.lastIndex();
     }
 
     /** Returns whether all entries are committed and applied and no other work is pending. */
     private static boolean isIdle(RaftNode node) {
-        return node.commit == node.lastIndex
-                && node.applied == node.commit
-                && node.highestKnownCommit() == node.commit
-                && node.lastTerm == node.term
-                && node.snapshotIndex == node.storage.snapshotIndex()
-                && node.catchup == null
-                && !node.transferTarget
-                && !node.paused
-                && !node.quorumPaused
-                && !node.rare.outOfResources
-                && node.rare.lostLog == null
-                && node.rare.installAt == 0
-                && !node.members.isChanging()
+        return node.commit() == node.lastIndex()
+                && node.applied() == node.commit()
+                && node.highestKnownCommit() == node.commit()
+                && node.lastTerm() == node.term()
+                && node.snapshotIndex() == node.storage.snapshotIndex()
+                && !node.isCatchingUp()
+                && !node.isTransferTarget()
+                && !node.isPaused()
+                && !node.isOverrun()
+                && !node.isOutOfResources()
+                && !node.isRecoveringFromLogLoss()
+                && node.progress.pendingSnapshotEntry() == 0
+                && !node.hasPendingChange()
                 && !MembershipReconciler.isReconciling(node);
     }
 
     /** Returns whether every quorum check coincides with a heartbeat. */
     private static boolean isQuorumCheckAligned(RaftNode node, long now) {
-        long heartbeat = node.timings.heartbeat();
-        long check = node.leaderState.quorumCheckAt;
-        return check >= now && (check - now) % heartbeat == 0 && node.timings.lostQuorumCheck() % heartbeat == 0;
+        long heartbeat = node.timings().heartbeat();
+        long check = node.leaderState.quorumCheckAt();
+        return check >= now && (check - now) % heartbeat == 0 && node.timings().lostQuorumCheck() % heartbeat == 0;
     }
 
     /** Returns whether the running members form a quorum and will pass every future quorum check. */
     private static boolean keepsQuorum(RaftNode node, long now, long running, long roundTrip) {
-        long heartbeat = node.timings.heartbeat();
-        long period = node.timings.lostQuorum();
-        return (running & ~node.members.peers) == 0
+        long heartbeat = node.timings().heartbeat();
+        long period = node.timings().lostQuorum();
+        long followers = running & ~PeerSets.of(node.self());
+        return (running & ~node.peers()) == 0
                 && Long.bitCount(running) >= node.members.quorum()
                 && roundTrip < heartbeat
                 && heartbeat + roundTrip < period
-                && node.members.contactedWithin(running & ~Membership.bit(node.self), now, period)
-                        == (running & ~Membership.bit(node.self));
+                && node.members.peersInContact(followers, now, period) == followers;
     }
 
     /**
@@ -97,11 +97,9 @@ public final class Quiescence {
      * all their timestamps can be derived from {@link SkippedHeartbeats}.
      */
     public static boolean isInSync(RaftNode node, RaftNode leader, long heartbeatReceivedAt, long responseReceivedAt) {
-        return node.members.lastContact(leader.self) == heartbeatReceivedAt
-                && leader.members.lastContact(node.self) == responseReceivedAt
-                && node.electionAt()
-                        == ElectionHandler.electionDeadline(
-                                heartbeatReceivedAt, node.timings, node.random, node.group, node.self);
+        return node.members.lastContact(leader.self()) == heartbeatReceivedAt
+                && leader.members.lastContact(node.self()) == responseReceivedAt
+                && node.electionTimer.deadline() == node.electionTimer.deadlineIfResetAt(heartbeatReceivedAt);
     }
 
     // ---- reconstructing skipped messages
@@ -109,18 +107,18 @@ public final class Quiescence {
     /** Fills a pooled message with the leader's heartbeat. */
     public static void fillHeartbeat(RaftNode leader, Message message) {
         message.kind = Message.APPEND_ENTRY;
-        message.term = leader.term;
-        message.commit = leader.commit;
-        message.prevTerm = leader.lastTerm;
-        message.prevIndex = leader.lastIndex;
+        message.term = leader.term();
+        message.commit = leader.commit();
+        message.prevTerm = leader.lastTerm();
+        message.prevIndex = leader.lastIndex();
         message.entries = EntryBatch.EMPTY;
     }
 
     /** Fills a pooled message with the follower's heartbeat response. */
     public static void fillHeartbeatResponse(RaftNode follower, Message message) {
         message.kind = Message.APPEND_RESPONSE;
-        message.term = follower.lastTerm;
-        message.index = follower.lastIndex;
+        message.term = follower.lastTerm();
+        message.index = follower.lastIndex();
         message.success = true;
     }
 }

@@ -1,9 +1,11 @@
 package wavetank.core.raft.node;
 
-import static wavetank.core.kernel.Micros.NEVER;
-
 import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.PeerSets;
 import wavetank.core.kernel.RandomSource;
+import wavetank.core.kernel.RandomStream;
+import wavetank.core.raft.LogLevel;
+import wavetank.core.raft.RaftEffects;
 import wavetank.core.raft.RaftOptions;
 import wavetank.core.raft.RaftProfile;
 import wavetank.core.raft.RaftTimings;
@@ -11,82 +13,84 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.RaftLog;
+import wavetank.core.raft.state.ApplyProgress;
 import wavetank.core.raft.state.CatchupState;
+import wavetank.core.raft.state.ElectionTimer;
 import wavetank.core.raft.state.LeaderState;
+import wavetank.core.raft.state.LogLossRecovery;
 import wavetank.core.raft.state.Membership;
+import wavetank.core.raft.state.OverrunGuard;
+import wavetank.core.raft.state.PeerAdmission;
+import wavetank.core.raft.state.VoteTally;
 import wavetank.core.raft.storage.RaftStorage;
+import wavetank.core.raft.storage.WriteKind;
 
-/** The state of one group member, which the handlers update and {@link RaftView} exposes. */
-public abstract sealed class RaftState implements RaftView permits RaftNode {
-    // Field order affects memory layout: the longs that heartbeats use come last, next to the smaller fields.
-
-    // ---- identity
+/**
+ * The state of one group member and the operations that keep it consistent.
+ *
+ * <p>The role, term, vote and leader are private to this class, and every role change goes through {@link
+ * #transitionTo}. The remaining state is divided among the components in {@code wavetank.core.raft.state}. The
+ * handlers in this package implement the protocol on top of both.
+ */
+public abstract class RaftState implements RaftView {
+    // ---- configuration
     final int group;
-    public final byte self;
-    public final RaftProfile profile;
-    public final RaftTimings timings;
-    long created;
+    final RandomSource random;
+    final MembershipProtocol protocol;
+    private final byte self;
+    private final RaftProfile profile;
+    private final RaftTimings timings;
 
-    // ---- catch-up
-    @Nullable
-    CatchupState catchup;
-
-    // ---- candidate, leader
-    public LeaderState leaderState = LeaderState.VACANT;
-
-    boolean announced;
+    // ---- components
+    final RaftStorage storage;
+    final RaftLog log;
+    final ApplyProgress progress = new ApplyProgress();
+    final ElectionTimer electionTimer;
+    final Membership members = new Membership();
+    final CatchupState catchup = new CatchupState();
+    final OverrunGuard overrun = new OverrunGuard();
+    final LeaderState leaderState;
+    final VoteTally tally = new VoteTally();
+    final PeerAdmission admission = new PeerAdmission();
 
     // ---- role and term
-    Role role = Role.FOLLOWER;
-    byte leader = NO_PEER;
-    byte vote = NO_PEER;
-    boolean hadLeader;
+    private Role role = Role.FOLLOWER;
+    private long term;
+    private byte vote = NO_PEER;
+    private byte leader = NO_PEER;
+    private boolean hadLeader;
 
-    /** Whether this node was chosen as the group's first leader (NATS {@code maybeLeader}). */
-    boolean preferredLeader;
+    /** The position of the last entry, which may be in the snapshot instead of the log. */
+    private long lastTerm;
 
-    /** Whether the leader has transferred leadership to this node (NATS {@code lxfer}). */
-    boolean transferTarget;
+    private long lastIndex;
 
-    boolean observer;
-
-    /** Whether the node is new, so that its empty log does not suggest data loss (NATS {@code initializing}). */
-    public boolean initializing;
+    // ---- conditions for campaigning and voting
+    private boolean observer;
 
     /** Whether the node is an observer until it has data (NATS {@code scaleUp}). */
-    public boolean scaleUp;
+    private boolean scaleUp;
 
-    public final Membership members = new Membership();
-    public RareState rare = RareState.NONE;
+    /** Whether the node is new, so that its empty log does not suggest data loss (NATS {@code initializing}). */
+    private boolean initializing;
 
-    // ---- log position and apply progress
-    public boolean paused;
+    /** Whether this node was chosen as the group's first leader (NATS {@code maybeLeader}). */
+    private boolean preferredLeader;
 
-    /** Whether the node drops entries because its state machine lags too far (NATS {@code quorumPaused}). */
-    boolean quorumPaused;
+    /** Whether the leader has transferred leadership to this node (NATS {@code lxfer}). */
+    private boolean transferTarget;
 
-    /** The time (virtual µs) at which {@link #applied} last advanced. */
-    long appliedAt;
+    private @Nullable LogLossRecovery logLossRecovery;
+    private long startedAt;
 
-    long processed;
-    public long applied;
-    long snapshotIndex;
-    public long commit;
-    public long term;
-    long lastTerm;
-    public long lastIndex;
+    /** The time of the last lost-quorum notification (NATS {@code llqrt}), or 0. */
+    private long lostQuorumSignalledAt;
 
-    /**
-     * The election deadline in virtual µs, or the complement of the reset time if the timeout has not been drawn yet.
-     */
-    long electionAt = NEVER;
+    // ---- set by the host
+    private boolean outOfResources;
+    private long onlinePeers = PeerSets.ALL;
 
-    // ---- collaborators
-    public final RaftLog log;
-    public final RaftStorage storage;
-    final RandomSource random;
-
-    RaftState(RaftOptions options, RaftStorage storage, RandomSource random) {
+    RaftState(RaftOptions options, RaftStorage storage, RandomSource random, MembershipProtocol protocol) {
         this.group = options.group();
         this.self = (byte) options.self();
         this.profile = options.profile();
@@ -95,8 +99,348 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
         this.scaleUp = options.scaleUp() && !options.observer();
         this.observer = options.observer();
         this.storage = storage;
-        this.log = storage.log;
+        this.log = storage.log();
         this.random = random;
+        this.protocol = protocol;
+        this.electionTimer = new ElectionTimer(timings, random, group, self);
+        this.leaderState = new LeaderState(timings);
+    }
+
+    // ---- role transitions
+
+    /** Changes the role. This is the only assignment to it; {@link TransitionReason} lists the legal transitions. */
+    private void transitionTo(Role newRole, TransitionReason reason) {
+        assert reason.allows(role, newRole) : "illegal transition " + role + " -> " + newRole + " on " + reason;
+        role = newRole;
+        if (newRole == Role.FOLLOWER || newRole == Role.CLOSED) {
+            leaderState.deactivate();
+        }
+    }
+
+    /** Starts the next term as a candidate (NATS {@code switchToCandidate}). Returns false if it cannot be persisted. */
+    boolean becomeCandidate(long now, RaftEffects out) {
+        adoptTerm(term + 1);
+        overrun.resumeQuorum();
+        updateLeader(NO_PEER, out);
+        transitionTo(Role.CANDIDATE, TransitionReason.ELECTION_TIMEOUT);
+        electionTimer.reset(now);
+        return persistVote(out);
+    }
+
+    /** Becomes the leader (NATS {@code switchToLeader}). The caller must append the entry at {@code firstIndex}. */
+    void becomeLeader(long now, long firstIndex, RaftEffects out) {
+        transferTarget = false;
+        if (logLossRecovery != null) {
+            completeLogLossRecovery(); // such a node wins only if all logs are empty
+        }
+        updateLeader(self, out);
+        transitionTo(Role.LEADER, TransitionReason.ELECTION_WON);
+        electionTimer.cancel();
+        leaderState.activate(now, firstIndex);
+    }
+
+    /** Announces leadership to the state machine, which has processed the first entry of the term. */
+    void announceLeadership(long now, RaftEffects out) {
+        leaderState.announce(now);
+        out.leadershipChanged(true, term);
+    }
+
+    /**
+     * Becomes a follower and drops queued proposals (NATS {@code switchToFollower}). Does nothing if a failed write
+     * earlier in this step has closed the node.
+     *
+     * @param newLeader the leader to follow, or {@link #NO_PEER}
+     */
+    void becomeFollower(long now, int newLeader, TransitionReason reason, RaftEffects out) {
+        if (role == Role.CLOSED) {
+            return;
+        }
+        boolean wasLeader = role == Role.LEADER;
+        transferTarget = false;
+        transitionTo(Role.FOLLOWER, reason);
+        updateLeader(newLeader, out);
+        electionTimer.reset(now);
+        if (wasLeader) {
+            out.leadershipChanged(false, term);
+        }
+        persistVote(out);
+    }
+
+    /** Closes the node permanently. The storage is kept. */
+    void close(TransitionReason reason) {
+        if (role != Role.CLOSED) {
+            transitionTo(Role.CLOSED, reason);
+        }
+        electionTimer.cancel();
+        catchup.end();
+    }
+
+    /** Records the current leader (NATS {@code updateLeader}). */
+    void updateLeader(int newLeader, RaftEffects out) {
+        boolean wasLeader = leader == self;
+        leader = (byte) newLeader;
+        if (newLeader != NO_PEER && !hadLeader) {
+            hadLeader = true;
+            if (preferredLeader && newLeader != self) {
+                out.leadershipChanged(false, term);
+            }
+            preferredLeader = false;
+        }
+        if (newLeader != self && !wasLeader) {
+            members.resetProgressExcept(newLeader);
+        }
+    }
+
+    // ---- term and vote
+
+    /** Moves to a higher term and clears the vote. The caller must persist both. */
+    void adoptTerm(long newTerm) {
+        assert newTerm > term : "term " + newTerm + " is not higher than " + term;
+        term = newTerm;
+        vote = NO_PEER;
+    }
+
+    /** Votes for a candidate in the current term and persists the vote. Returns false if the write fails. */
+    boolean voteFor(int candidate, RaftEffects out) {
+        assert canVoteFor(candidate) : "vote for " + candidate + " after " + vote + " in term " + term;
+        vote = (byte) candidate;
+        return persistVote(out);
+    }
+
+    boolean canVoteFor(int candidate) {
+        return vote == NO_PEER || vote == candidate;
+    }
+
+    /** Withdraws a vote that could not be persisted and was therefore never sent. */
+    void withdrawVote() {
+        assert role == Role.CLOSED : role;
+        vote = NO_PEER;
+    }
+
+    // ---- persistence; a failed write closes the node
+
+    /** Persists the term and vote if they changed (NATS {@code writeTermVote}). Returns false if the write fails. */
+    boolean persistVote(RaftEffects out) {
+        if (isVotePersisted()) {
+            return true;
+        }
+        if (!tryWrite(WriteKind.VOTE, out)) {
+            return false;
+        }
+        out.beforeWrite(WriteKind.VOTE);
+        storage.writeVote(term, vote);
+        out.persistedVote();
+        return true;
+    }
+
+    boolean isVotePersisted() {
+        return storage.term() == term && storage.vote() == vote;
+    }
+
+    /** Persists the peer set if it changed (NATS {@code writePeerState}). */
+    void persistPeers(RaftEffects out) {
+        if (!arePeersPersisted() && checkWritable(out)) {
+            storage.writePeers(members.peers(), members.clusterSize());
+            out.persistedPeers();
+        }
+    }
+
+    boolean arePeersPersisted() {
+        return storage.peers() == members.peers() && storage.clusterSize() == members.clusterSize();
+    }
+
+    /** Appends an entry to the log (NATS {@code storeToWAL}). Returns false if the write fails. */
+    boolean store(long now, long entryTerm, long entryCommit, EntryBatch entries, RaftEffects out) {
+        if (!tryWrite(WriteKind.LOG, out)) {
+            return false;
+        }
+        out.beforeWrite(WriteKind.LOG);
+        storage.syncIfDue(now);
+        int bytes = log.append(entryTerm, entryCommit, lastTerm, lastIndex, entries);
+        lastTerm = entryTerm;
+        lastIndex++;
+        assert log.last() == lastIndex : log + " but last index " + lastIndex;
+        out.stored(lastIndex, bytes);
+        return true;
+    }
+
+    /** Sets the position of the last entry after a truncation, a snapshot or recovery. */
+    void setLastEntry(long entryTerm, long index) {
+        lastTerm = entryTerm;
+        lastIndex = index;
+    }
+
+    /** Returns whether a write of the given kind succeeds now. */
+    boolean tryWrite(WriteKind kind, RaftEffects out) {
+        if (storage.hasNoWriteFaults()) {
+            return true;
+        }
+        storage.attemptWrite(kind);
+        return checkWritable(out);
+    }
+
+    /** NATS {@code setWriteErr}. */
+    private boolean checkWritable(RaftEffects out) {
+        String error = storage.writeError();
+        if (error != null && role != Role.CLOSED) {
+            out.log(LogLevel.ERROR, "Critical write error: " + error);
+            close(TransitionReason.WRITE_FAILED);
+            out.closed();
+        }
+        return error == null;
+    }
+
+    // ---- catch-up notifications
+
+    /** Notifies the state machine of the active catch-up, once per catch-up (NATS {@code sendCatchupSignal}). */
+    void signalCatchup(RaftEffects out) {
+        if (catchup.markSignalled()) {
+            out.catchupChanged(true);
+        }
+    }
+
+    /** Ends the active catch-up, if any (NATS {@code cancelCatchup}). */
+    void endCatchup(RaftEffects out) {
+        if (catchup.end()) {
+            out.catchupChanged(false);
+        }
+    }
+
+    // ---- conditions for campaigning and voting
+
+    /** Sets whether the node is an observer, which votes but never campaigns. */
+    public void setObserver(long now, boolean isObserver) {
+        if (observer && !isObserver) {
+            electionTimer.reset(now);
+        }
+        observer = isObserver;
+    }
+
+    /**
+     * Sets whether the server exceeds its resource limits (NATS {@code outOfResources}). If so, the node drops append
+     * entries and does not campaign.
+     */
+    public void setOutOfResources(boolean exceeded) {
+        outOfResources = exceeded;
+    }
+
+    /** Sets the servers that are not marked offline. Leadership is transferred only to one of them. */
+    public void setOnline(long peers) {
+        onlinePeers = peers;
+    }
+
+    long onlinePeers() {
+        return onlinePeers;
+    }
+
+    boolean isInitializing() {
+        return initializing;
+    }
+
+    boolean isScalingUp() {
+        return scaleUp;
+    }
+
+    /** Ends initialization because the node has data or is about to campaign (NATS {@code resetInitializing}). */
+    void resetInitializing(long now) {
+        initializing = false;
+        if (scaleUp) {
+            scaleUp = false;
+            setObserver(now, false);
+        }
+    }
+
+    void markPreferredLeader() {
+        preferredLeader = true;
+    }
+
+    void markTransferTarget() {
+        transferTarget = true;
+    }
+
+    boolean isTransferTarget() {
+        return transferTarget;
+    }
+
+    long lostQuorumSignalledAt() {
+        return lostQuorumSignalledAt;
+    }
+
+    void recordLostQuorumSignal(long time) {
+        lostQuorumSignalledAt = time;
+    }
+
+    /** Returns a random value in [0, bound) that depends only on the stream, this member and the time. */
+    long draw(long bound, RandomStream stream, long now) {
+        return random.below(bound, stream, group, self, now);
+    }
+
+    // ---- recovery from log loss
+
+    boolean isRecoveringFromLogLoss() {
+        return logLossRecovery != null;
+    }
+
+    /** Starts recovery from log loss. The flag is persisted, so a restart does not end the recovery. */
+    void startLogLossRecovery(long now) {
+        storage.markLogLost();
+        initializing = false;
+        logLossRecovery = new LogLossRecovery(now, timings, !members.contains(self));
+    }
+
+    /** Advances an active recovery after a live entry that follows {@code prevIndex} was accepted. */
+    void advanceLogLossRecovery(long now, long prevIndex) {
+        if (logLossRecovery != null && logLossRecovery.onLiveEntry(this, now, prevIndex)) {
+            completeLogLossRecovery();
+        }
+    }
+
+    private void completeLogLossRecovery() {
+        storage.markLogRecovered();
+        logLossRecovery = null;
+    }
+
+    // ---- restoring a new node from storage or from quiescence
+
+    void restoreTermAndVote(long startTime, long savedTerm, int savedVote) {
+        assert term == 0 && vote == NO_PEER : "node is already started";
+        startedAt = startTime;
+        term = savedTerm;
+        vote = (byte) savedVote;
+    }
+
+    /** Settles the start-up flags once the log is replayed: a node that has data is neither new nor scaling up. */
+    void finishReplay() {
+        initializing &= lastIndex == 0;
+        scaleUp &= initializing;
+        observer |= scaleUp;
+    }
+
+    /** Restores a woken node's role. The caller restores the timers. */
+    void restoreRole(int savedLeader, boolean savedScaleUp) {
+        leader = (byte) savedLeader;
+        hadLeader = true;
+        scaleUp = savedScaleUp;
+        if (savedLeader == self) {
+            transitionTo(Role.LEADER, TransitionReason.WOKEN);
+        }
+    }
+
+    // ---- assertions
+
+    /**
+     * Asserts the invariants that hold between steps and returns true, for use in {@code assert node.invariant()}. A
+     * closed node is not checked, because it may have stopped in the middle of a step.
+     */
+    public boolean invariant() {
+        if (role == Role.CLOSED) {
+            return true;
+        }
+        assert log.isEmpty() || log.last() == lastIndex : log + " but last index " + lastIndex;
+        assert role != Role.LEADER || leader == self : "leader follows " + leader;
+        assert role != Role.CANDIDATE || leader == NO_PEER : "candidate follows " + leader;
+        assert storage.term() <= term : "persisted term " + storage.term() + " > " + term;
+        return progress.invariant(lastIndex) && leaderState.invariant(role == Role.LEADER);
     }
 
     // ---- RaftView
@@ -123,12 +467,12 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
 
     @Override
     public boolean isLeader() {
-        return announced;
+        return leaderState.isAnnounced();
     }
 
     @Override
     public long leaderSince() {
-        return leaderState.leaderSince;
+        return leaderState.announcedAt();
     }
 
     @Override
@@ -143,7 +487,12 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
 
     @Override
     public long startedAt() {
-        return created;
+        return startedAt;
+    }
+
+    @Override
+    public long deadline() {
+        return role == Role.LEADER ? leaderState.deadline() : electionTimer.deadline();
     }
 
     @Override
@@ -158,32 +507,42 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
 
     @Override
     public long voters() {
-        return leaderState.votes | leaderState.emptyVotes;
+        return tally.voters();
     }
 
     @Override
     public long commit() {
-        return commit;
+        return progress.commit();
     }
 
     @Override
     public long highestKnownCommit() {
-        return Math.max(commit, rare.pausedCommit);
+        return progress.highestKnownCommit();
     }
 
     @Override
     public long processed() {
-        return processed;
+        return progress.processed();
     }
 
     @Override
     public long applied() {
-        return applied;
+        return progress.applied();
     }
 
     @Override
     public long appliedAt() {
-        return appliedAt;
+        return progress.appliedAt();
+    }
+
+    @Override
+    public long snapshotIndex() {
+        return progress.snapshotIndex();
+    }
+
+    @Override
+    public long firstIndex() {
+        return log.first();
     }
 
     @Override
@@ -197,63 +556,33 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
     }
 
     @Override
-    public long snapshotIndex() {
-        return snapshotIndex;
-    }
-
-    @Override
     public long logBytes() {
         return log.bytes();
     }
 
     @Override
+    public long termAt(long index) {
+        return log.termAt(index);
+    }
+
+    @Override
+    public EntryBatch entriesAt(long index) {
+        return log.entriesAt(index);
+    }
+
+    @Override
     public long peers() {
-        return members.peers;
+        return members.peers();
     }
 
     @Override
     public long desiredPeers() {
-        return profile.membershipProtocol.desiredPeers(members.peers, rare);
+        return profile.changesPeersOnlyThroughLog() ? admission.desiredPeers() : members.peers();
     }
 
     @Override
     public int clusterSize() {
-        return members.clusterSize;
-    }
-
-    @Override
-    public boolean isObserver() {
-        return observer;
-    }
-
-    @Override
-    public boolean isPaused() {
-        return paused;
-    }
-
-    @Override
-    public boolean isCatchingUp() {
-        return catchup != null;
-    }
-
-    @Override
-    public boolean isOutOfResources() {
-        return rare.outOfResources;
-    }
-
-    /** Returns whether the node drops entries because its state machine lags too far (raftz {@code overrun}). */
-    public boolean isOverrun() {
-        return quorumPaused;
-    }
-
-    /** Returns how often the node has been overrun, as follower or leader. */
-    public int overrunCount() {
-        return rare.overruns;
-    }
-
-    /** Returns the number of catch-ups that this leader is serving. */
-    public int activeCatchupCount() {
-        return CatchupHandler.count(leaderState.activeCatchups);
+        return members.clusterSize();
     }
 
     @Override
@@ -268,26 +597,46 @@ public abstract sealed class RaftState implements RaftView permits RaftNode {
 
     @Override
     public boolean hasPendingChange(int peer) {
-        return members.isChanging(peer);
+        return members.hasPendingChange(peer);
     }
 
     @Override
     public boolean hasPendingChange() {
-        return members.isChanging();
+        return members.hasPendingChange();
     }
 
     @Override
-    public long termAt(long index) {
-        return log.termAt(index);
+    public boolean isObserver() {
+        return observer;
     }
 
     @Override
-    public EntryBatch entriesAt(long index) {
-        return log.entriesAt(index);
+    public boolean isPaused() {
+        return progress.isPaused();
     }
 
     @Override
-    public long firstIndex() {
-        return log.first();
+    public boolean isCatchingUp() {
+        return catchup.isActive();
+    }
+
+    @Override
+    public boolean isOutOfResources() {
+        return outOfResources;
+    }
+
+    /** Returns whether the node drops entries because its state machine lags too far (raftz {@code overrun}). */
+    public boolean isOverrun() {
+        return overrun.isQuorumPaused();
+    }
+
+    /** Returns how often the node has been overrun, as follower or leader. */
+    public int overrunCount() {
+        return overrun.overrunCount();
+    }
+
+    /** Returns the number of catch-ups that this leader is serving. */
+    public int activeCatchupCount() {
+        return leaderState.catchupCount();
     }
 }

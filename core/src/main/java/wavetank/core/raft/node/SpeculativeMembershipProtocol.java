@@ -2,6 +2,7 @@ package wavetank.core.raft.node;
 
 import wavetank.core.raft.MembershipResult;
 import wavetank.core.raft.RaftEffects;
+import wavetank.core.raft.Role;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
@@ -16,10 +17,10 @@ import wavetank.core.raft.log.EntryBatch;
  *   <li>Acknowledgements that a peer sent before its removal still count.
  * </ul>
  */
-public class SpeculativeMembershipProtocol implements MembershipProtocol {
+class SpeculativeMembershipProtocol implements MembershipProtocol {
     @Override
-    public MembershipResult validate(RaftNode node, int peer, boolean removal) {
-        if (node.members.isChanging()) {
+    public MembershipResult validate(RaftState node, int peer, boolean removal) {
+        if (node.hasPendingChange()) {
             return MembershipResult.IN_PROGRESS;
         }
         if (!removal) {
@@ -32,7 +33,7 @@ public class SpeculativeMembershipProtocol implements MembershipProtocol {
     }
 
     @Override
-    public void propose(RaftNode node, long now, int peer, boolean removal, RaftEffects out) {
+    public void propose(RaftState node, long now, int peer, boolean removal, RaftEffects out) {
         if (removal) {
             appendRemove(node, now, peer, out);
         } else if (!node.members.contains(peer)) {
@@ -44,58 +45,67 @@ public class SpeculativeMembershipProtocol implements MembershipProtocol {
      * Appends an addition (NATS {@code sendMembershipChange}). A single-node group commits it before the new peer
      * counts.
      */
-    private static void appendAdd(RaftNode node, long now, int peer, RaftEffects out) {
-        node.members.beginChange(node.lastIndex + 1, peer, false);
-        if (!LeaderHandler.append(node, now, EntryBatch.of(new Entry.AddPeer(peer)), out)) {
+    private static void appendAdd(RaftState node, long now, int peer, RaftEffects out) {
+        node.members.beginChange(node.lastIndex() + 1, peer, false);
+        if (!Replicator.append(node, now, EntryBatch.of(new Entry.AddPeer(peer)), out)) {
             node.members.endChange();
             return;
         }
-        node.members.add(peer);
-        MembershipHandler.heartbeatIf(MembershipHandler.adjustClusterSize(node, now, true), node, now, out);
+        if (PeerSetUpdater.apply(node, now, peer, false)) {
+            onClusterShrunk(node, now, out);
+        }
     }
 
     /**
      * Appends a removal (NATS {@code sendMembershipChange}). The peer stops counting immediately, even if it is the
      * leader.
      */
-    private static void appendRemove(RaftNode node, long now, int peer, RaftEffects out) {
-        node.members.beginChange(node.lastIndex + 1, peer, true);
-        if (!LeaderHandler.append(node, now, EntryBatch.of(new Entry.RemovePeer(peer)), out)) {
+    private static void appendRemove(RaftState node, long now, int peer, RaftEffects out) {
+        node.members.beginChange(node.lastIndex() + 1, peer, true);
+        if (!Replicator.append(node, now, EntryBatch.of(new Entry.RemovePeer(peer)), out)) {
             node.members.endChange();
             return;
         }
-        node.members.remove(peer);
-        boolean shrunk = MembershipHandler.adjustClusterSize(node, now, false);
-        if (node.members.clusterSize == 1) {
-            LeaderHandler.tryCommit(node, now, node.lastIndex, out);
+        boolean shrunk = PeerSetUpdater.apply(node, now, peer, true);
+        Replicator.commitIfSingleNode(node, now, out);
+        if (shrunk) {
+            onClusterShrunk(node, now, out);
         }
-        MembershipHandler.heartbeatIf(shrunk, node, now, out);
+    }
+
+    /** Sends a heartbeat from the leader, so that the smaller quorum can commit without waiting for the next tick. */
+    private static void onClusterShrunk(RaftState node, long now, RaftEffects out) {
+        if (node.role() == Role.LEADER) {
+            Replicator.sendHeartbeat(node, now, out);
+        }
     }
 
     /** NATS {@code processAppendEntry}. */
     @Override
-    public void onStored(RaftNode node, long now, int peer, boolean removal, RaftEffects out) {
-        node.members.beginChange(node.lastIndex, peer, removal);
-        MembershipHandler.apply(node, now, peer, removal);
+    public void onStored(RaftState node, long now, int peer, boolean removal, RaftEffects out) {
+        node.members.beginChange(node.lastIndex(), peer, removal);
+        PeerSetUpdater.apply(node, now, peer, removal);
     }
 
     /** Applies and persists the change, and clears any pending change (NATS {@code addPeer}, {@code removePeer}). */
     @Override
-    public void onCommitted(RaftNode node, long now, long index, int peer, boolean removal, RaftEffects out) {
-        MembershipHandler.recordRemoval(node, now, peer, removal);
-        boolean shrunk = MembershipHandler.apply(node, now, peer, removal);
+    public void onCommitted(RaftState node, long now, long index, int peer, boolean removal, RaftEffects out) {
+        PeerSetUpdater.updateRemovalMark(node, now, peer, removal);
+        boolean shrunk = PeerSetUpdater.apply(node, now, peer, removal);
         node.persistPeers(out);
         node.members.endChange();
-        MembershipHandler.heartbeatIf(shrunk, node, now, out);
+        if (shrunk) {
+            onClusterShrunk(node, now, out);
+        }
     }
 
     @Override
-    public boolean onLeaderRemoved(RaftNode node, long now, RaftEffects out) {
+    public boolean onLeaderRemoved(RaftState node, long now, RaftEffects out) {
         return true;
     }
 
     @Override
-    public boolean countsAcksFrom(RaftNode node, int peer) {
+    public boolean countsAcksFrom(RaftState node, int peer) {
         return node.members.contains(peer);
     }
 
@@ -104,13 +114,13 @@ public class SpeculativeMembershipProtocol implements MembershipProtocol {
      * {@code switchToCandidate}).
      */
     @Override
-    public boolean canCampaign(RaftNode node) {
-        return !node.members.isChanging(node.self);
+    public boolean canCampaign(RaftState node) {
+        return !node.hasPendingChange(node.self());
     }
 
     /** A leader that is being removed does not count itself (NATS {@code tryCommit}). */
     @Override
-    public int countReplicas(RaftNode node, long index) {
-        return node.leaderState.acks.count(index, node.commit) + (node.members.contains(node.self) ? 1 : 0);
+    public int countReplicas(RaftState node, long index) {
+        return node.leaderState.acks().count(index, node.commit()) + (node.members.contains(node.self()) ? 1 : 0);
     }
 }

@@ -1,8 +1,9 @@
 package wavetank.core.raft.node;
 
+import static wavetank.core.kernel.PeerSets.NO_PEER;
+
 import wavetank.core.raft.MembershipResult;
 import wavetank.core.raft.RaftEffects;
-import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 
@@ -14,15 +15,15 @@ import wavetank.core.raft.log.EntryBatch;
  * known than the cluster size, all acknowledgements count towards a quorum of the full size. Everything else is
  * inherited from {@link SpeculativeMembershipProtocol}.
  */
-public final class TextbookMembershipProtocol extends SpeculativeMembershipProtocol {
+final class TextbookMembershipProtocol extends SpeculativeMembershipProtocol {
     @Override
-    public MembershipResult validate(RaftNode node, int peer, boolean removal) {
-        return node.announced ? super.validate(node, peer, removal) : MembershipResult.IN_PROGRESS;
+    public MembershipResult validate(RaftState node, int peer, boolean removal) {
+        return node.isLeader() ? super.validate(node, peer, removal) : MembershipResult.IN_PROGRESS;
     }
 
     /** Persists an addition immediately, so that a member that later loses its log does not assume a smaller group. */
     @Override
-    public void onStored(RaftNode node, long now, int peer, boolean removal, RaftEffects out) {
+    public void onStored(RaftState node, long now, int peer, boolean removal, RaftEffects out) {
         super.onStored(node, now, peer, removal, out);
         if (!removal) {
             node.persistPeers(out);
@@ -31,8 +32,8 @@ public final class TextbookMembershipProtocol extends SpeculativeMembershipProto
 
     /** The change took effect when it was stored. A later change in the log stays pending. */
     @Override
-    public void onCommitted(RaftNode node, long now, long index, int peer, boolean removal, RaftEffects out) {
-        MembershipHandler.recordRemoval(node, now, peer, removal);
+    public void onCommitted(RaftState node, long now, long index, int peer, boolean removal, RaftEffects out) {
+        PeerSetUpdater.updateRemovalMark(node, now, peer, removal);
         if (node.members.changeIndex() <= index) {
             super.onCommitted(node, now, index, peer, removal, out);
         }
@@ -40,16 +41,16 @@ public final class TextbookMembershipProtocol extends SpeculativeMembershipProto
 
     /** Adopts the peer state, and reapplies the changes that follow it in the log. */
     @Override
-    public void onCommitted(RaftNode node, long now, long index, Entry.PeerState state, RaftEffects out) {
+    public void onPeerStateCommitted(RaftState node, long now, long index, Entry.PeerState state, RaftEffects out) {
         long peers = state.peers();
         int changes = 0;
-        for (long later = index + 1; later <= node.lastIndex; later++) {
+        for (long later = index + 1; later <= node.lastIndex(); later++) {
             EntryBatch entries = node.log.entriesAt(later);
             peers = entries.applyMembershipChanges(peers);
             changes += entries.membershipChangeCount();
         }
         int clusterSize = changes > 0 ? Long.bitCount(peers) : state.clusterSize();
-        MembershipHandler.adoptPeerState(node, now, peers, clusterSize, out);
+        PeerSetUpdater.replace(node, now, peers, clusterSize, out);
     }
 
     /**
@@ -57,50 +58,44 @@ public final class TextbookMembershipProtocol extends SpeculativeMembershipProto
      * §4.2.2). In a group with desired peers, a removed peer may not.
      */
     @Override
-    public boolean canCampaign(RaftNode node) {
-        return node.rare.desiredPeers == 0 || node.members.contains(node.self) || node.members.isChanging(node.self);
+    public boolean canCampaign(RaftState node) {
+        return !node.admission.hasDesiredPeers()
+                || node.members.contains(node.self())
+                || node.hasPendingChange(node.self());
     }
 
     @Override
-    public void updateKnownPeers(RaftNode node, long now, long peers, RaftEffects out) {
-        node.ownRare().desiredPeers = peers;
-    }
-
-    @Override
-    public long desiredPeers(long peers, RareState rare) {
-        return rare.desiredPeers;
+    public void updateKnownPeers(RaftState node, long now, long peers, RaftEffects out) {
+        node.admission.setDesiredPeers(peers);
     }
 
     /** In a group with desired peers, the removed leader becomes a follower because it may be added again. */
     @Override
-    public boolean onLeaderRemoved(RaftNode node, long now, RaftEffects out) {
-        if (node.rare.desiredPeers != 0) {
-            node.becomeFollower(now, RaftView.NO_PEER, out);
+    public boolean onLeaderRemoved(RaftState node, long now, RaftEffects out) {
+        if (node.admission.hasDesiredPeers()) {
+            node.becomeFollower(now, NO_PEER, TransitionReason.REMOVED, out);
         }
-        return node.rare.desiredPeers == 0;
-    }
-
-    private static boolean knowsAllPeers(RaftNode node) {
-        return node.members.size() >= node.members.clusterSize;
+        return !node.admission.hasDesiredPeers();
     }
 
     @Override
-    public boolean countsAcksFrom(RaftNode node, int peer) {
-        return super.countsAcksFrom(node, peer) || !knowsAllPeers(node);
+    public boolean countsAcksFrom(RaftState node, int peer) {
+        return super.countsAcksFrom(node, peer) || !node.members.isComplete();
     }
 
     @Override
-    public int clusterSize(int before, int size, boolean grown) {
-        int known = grown ? size - 1 : size + 1;
-        return known < before ? Math.max(before, size) : size;
+    public int clusterSize(int previousSize, int size, boolean grown) {
+        int previouslyKnown = grown ? size - 1 : size + 1;
+        boolean bootstrapping = previouslyKnown < previousSize;
+        return bootstrapping ? Math.max(previousSize, size) : size;
     }
 
     @Override
-    public int countReplicas(RaftNode node, long index) {
-        if (!knowsAllPeers(node)) {
+    public int countReplicas(RaftState node, long index) {
+        if (!node.members.isComplete()) {
             return super.countReplicas(node, index);
         }
-        return Long.bitCount(node.leaderState.acks.peersAt(index, node.commit) & node.members.peers)
-                + (node.members.contains(node.self) ? 1 : 0);
+        return Long.bitCount(node.leaderState.acks().peersAt(index, node.commit()) & node.peers())
+                + (node.members.contains(node.self()) ? 1 : 0);
     }
 }

@@ -10,42 +10,77 @@ public final class CatchupState {
     /** NATS {@code catchupStalled}: a catch-up is stalled after 2 s without a new last index. */
     private static final long STALL_TIMEOUT = 2 * SECOND;
 
-    /** The inbox that the leader sends to. Never 0, and unique per node. */
-    public long inbox;
+    private boolean active;
 
-    /** The inbox of the last completed catch-up, or 0. Entries still in flight to it are accepted. */
-    public long completedInbox;
+    /** Whether the state machine has been notified of this catch-up. */
+    private boolean signalled;
+
+    private long inbox;
+    private long completedInbox;
 
     /** The log position that completes the catch-up: the predecessor of the live entry that was rejected. */
     private long targetTerm;
 
     private long targetIndex;
-
     private long progressIndex;
     private long progressAt;
 
-    /** Whether the state machine has been notified of this catch-up. */
-    public boolean signalled;
-
-    /** Starts a new catch-up, replacing the previous one. */
-    public void begin(long newTargetTerm, long newTargetIndex, long lastIndex, long now) {
+    /** Starts a catch-up with a new inbox, replacing an active one (NATS {@code createCatchup}). */
+    public void start(long now, long newTargetTerm, long newTargetIndex, long lastIndex) {
+        active = true;
+        signalled = false;
         inbox = Math.max(now, inbox) + 1;
         targetTerm = newTargetTerm;
         targetIndex = newTargetIndex;
         progressIndex = lastIndex;
         progressAt = now;
-        signalled = false;
     }
 
-    /**
-     * Returns whether entries sent to the given inbox are accepted.
-     *
-     * @param running whether this catch-up is still active
-     */
-    public boolean acceptsInbox(long sentTo, boolean running) {
-        return sentTo == completedInbox || (running && sentTo == inbox);
+    /** Keeps the current inbox open after the catch-up ends, so that entries still in flight are accepted. */
+    public void markCompleted() {
+        completedInbox = inbox;
     }
 
+    /** Ends the active catch-up, if any. Returns whether the state machine had been notified of it. */
+    public boolean end() {
+        boolean wasSignalled = active && signalled;
+        active = false;
+        return wasSignalled;
+    }
+
+    /** Marks the active catch-up as signalled. Returns false if there is none or it was already signalled. */
+    public boolean markSignalled() {
+        if (!active || signalled) {
+            return false;
+        }
+        signalled = true;
+        return true;
+    }
+
+    public boolean isActive() {
+        return active;
+    }
+
+    /** Returns the inbox of the latest catch-up, which is unique per node, or 0 if there has been none. */
+    public long inbox() {
+        return inbox;
+    }
+
+    /** Returns the inbox of the last completed catch-up, or 0 if there has been none. */
+    public long completedInbox() {
+        return completedInbox;
+    }
+
+    public boolean isActiveInbox(long sentTo) {
+        return active && sentTo == inbox;
+    }
+
+    /** Returns whether the node listens on an inbox. It still does after a catch-up completes, but not after one is cancelled. */
+    public boolean acceptsInbox(long sentTo) {
+        return sentTo == completedInbox || isActiveInbox(sentTo);
+    }
+
+    /** Returns whether a log that ends at the given position has reached the target. */
     public boolean isDone(long lastTerm, long lastIndex) {
         return lastTerm >= targetTerm && lastIndex >= targetIndex;
     }
@@ -61,5 +96,16 @@ public final class CatchupState {
         progressIndex = lastIndex;
         progressAt = now;
         return false;
+    }
+
+    public void copyFrom(CatchupState other) {
+        active = other.active;
+        signalled = other.signalled;
+        inbox = other.inbox;
+        completedInbox = other.completedInbox;
+        targetTerm = other.targetTerm;
+        targetIndex = other.targetIndex;
+        progressIndex = other.progressIndex;
+        progressAt = other.progressAt;
     }
 }

@@ -3,71 +3,249 @@ package wavetank.core.raft.state;
 import static wavetank.core.kernel.Micros.NEVER;
 
 import org.jspecify.annotations.Nullable;
+import wavetank.core.raft.RaftTimings;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
-import wavetank.core.raft.node.CatchupHandler;
 
-/** State that a node needs only while it is a candidate or the leader. */
+/**
+ * State that a node needs only while it is the leader: timers, queued proposals, acknowledgements and catch-ups. One
+ * instance is reused for all of the node's terms, so that elections do not allocate. All times are virtual µs.
+ *
+ * <p>A new leader is <em>announced</em> to its state machine once that has processed the first entry of the term.
+ */
 public final class LeaderState {
-    /** Shared read-only instance for nodes that have never campaigned. */
-    public static final LeaderState VACANT = new LeaderState();
+    private final RaftTimings timings;
+    private final AckTracker acks = new AckTracker();
+    private final ProposalQueue proposals = new ProposalQueue();
 
-    // ---- candidate
-    public long votes;
-    public long emptyVotes;
-
-    // ---- leader
-    public long leaderSince;
+    private boolean active;
+    private boolean announced;
+    private long announcedAt;
 
     /** The index whose processing announces leadership (NATS {@code aflr}), or 0 if no announcement is pending. */
-    public long announceIndex;
+    private long announceIndex;
 
-    public long quorumCheckAt = NEVER;
-    public long heartbeatAt = NEVER;
+    private long heartbeatAt = NEVER;
+    private long quorumCheckAt = NEVER;
 
-    /**
-     * The time (virtual µs) of the last append (NATS {@code active}). Heartbeats are sent only when the leader is idle.
-     */
-    public long lastAppendAt;
+    /** NATS {@code active}. */
+    private long lastAppendAt;
 
-    /** Cached peer state entry. */
-    private @Nullable EntryBatch peerState;
+    private @Nullable EntryBatch cachedPeerState;
 
-    /** Head of the list of active catch-ups. */
-    public @Nullable CatchupHandler activeCatchups;
+    /** Head of the linked list of active catch-ups, newest first. */
+    private @Nullable CatchupSession activeCatchups;
 
     /** A finished catch-up, kept for reuse. */
-    public @Nullable CatchupHandler spareCatchup;
+    private @Nullable CatchupSession spareCatchup;
 
-    public final AckTracker acks = new AckTracker();
-    public final ProposalQueue proposals = new ProposalQueue();
+    public LeaderState(RaftTimings timings) {
+        this.timings = timings;
+    }
 
-    /** Returns the current peer set as an entry, reusing the cached entry if the set is unchanged. */
-    public EntryBatch peerState(Membership members) {
-        EntryBatch batch = peerState;
+    // ---- lifecycle
+
+    /** Starts the leader's timers for a term whose first entry will be at {@code firstIndex}. */
+    public void activate(long now, long firstIndex) {
+        assert !active : "already leader";
+        active = true;
+        announceIndex = firstIndex;
+        heartbeatAt = now + timings.heartbeat();
+        quorumCheckAt = now + timings.lostQuorumCheck();
+    }
+
+    /** Stops the timers and drops all acknowledgements, queued proposals and catch-ups. */
+    public void deactivate() {
+        active = false;
+        announced = false;
+        announceIndex = 0;
+        heartbeatAt = NEVER;
+        quorumCheckAt = NEVER;
+        activeCatchups = null;
+        acks.clear();
+        proposals.clear();
+    }
+
+    /**
+     * Restores an idle, announced leader when it wakes from quiescence.
+     *
+     * @param savedQuorumCheckAt the time of the next quorum check when the group was quiesced
+     */
+    public void restore(long savedAnnouncedAt, long savedQuorumCheckAt, long lastHeartbeatAt) {
+        assert !active : "already leader";
+        active = true;
+        announced = true;
+        announcedAt = savedAnnouncedAt;
+        lastAppendAt = lastHeartbeatAt - timings.heartbeat();
+        heartbeatAt = lastHeartbeatAt + timings.heartbeat();
+        quorumCheckAt = savedQuorumCheckAt > lastHeartbeatAt
+                ? savedQuorumCheckAt
+                : nextTick(savedQuorumCheckAt, timings.lostQuorumCheck(), lastHeartbeatAt);
+    }
+
+    /** Returns whether processing up to {@code processedIndex} triggers the pending announcement. */
+    public boolean isReadyToAnnounce(long processedIndex) {
+        return announceIndex != 0 && processedIndex >= announceIndex;
+    }
+
+    public void announce(long now) {
+        assert active && !announced : "no announcement is pending";
+        announceIndex = 0;
+        announced = true;
+        announcedAt = now;
+    }
+
+    public boolean isAnnounced() {
+        return announced;
+    }
+
+    public long announcedAt() {
+        return announcedAt;
+    }
+
+    // ---- timers
+
+    /** Returns the time of the next heartbeat, quorum check or catch-up timeout. */
+    public long deadline() {
+        long earliest = Math.min(heartbeatAt, quorumCheckAt);
+        for (CatchupSession session = activeCatchups; session != null; session = session.next) {
+            earliest = Math.min(earliest, session.timeoutAt());
+        }
+        return earliest;
+    }
+
+    public long heartbeatAt() {
+        return heartbeatAt;
+    }
+
+    public long quorumCheckAt() {
+        return quorumCheckAt;
+    }
+
+    /** Returns whether the heartbeat timer is due, and if so advances it. */
+    public boolean pollHeartbeat(long now) {
+        if (heartbeatAt > now) {
+            return false;
+        }
+        heartbeatAt = nextTick(heartbeatAt, timings.heartbeat(), now);
+        return true;
+    }
+
+    /** Returns whether the quorum check timer is due, and if so advances it. */
+    public boolean pollQuorumCheck(long now) {
+        if (quorumCheckAt > now) {
+            return false;
+        }
+        quorumCheckAt = nextTick(quorumCheckAt, timings.lostQuorumCheck(), now);
+        return true;
+    }
+
+    /** Returns the first tick after {@code now} of a periodic timer, which keeps its phase and skips missed ticks. */
+    private static long nextTick(long due, long period, long now) {
+        return due + ((now - due) / period + 1) * period;
+    }
+
+    public void recordAppend(long now) {
+        assert active : "not leader";
+        lastAppendAt = now;
+    }
+
+    /**
+     * Returns whether no entry was appended within the last heartbeat interval (NATS {@code notActive}). The comparison
+     * is {@code >=} because the NATS ticker starts just after the first entry.
+     */
+    public boolean isIdle(long now) {
+        return now - lastAppendAt >= timings.heartbeat();
+    }
+
+    // ---- replication
+
+    public AckTracker acks() {
+        return acks;
+    }
+
+    public ProposalQueue proposals() {
+        return proposals;
+    }
+
+    /** Returns the current peer set as an entry, reusing the previous entry if the set is unchanged. */
+    public EntryBatch peerStateEntry(Membership members) {
+        EntryBatch batch = cachedPeerState;
         if (batch == null || !members.matches((Entry.PeerState) batch.entry(0))) {
-            batch = EntryBatch.of(new Entry.PeerState(members.peers, members.clusterSize));
-            peerState = batch;
+            batch = EntryBatch.of(new Entry.PeerState(members.peers(), members.clusterSize()));
+            cachedPeerState = batch;
         }
         return batch;
     }
 
-    /** Returns the virtual time (µs) of the next leader timer. */
-    public long deadline() {
-        long next = Math.min(heartbeatAt, quorumCheckAt);
-        CatchupHandler first = activeCatchups;
-        return first == null ? next : Math.min(next, first.deadline());
+    // ---- catch-ups
+
+    /** Starts to catch up a peer, which must have no active catch-up, from {@code firstIndex} to {@code lastIndex}. */
+    public CatchupSession startCatchup(long now, int peer, long inbox, long firstIndex, long lastIndex) {
+        assert findCatchup(peer) == null : "peer " + peer + " is already catching up";
+        CatchupSession session = spareCatchup == null ? new CatchupSession() : spareCatchup;
+        spareCatchup = null;
+        session.start(now, peer, inbox, firstIndex, lastIndex);
+        session.next = activeCatchups;
+        activeCatchups = session;
+        return session;
     }
 
-    /** Clears timers, catch-ups, acknowledgements and queued proposals when the node stops leading. */
-    public void reset() {
-        if (this != VACANT) {
-            announceIndex = 0;
-            heartbeatAt = NEVER;
-            quorumCheckAt = NEVER;
-            activeCatchups = null;
-            acks.clear();
-            proposals.clear();
+    /** Removes a catch-up, which the caller must not use after the next {@link #startCatchup}. */
+    public void endCatchup(CatchupSession session) {
+        spareCatchup = session;
+        if (activeCatchups == session) {
+            activeCatchups = session.next;
+            return;
         }
+        for (CatchupSession previous = activeCatchups; previous != null; previous = previous.next) {
+            if (previous.next == session) {
+                previous.next = session.next;
+            }
+        }
+    }
+
+    /** Returns the peer's active catch-up, or null. */
+    public @Nullable CatchupSession findCatchup(int peer) {
+        CatchupSession session = activeCatchups;
+        while (session != null && session.peer() != peer) {
+            session = session.next;
+        }
+        return session;
+    }
+
+    /** Returns the newest catch-up that has timed out, or null. */
+    public @Nullable CatchupSession findExpiredCatchup(long now) {
+        CatchupSession session = activeCatchups;
+        while (session != null && session.timeoutAt() > now) {
+            session = session.next;
+        }
+        return session;
+    }
+
+    public boolean hasCatchups() {
+        return activeCatchups != null;
+    }
+
+    public int catchupCount() {
+        int count = 0;
+        for (CatchupSession session = activeCatchups; session != null; session = session.next) {
+            count++;
+        }
+        return count;
+    }
+
+    // ---- assertions
+
+    /** Asserts that this state is consistent with the node's role and returns true, for use in an {@code assert}. */
+    public boolean invariant(boolean isLeader) {
+        assert active == isLeader : "leader state is active: " + active;
+        assert active == (heartbeatAt != NEVER) : "heartbeat timer: " + heartbeatAt;
+        assert active == (quorumCheckAt != NEVER) : "quorum check timer: " + quorumCheckAt;
+        assert active || !announced : "announced without being leader";
+        assert !announced || announceIndex == 0 : "announced before index " + announceIndex;
+        assert active || proposals.isEmpty() : proposals.size() + " proposals queued on a non-leader";
+        assert active || activeCatchups == null : "catch-up active on a non-leader";
+        return true;
     }
 }

@@ -1,89 +1,64 @@
 package wavetank.core.raft.state;
 
-import wavetank.core.raft.Message;
-import wavetank.core.raft.RaftEffects;
-import wavetank.core.raft.node.LeaderHandler;
-import wavetank.core.raft.node.RaftNode;
+import wavetank.core.raft.RaftTimings;
+import wavetank.core.raft.RaftView;
 
 /**
- * Recovery state of a member that has lost its log, used only by {@link wavetank.core.raft.RaftProfile#TEXTBOOK}.
+ * Recovery state of a member that has lost its log, used only by the {@code textbook} profile.
  *
- * <p>Such a member may have forgotten its acknowledgements and its vote, so neither counts until it has recovered. It
- * has recovered when it has caught up with a leader, that leader has committed a later entry with a quorum of other
- * members, the member has applied that entry, and every election in which it may have voted has timed out. A member
- * that joins an existing group is treated the same way. The flag is persisted and survives restarts.
+ * <p>Such a member may have forgotten its acknowledgements and its vote, so neither counts until all of the following
+ * are true. A member that joins an existing group is treated the same way.
+ *
+ * <ul>
+ *   <li>It has caught up with a leader.
+ *   <li>That leader has committed a later entry, which needed a quorum of other members.
+ *   <li>It has applied that entry.
+ *   <li>Every election in which it may have voted has timed out.
+ * </ul>
  */
 public final class LogLossRecovery {
-    /** The term in which this node caught up with a leader, and the last index at that time. */
-    private long term;
+    /** The time (virtual µs) until which a forgotten vote may still count in an election. */
+    private final long notBefore;
 
-    private long syncIndex;
+    private final boolean joining;
+
+    /** The term in which this node caught up with a leader, and the last index at that time. */
+    private long caughtUpTerm;
+
+    private long caughtUpIndex;
 
     /** The index that must be applied to complete recovery, or 0 if it is not known yet. */
     private long targetIndex;
 
-    /** The time (virtual µs) until which a forgotten vote may still count in an election. */
-    private final long notBefore;
-
-    /** Whether the node joins an existing group, whose initial state arrives in a snapshot and not in log entries. */
-    private final boolean joining;
-
-    private LogLossRecovery(long notBefore, boolean joining) {
-        this.notBefore = notBefore;
+    /**
+     * Starts a recovery.
+     *
+     * @param joining whether the node joins an existing group, whose initial state arrives in a snapshot
+     */
+    public LogLossRecovery(long now, RaftTimings timings, boolean joining) {
+        this.notBefore = now + 2 * timings.electionMax();
         this.joining = joining;
     }
 
-    /** Starts recovery if a starting node has an empty log that should not be empty. */
-    public static void detect(RaftNode node, long now, boolean isNew) {
-        node.storage.foundingMember |= isNew && !node.scaleUp;
-        boolean lost = node.storage.logLost || (!node.storage.foundingMember && node.lastIndex == 0);
-        if (lost && node.profile.guardsAgainstLogLoss()) {
-            node.storage.logLost = true;
-            node.initializing = false;
-            node.ownRare().lostLog =
-                    new LogLossRecovery(now + 2 * node.timings.electionMax(), !node.members.contains(node.self));
+    /** Advances recovery after the node accepted a live entry that follows {@code prevIndex}. Returns whether it is complete. */
+    public boolean onLiveEntry(RaftView node, long now, long prevIndex) {
+        if (prevIndex == 0 && !joining) {
+            return true; // the group's log starts with this entry, so nothing was lost
         }
-    }
-
-    /** Advances recovery after a live entry was stored and the commit index updated. */
-    public void onLiveEntry(RaftNode node, long now, Message message) {
-        boolean firstEntry = message.prevIndex == 0 && !joining;
-        boolean committedSince = now >= notBefore
-                && term == node.term
-                && node.commit > syncIndex
-                && node.log.termAt(node.commit) == term;
-        if (firstEntry || (committedSince && targetIndex != 0 && !node.paused && node.applied >= targetIndex)) {
-            complete(node);
-        } else if (term != node.term) {
-            term = node.term;
-            syncIndex = node.lastIndex;
+        if (caughtUpTerm != node.term()) {
+            caughtUpTerm = node.term();
+            caughtUpIndex = node.lastIndex();
             targetIndex = 0;
-        } else if (committedSince && targetIndex == 0) {
-            targetIndex = node.commit;
+            return false;
         }
-    }
-
-    /** Completes recovery on election, which is possible only if all logs were empty. */
-    public static void onElected(RaftNode node) {
-        if (node.rare.lostLog != null) {
-            complete(node);
+        boolean committedLaterEntry = node.commit() > caughtUpIndex && node.termAt(node.commit()) == caughtUpTerm;
+        if (now < notBefore || !committedLaterEntry) {
+            return false;
         }
-    }
-
-    /**
-     * Handles an acknowledgement from a recovering peer. An idle leader appends an entry, at most once per heartbeat
-     * interval, so that the peer can observe a new commit.
-     */
-    public static void onRecoveringPeer(RaftNode node, long now, RaftEffects out) {
-        boolean idle = node.commit == node.lastIndex && now - node.leaderState.lastAppendAt >= node.timings.heartbeat();
-        if (idle && node.profile.guardsAgainstLogLoss()) {
-            LeaderHandler.append(node, now, node.leaderState.peerState(node.members), out);
+        if (targetIndex == 0) {
+            targetIndex = node.commit();
+            return false;
         }
-    }
-
-    private static void complete(RaftNode node) {
-        node.storage.logLost = false;
-        node.storage.foundingMember = true;
-        node.ownRare().lostLog = null;
+        return !node.isPaused() && node.applied() >= targetIndex;
     }
 }

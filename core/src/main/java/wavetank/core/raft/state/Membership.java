@@ -1,6 +1,9 @@
 package wavetank.core.raft.state;
 
+import static wavetank.core.kernel.PeerSets.NO_PEER;
+
 import org.jspecify.annotations.Nullable;
+import wavetank.core.kernel.PeerSets;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.log.Entry;
 
@@ -12,17 +15,22 @@ import wavetank.core.raft.log.Entry;
  * needed to revert it (NATS {@code membChange}).
  */
 public final class Membership {
-    public static final long NO_CONTACT = -1;
+    /** The result of {@link #grownAt} if the cluster has never grown. */
+    public static final long NEVER_GROWN = -1;
+
+    private static final long NO_CONTACT = RaftView.NO_CONTACT;
     private static final int STRIDE = 2;
     private static final long[] EMPTY = {};
 
     /** The peer set, one bit per peer. */
-    public long peers;
+    private long peers;
 
     /**
      * The size from which the quorum is computed. It exceeds the number of known peers while a meta group bootstraps.
      */
-    public short clusterSize;
+    private short clusterSize;
+
+    private long grownAt = NEVER_GROWN;
 
     /**
      * Last contact time and last acknowledged index of each peer, in ascending peer order. Not allocated for a node
@@ -31,7 +39,7 @@ public final class Membership {
     private long[] progress = EMPTY;
 
     /** The only tracked peer and its last contact time, used until the progress table is allocated. */
-    private byte solePeer = RaftView.NO_PEER;
+    private byte solePeer = NO_PEER;
 
     private long solePeerContact;
 
@@ -41,12 +49,21 @@ public final class Membership {
     /** An uncommitted addition or removal at {@code index}, with the peer's progress before the change. */
     private record PendingChange(long index, int peer, boolean removal, long lastContact, long replicated) {}
 
-    public static long bit(int peer) {
-        return 1L << peer;
+    public long peers() {
+        return peers;
+    }
+
+    public int clusterSize() {
+        return clusterSize;
+    }
+
+    /** Returns whether all members are known. While a meta group bootstraps, the cluster size exceeds the peer set. */
+    public boolean isComplete() {
+        return size() >= clusterSize;
     }
 
     public boolean contains(int peer) {
-        return (peers >>> peer & 1) != 0;
+        return PeerSets.contains(peers, peer);
     }
 
     public int size() {
@@ -64,7 +81,7 @@ public final class Membership {
         if (progress != EMPTY) {
             moveProgress(oldPeers);
         } else if (!contains(solePeer)) {
-            solePeer = RaftView.NO_PEER;
+            solePeer = NO_PEER;
         }
     }
 
@@ -73,7 +90,7 @@ public final class Membership {
         progress = new long[size() * STRIDE];
         for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
-            boolean known = (oldPeers >>> peer & 1) != 0;
+            boolean known = PeerSets.contains(oldPeers, peer);
             int from = rank(oldPeers, peer) * STRIDE;
             progress[slot(peer)] = known ? old[from] : NO_CONTACT;
             progress[slot(peer) + 1] = known ? old[from + 1] : 0;
@@ -91,30 +108,39 @@ public final class Membership {
 
     /** Returns the number of peers that form a quorum. */
     public int quorum() {
-        return quorumOf(clusterSize);
-    }
-
-    public static int quorumOf(int clusterSize) {
-        return clusterSize / 2 + 1;
+        return PeerSets.quorumOf(clusterSize);
     }
 
     /** Adds a peer without progress, unless it is already a member. */
     public void add(int peer) {
         if (!contains(peer)) {
-            replace(peers | bit(peer), clusterSize);
+            replace(peers | PeerSets.of(peer), clusterSize);
         }
     }
 
     public void remove(int peer) {
         if (contains(peer)) {
-            replace(peers & ~bit(peer), clusterSize);
+            replace(peers & ~PeerSets.of(peer), clusterSize);
         }
+    }
+
+    /** Returns the virtual time (µs) at which the cluster size last increased (NATS {@code lsut}). */
+    public long grownAt() {
+        return grownAt;
+    }
+
+    public void recordGrowth(long time) {
+        grownAt = time;
+    }
+
+    public boolean hasGrownWithin(long now, long period) {
+        return grownAt != NEVER_GROWN && now - grownAt < period;
     }
 
     // ---- peer progress
 
     private static int rank(long set, int peer) {
-        return Long.bitCount(set & (bit(peer) - 1));
+        return Long.bitCount(set & (PeerSets.of(peer) - 1));
     }
 
     private int slot(int peer) {
@@ -123,7 +149,7 @@ public final class Membership {
 
     public long lastContact(int peer) {
         if (progress == EMPTY) {
-            return peer == solePeer && peer != RaftView.NO_PEER ? solePeerContact : NO_CONTACT;
+            return peer == solePeer && peer != NO_PEER ? solePeerContact : NO_CONTACT;
         }
         return contains(peer) ? progress[slot(peer)] : NO_CONTACT;
     }
@@ -132,7 +158,7 @@ public final class Membership {
         if (!contains(peer)) {
             return;
         }
-        if (progress == EMPTY && (peer == solePeer || solePeer == RaftView.NO_PEER)) {
+        if (progress == EMPTY && (peer == solePeer || solePeer == NO_PEER)) {
             solePeer = (byte) peer;
             solePeerContact = now;
         } else {
@@ -150,20 +176,11 @@ public final class Membership {
         for (int i = 0; i < table.length; i += STRIDE) {
             table[i] = NO_CONTACT;
         }
-        if (solePeer != RaftView.NO_PEER) {
+        if (solePeer != NO_PEER) {
             table[slot(solePeer)] = solePeerContact;
         }
         progress = table;
         return table;
-    }
-
-    boolean contactedWithin(int peer, long now, long period) {
-        return isWithin(lastContact(peer), now, period);
-    }
-
-    /** Returns whether a contact happened less than {@code period} µs ago. */
-    public static boolean isWithin(long lastContact, long now, long period) {
-        return lastContact != NO_CONTACT && now - lastContact < period;
     }
 
     public long replicated(int peer) {
@@ -182,7 +199,7 @@ public final class Membership {
      */
     public void resetProgressExcept(int leader) {
         if (progress == EMPTY) {
-            solePeer = solePeer == leader ? solePeer : RaftView.NO_PEER;
+            solePeer = solePeer == leader ? solePeer : NO_PEER;
             return;
         }
         for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
@@ -201,7 +218,7 @@ public final class Membership {
     public boolean hasProgressOnlyFor(long known, boolean isLeader) {
         for (long remaining = peers; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
-            boolean isKnown = (known & bit(peer)) != 0;
+            boolean isKnown = PeerSets.contains(known, peer);
             if ((!isKnown && lastContact(peer) != NO_CONTACT) || (!(isKnown && isLeader) && replicated(peer) != 0)) {
                 return false;
             }
@@ -220,12 +237,13 @@ public final class Membership {
     }
 
     /** Returns the members among {@code candidates} that were in contact within the last {@code period} µs. */
-    public long contactedWithin(long candidates, long now, long period) {
+    public long peersInContact(long candidates, long now, long period) {
         long set = 0;
         for (long remaining = peers & candidates; remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
-            if (contactedWithin(peer, now, period)) {
-                set |= bit(peer);
+            long lastContact = lastContact(peer);
+            if (lastContact != NO_CONTACT && now - lastContact < period) {
+                set |= PeerSets.of(peer);
             }
         }
         return set;
@@ -236,9 +254,9 @@ public final class Membership {
      * {@code selectNextLeader}).
      */
     public int mostAdvanced(int self) {
-        int best = RaftView.NO_PEER;
+        int best = NO_PEER;
         long highest = 0;
-        for (long remaining = peers & ~bit(self); remaining != 0; remaining &= remaining - 1) {
+        for (long remaining = peers & ~PeerSets.of(self); remaining != 0; remaining &= remaining - 1) {
             int peer = Long.numberOfTrailingZeros(remaining);
             if (replicated(peer) > highest) {
                 highest = replicated(peer);
@@ -250,11 +268,11 @@ public final class Membership {
 
     // ---- pending change
 
-    public boolean isChanging() {
+    public boolean hasPendingChange() {
         return pendingChange != null;
     }
 
-    public boolean isChanging(int peer) {
+    public boolean hasPendingChange(int peer) {
         PendingChange pending = pendingChange;
         return pending != null && pending.peer == peer;
     }
@@ -290,7 +308,7 @@ public final class Membership {
             remove(undone.peer);
         }
         endChange();
-        return undone.removal ? undone.peer : RaftView.NO_PEER;
+        return undone.removal ? undone.peer : NO_PEER;
     }
 
     /** Returns the peer set as of {@code index}, excluding a later pending change (NATS {@code committedPeerState}). */
@@ -299,7 +317,7 @@ public final class Membership {
         if (pending == null || pending.index <= index) {
             return peers;
         }
-        return pending.removal ? peers | bit(pending.peer) : peers & ~bit(pending.peer);
+        return pending.removal ? peers | PeerSets.of(pending.peer) : peers & ~PeerSets.of(pending.peer);
     }
 
     /** Returns the cluster size that corresponds to {@link #committedPeers}. */

@@ -9,8 +9,11 @@ import java.util.function.DoubleSupplier;
  * peer id and 2 for the domain extension. The file has no checksum.
  */
 record PeerFile(long peers, int clusterSize) {
+    /** The cluster size that marks a missing file. */
+    static final int MISSING = -1;
+
     /** A file that ends before its last peer. The server treats it as missing. */
-    static final PeerFile UNREADABLE = new PeerFile(0, RaftStorage.MISSING);
+    static final PeerFile UNREADABLE = new PeerFile(0, MISSING);
 
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
 

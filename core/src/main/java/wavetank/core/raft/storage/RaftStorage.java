@@ -1,9 +1,9 @@
 package wavetank.core.raft.storage;
 
+import static wavetank.core.kernel.PeerSets.NO_PEER;
+
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
-import wavetank.core.raft.RaftView;
-import wavetank.core.raft.log.LogPage;
 import wavetank.core.raft.log.RaftLog;
 
 /**
@@ -14,34 +14,32 @@ import wavetank.core.raft.log.RaftLog;
  * {@link #setSyncSchedule}). Killing the process loses nothing, while {@link #powerOff} can lose unsynced writes. The owner
  * injects all other disk faults through this class.
  */
-public final class RaftStorage {
-    /** The cluster size that marks a missing peer file (NATS {@code peers.idx}). */
-    static final int MISSING = -1;
+public final class RaftStorage implements RaftLog.Owner {
 
-    public long term;
-    public byte vote = RaftView.NO_PEER;
-    public long peers;
-    public int clusterSize = MISSING;
+    private long term;
+    private byte vote = NO_PEER;
+    private long peers;
+    private int clusterSize = PeerFile.MISSING;
 
-    public @Nullable RaftSnapshot snapshot;
+    private @Nullable RaftSnapshot snapshot;
 
-    public final RaftLog log;
+    private final RaftLog log;
 
     /** Whether the snapshot is unreadable. */
-    public boolean snapshotCorrupt;
+    private boolean snapshotCorrupt;
 
     /** Whether the member has belonged to the group from the start, so that an empty log does not suggest data loss. */
-    public boolean foundingMember;
+    private boolean foundingMember;
 
     /**
      * Whether the log was lost and the member has not yet recovered. Only the {@code textbook} profile uses this flag.
      */
-    public boolean logLost;
+    private boolean logLost;
 
     /** Injected write failures, or null if there are none. */
     private @Nullable WriteFaults writeFaults;
 
-    public final SyncTimer syncTimer = new SyncTimer();
+    private final SyncTimer syncTimer = new SyncTimer();
 
     /** Undetected corruption, or null if there is none. */
     private @Nullable LatentCorruption latentCorruption;
@@ -78,7 +76,7 @@ public final class RaftStorage {
      * set does not count as missing.
      */
     public boolean isEmpty() {
-        return clusterSize == MISSING;
+        return clusterSize == PeerFile.MISSING;
     }
 
     /**
@@ -109,6 +107,37 @@ public final class RaftStorage {
         return vote;
     }
 
+    /** Returns whether corruption has turned the vote into an id that matches no server. */
+    public boolean hasVotedForUnknownPeer() {
+        return vote == TermVoteFile.UNKNOWN_PEER;
+    }
+
+    public long peers() {
+        return peers;
+    }
+
+    public int clusterSize() {
+        return clusterSize;
+    }
+
+    /** Returns the latest snapshot, even if it is corrupt, or null if there is none. */
+    public @Nullable RaftSnapshot snapshot() {
+        return snapshot;
+    }
+
+    public boolean isSnapshotCorrupt() {
+        return snapshotCorrupt;
+    }
+
+    @Override
+    public RaftLog log() {
+        return log;
+    }
+
+    public SyncTimer syncTimer() {
+        return syncTimer;
+    }
+
     public long firstIndex() {
         return log.first();
     }
@@ -131,9 +160,106 @@ public final class RaftStorage {
      * @param group the storage of each replica, including this one
      */
     public void sharePages(long index, @Nullable RaftStorage[] group) {
-        if (LogPage.positionOf(index) == 0) {
+        if (RaftLog.startsPage(index)) {
             log.moveToPages(index, group);
         }
+    }
+
+    // ---- reads and writes by the node
+
+    /**
+     * Reads the files when a node starts, which makes latent corruption take effect.
+     *
+     * @param verify whether the node detects all corruption and then discards its log and snapshot
+     */
+    public void load(boolean verify) {
+        LatentCorruption corruption = latentCorruption;
+        if (corruption == null) {
+            return;
+        }
+        TermVoteFile termVote = corruption.corruptTermVote;
+        corruption.corruptTermVote = null;
+        if (termVote != null) {
+            term = verify ? 0 : termVote.term();
+            vote = verify ? NO_PEER : termVote.vote();
+        }
+        PeerFile peerFile = corruption.corruptPeers;
+        corruption.corruptPeers = null;
+        if (peerFile != null && !verify) {
+            peers = peerFile.peers();
+            clusterSize = peerFile.clusterSize();
+        }
+        if (verify && (termVote != null || peerFile != null || corruption.logShortened || firstUnreadable() != 0)) {
+            discard();
+        }
+        corruption.logShortened = false;
+    }
+
+    /** Returns the index of the first unreadable entry, or 0 if there is none. */
+    public long firstUnreadable() {
+        long index = latentCorruption == null ? 0 : latentCorruption.firstUnreadableFrom(log.first());
+        return log.contains(index) ? index : 0;
+    }
+
+    /** Prepares the log for a starting node. An in-memory store restarts without log and snapshot. */
+    public void openLog() {
+        log.setRecordOverhead(isFile ? RaftLog.FILE_RECORD_OVERHEAD : RaftLog.MEMORY_RECORD_OVERHEAD);
+        if (!isFile) {
+            loseMemory();
+        }
+    }
+
+    public void writeSnapshot(RaftSnapshot newSnapshot) {
+        snapshot = newSnapshot;
+        snapshotCorrupt = false;
+    }
+
+    public void writeVote(long newTerm, byte newVote) {
+        if (latentCorruption != null) {
+            latentCorruption.onTermVoteWritten(new TermVoteFile(term, vote));
+        }
+        term = newTerm;
+        vote = newVote;
+    }
+
+    public void writePeers(long newPeers, int newClusterSize) {
+        peers = newPeers;
+        clusterSize = newClusterSize;
+        if (latentCorruption != null) {
+            latentCorruption.corruptPeers = null;
+        }
+    }
+
+    /** Removes the log entries after {@code index}. */
+    public void truncateLog(long index) {
+        log.truncateAfter(index);
+        if (latentCorruption != null) {
+            latentCorruption.truncateAfter(index);
+        }
+    }
+
+    // ---- log loss
+
+    public boolean isFoundingMember() {
+        return foundingMember;
+    }
+
+    public void markFoundingMember() {
+        foundingMember = true;
+    }
+
+    public boolean isLogLost() {
+        return logLost;
+    }
+
+    public void markLogLost() {
+        logLost = true;
+    }
+
+    /** Records that the member has recovered from log loss and from now on counts like a founding member. */
+    public void markLogRecovered() {
+        logLost = false;
+        foundingMember = true;
     }
 
     // ---- log durability (term, vote, peer set and snapshots are synced on write)
@@ -180,18 +306,18 @@ public final class RaftStorage {
      * @param randomBits random bits for the policies that keep some unsynced writes
      * @return the number of entries lost, including a torn entry
      */
-    public long powerOff(long now, UnsyncedWritePolicy mode, long randomBits) {
+    public long powerOff(long now, UnsyncedWritePolicy policy, long randomBits) {
         syncIfDue(now);
         long pending = log.unsyncedCount();
-        long kept = mode.survivingWrites(pending, randomBits);
-        boolean torn = mode == UnsyncedWritePolicy.TORN && log.keepsUnsyncedEntry(kept);
+        long kept = policy.survivingWrites(pending, randomBits);
+        boolean torn = policy == UnsyncedWritePolicy.TORN && log.keepsUnsyncedEntry(kept);
         long lost = pending > 0 ? log.loseUnsynced(kept) : 0;
         syncTimer.set(now, SyncSchedule.NONE);
         clearCorruptionAfterLog();
         if (torn) {
             ensureCorruption().markUnreadable(log.last());
         }
-        if (latentCorruption != null && mode != UnsyncedWritePolicy.KEEP) {
+        if (latentCorruption != null && policy != UnsyncedWritePolicy.KEEP) {
             latentCorruption.logShortened |= lost > 0;
             latentCorruption.powerOff();
         }
@@ -227,12 +353,12 @@ public final class RaftStorage {
 
     /** Corrupts the log file and returns whether any entry was damaged. */
     public boolean corruptLog(FileCorruption corruption, DoubleSupplier random) {
-        int[] hits = {0};
-        corruption.apply(log, random, (index, position) -> {
+        boolean[] damaged = {false};
+        corruption.apply(new LogFile(log), random, (index, position) -> {
             ensureCorruption().markUnreadable(index);
-            hits[0]++;
+            damaged[0] = true;
         });
-        return hits[0] > 0;
+        return damaged[0];
     }
 
     /** Corrupts the term and vote file. */
@@ -268,7 +394,7 @@ public final class RaftStorage {
                 syncTimer.loseNext(count);
             }
             case VOTE -> ensureCorruption().lostVoteSyncs += count;
-            case SNAPSHOT -> throw new IllegalArgumentException("snapshots are not looked at that closely");
+            case SNAPSHOT -> throw new IllegalArgumentException("lost syncs of snapshots are not simulated");
         }
     }
 
@@ -290,64 +416,6 @@ public final class RaftStorage {
         LatentCorruption result = latentCorruption == null ? new LatentCorruption() : latentCorruption;
         latentCorruption = result;
         return result;
-    }
-
-    /**
-     * Reads the files when a node starts, which makes latent corruption take effect.
-     *
-     * @param verify whether the node detects all corruption and then discards its log and snapshot
-     */
-    public void load(boolean verify) {
-        LatentCorruption corruption = latentCorruption;
-        if (corruption == null) {
-            return;
-        }
-        TermVoteFile termVote = corruption.corruptTermVote;
-        corruption.corruptTermVote = null;
-        if (termVote != null) {
-            term = verify ? 0 : termVote.term();
-            vote = verify ? RaftView.NO_PEER : termVote.vote();
-        }
-        PeerFile peerFile = corruption.corruptPeers;
-        corruption.corruptPeers = null;
-        if (peerFile != null && !verify) {
-            peers = peerFile.peers();
-            clusterSize = peerFile.clusterSize();
-        }
-        if (verify && (termVote != null || peerFile != null || corruption.logShortened || firstUnreadable() != 0)) {
-            discard();
-        }
-        corruption.logShortened = false;
-    }
-
-    /** Returns the index of the first unreadable entry, or 0 if there is none. */
-    public long firstUnreadable() {
-        long index = latentCorruption == null ? 0 : latentCorruption.firstUnreadableFrom(log.first());
-        return log.contains(index) ? index : 0;
-    }
-
-    public void writeVote(long newTerm, byte newVote) {
-        if (latentCorruption != null) {
-            latentCorruption.onTermVoteWritten(new TermVoteFile(term, vote));
-        }
-        term = newTerm;
-        vote = newVote;
-    }
-
-    public void writePeers(long newPeers, int newClusterSize) {
-        peers = newPeers;
-        clusterSize = newClusterSize;
-        if (latentCorruption != null) {
-            latentCorruption.corruptPeers = null;
-        }
-    }
-
-    /** Removes the log entries after {@code index}. */
-    public void truncateLog(long index) {
-        log.truncateAfter(index);
-        if (latentCorruption != null) {
-            latentCorruption.truncateAfter(index);
-        }
     }
 
     /**
@@ -377,14 +445,14 @@ public final class RaftStorage {
 
     public void loseVote() {
         term = 0;
-        vote = RaftView.NO_PEER;
+        vote = NO_PEER;
     }
 
     /** Erases everything, so that {@link #isEmpty} returns true. */
     public void wipe() {
         loseVote();
         peers = 0;
-        clusterSize = MISSING;
+        clusterSize = PeerFile.MISSING;
         loseSnapshot();
         log.clear();
         logLost = false;
@@ -457,5 +525,28 @@ public final class RaftStorage {
         copy.writeFaults = writeFaults == null ? null : writeFaults.copy();
         copy.assignToDisk(number, isFile);
         return copy;
+    }
+
+    /** The log as a file with one record per index. */
+    private record LogFile(RaftLog log) implements FileCorruption.RecordFile {
+        @Override
+        public long first() {
+            return log.first();
+        }
+
+        @Override
+        public long last() {
+            return log.last();
+        }
+
+        @Override
+        public long size(long index) {
+            return log.recordSize(index);
+        }
+
+        @Override
+        public long size() {
+            return log.bytes();
+        }
     }
 }

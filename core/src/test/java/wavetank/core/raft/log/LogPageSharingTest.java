@@ -45,11 +45,11 @@ class LogPageSharingTest {
                 if ((edit.members >>> member & 1) != 0) {
                     execute(edit, sharing, member);
                     execute(edit, unpaged, member);
-                    sharing[member].log.moveToPages(sharing[member].lastIndex(), sharing);
+                    sharing[member].log().moveToPages(sharing[member].lastIndex(), sharing);
                 }
             }
             for (int member = 0; member < MEMBERS; member++) {
-                assertThat(contents(sharing[member].log)).isEqualTo(contents(unpaged[member].log));
+                assertThat(contents(sharing[member].log())).isEqualTo(contents(unpaged[member].log()));
             }
         }
     }
@@ -59,7 +59,7 @@ class LogPageSharingTest {
     }
 
     private static void execute(Edit edit, RaftStorage[] group, int member) {
-        RaftLog log = group[member].log;
+        RaftLog log = group[member].log();
         switch (edit.kind) {
             case APPEND_SAME -> IntStream.range(0, edit.amount).forEach(i -> append(log, 0, 0));
             case APPEND_DIFFERENT_ENTRY -> append(log, edit.amount, 0);

@@ -173,7 +173,7 @@ class AllocationTest {
                 long prevIndex,
                 EntryBatch entries,
                 long leaderTerm) {
-            throw new AssertionError("nobody is behind");
+            throw new AssertionError("no follower should need a catch-up");
         }
 
         @Override

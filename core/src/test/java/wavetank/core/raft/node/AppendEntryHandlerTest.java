@@ -13,7 +13,6 @@ import wavetank.core.raft.Role;
 import wavetank.core.raft.TestOperation;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
-import wavetank.core.raft.state.CatchupState;
 import wavetank.core.raft.storage.RaftSnapshot;
 
 /** Tests how a single node handles append entries, log conflicts and catch-up. */
@@ -58,7 +57,7 @@ class AppendEntryHandlerTest {
                         .recordEffects()
                         .receive(heartbeat(2, 3, 0, 1, 1))
                         .effects())
-                .containsExactly("-> 2 stale, I am at 4:1", "election in 4000 ms");
+                .containsExactly("-> 2 reject stale term, at 4:1", "election in 4000 ms");
     }
 
     @Test
@@ -68,7 +67,7 @@ class AppendEntryHandlerTest {
                 .leading()
                 .recordEffects()
                 .receive(heartbeat(0, 3, 0, 0, 0));
-        assertThat(fixture.effects()).containsExactly("-> 0 stale, I am at 5:1");
+        assertThat(fixture.effects()).containsExactly("-> 0 reject stale term, at 5:1");
         assertThat(fixture.node().isLeader()).isTrue();
     }
 
@@ -90,7 +89,7 @@ class AppendEntryHandlerTest {
                         .receive(heartbeat(2, 1, 5, 1, 5))
                         .receive(new AppendEntry(2, 1, 5, 1, 5, TestOperation.batch("x")))
                         .effects())
-                .containsExactly("-> 2 catch me up from 1:1");
+                .containsExactly("-> 2 request catch-up after 1:1");
     }
 
     @Test
@@ -107,9 +106,8 @@ class AppendEntryHandlerTest {
     }
 
     private static long inbox(NodeFixture fixture) {
-        CatchupState catchup = fixture.node().catchup;
-        assertThat(catchup).isNotNull();
-        return catchup == null ? 0 : catchup.inbox;
+        assertThat(fixture.node().isCatchingUp()).isTrue();
+        return fixture.node().catchup.inbox();
     }
 
     @Test
@@ -119,7 +117,7 @@ class AppendEntryHandlerTest {
         fixture.advanceMillis(1_900).recordEffects().receive(heartbeat(2, 1, 0, 1, 9));
         assertThat(fixture.effects()).containsExactly("election in 4000 ms");
         fixture.advanceMillis(200).recordEffects().receive(heartbeat(2, 1, 0, 1, 9));
-        assertThat(fixture.effects()).containsExactly("-> 2 catch me up from 1:1", "election in 4000 ms");
+        assertThat(fixture.effects()).containsExactly("-> 2 request catch-up after 1:1", "election in 4000 ms");
         assertThat(inbox(fixture)).isNotEqualTo(first);
         fixture.recordEffects().receive(new CatchupEntry(2, first, 1, 0, 1, 1, TestOperation.batch("late"), 1));
         assertThat(fixture.effects()).isEmpty();
@@ -136,7 +134,7 @@ class AppendEntryHandlerTest {
                         "persist peers={0,1,2,3} size=4",
                         "persist snapshot 9",
                         "catching up: true",
-                        "snapshot for the layer above: 9 s9");
+                        "restore snapshot: 9 s9");
         assertThat(fixture.node().commit()).isEqualTo(9);
         assertThat(fixture.node().applied()).isEqualTo(9);
         assertThat(fixture.node().lastTerm()).isEqualTo(3);
@@ -150,7 +148,7 @@ class AppendEntryHandlerTest {
                 EntryBatch.of(List.of(new Entry.Snapshot(new TextSnapshot("s9")), new Entry.PeerState(0b111, 3)));
         fixture.recordEffects().receive(new CatchupEntry(2, inbox(fixture), 3, 9, 3, 9, snapshot, 0));
         assertThat(fixture.effects())
-                .containsExactly("persist snapshot 9", "snapshot for the layer above: 9 s9", "catching up: true");
+                .containsExactly("persist snapshot 9", "restore snapshot: 9 s9", "catching up: true");
     }
 
     @Test

@@ -20,17 +20,17 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
     public boolean execute(String verb, List<String> args) {
         switch (verb) {
             case "ondisk" -> appendEntries(disk(args.get(0)), args.subList(1, args.size()));
-            case "term" -> disk(args.get(0)).term = Long.parseLong(args.get(1));
+            case "term" -> setTerm(disk(args.get(0)), Long.parseLong(args.get(1)));
             case "wipe" -> args.forEach(name -> wipe(disk(name)));
             case "lose" -> disk(args.get(0)).loseAfter(Long.parseLong(args.get(2)));
             case "losevote" -> args.forEach(name -> disk(name).loseVote());
             case "losesnapshot" -> args.forEach(name -> disk(name).loseSnapshot());
-            case "damagesnapshot" -> args.forEach(name -> disk(name).corruptSnapshot());
+            case "corruptsnapshot" -> args.forEach(name -> disk(name).corruptSnapshot());
             case "failwrites" -> disk(args.get(0)).failWrites(String.join(" ", args.subList(1, args.size())));
             case "sync" -> sync(args);
             case "power" -> powerOff(args.get(1), args.size() > 2 ? args.get(2) : "lose");
             case "killonwrite" -> server(args.get(0)).crashAfterVoteWrite = true;
-            case "expectloss" -> context.harness().checker.knownDefect = "a disk has lost something";
+            case "expectloss" -> context.harness().checker.knownDefect = "the script expects data loss";
             default -> {
                 return false;
             }
@@ -54,12 +54,16 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
             long term = Long.parseLong(parts[0]);
             long count = parts.length == 1 ? 1 : Long.parseLong(parts[1]);
             for (long i = 0; i < count; i++) {
-                long last = disk.log.last();
-                disk.log.append(term, 0, prevTerm, last, TestOperation.batch("e" + (last + 1)));
+                long last = disk.log().last();
+                disk.log().append(term, 0, prevTerm, last, TestOperation.batch("e" + (last + 1)));
                 prevTerm = term;
             }
-            disk.term = Math.max(disk.term, term);
+            setTerm(disk, Math.max(disk.term(), term));
         }
+    }
+
+    private static void setTerm(RaftStorage disk, long term) {
+        disk.writeVote(term, (byte) disk.vote());
     }
 
     /** {@code sync n1 n2} syncs those servers' logs. {@code sync n1 always} also syncs every later write. */
@@ -83,12 +87,12 @@ final class DiskScriptCommands implements InteractionRunner.CommandSet {
         long draw = group.random.bits(RandomStream.DISK, id, group.now, 0);
         long lost =
                 disk(name).powerOff(group.now, UnsyncedWritePolicy.valueOf(unsynced.toUpperCase(Locale.ROOT)), draw);
-        context.print(RaftHarness.name(id) + " has no power, entries lost: " + lost);
+        context.print(RaftHarness.name(id) + " loses power, entries lost: " + lost);
     }
 
     /** Erases the storage and bootstraps it with its previous peer set. */
     private static void wipe(RaftStorage disk) {
-        long peers = disk.peers;
+        long peers = disk.peers();
         disk.wipe();
         disk.rebootstrap(peers, Long.bitCount(peers));
     }

@@ -1,6 +1,7 @@
 package wavetank.core.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static wavetank.core.raft.RaftView.NO_PEER;
 
 import org.junit.jupiter.api.Test;
@@ -226,7 +227,7 @@ class ElectionHandlerTest {
                 .electionTimeout()
                 .recordEffects()
                 .receive(new AppendEntry(2, 4, 0, 0, 0, EntryBatch.EMPTY));
-        assertThat(fixture.effects()).containsExactly("-> 2 stale, I am at 5:0");
+        assertThat(fixture.effects()).containsExactly("-> 2 reject stale term, at 5:0");
         assertThat(fixture.node().role()).isEqualTo(Role.CANDIDATE);
         assertThat(fixture.node().term()).isEqualTo(5);
     }
@@ -357,5 +358,21 @@ class ElectionHandlerTest {
         assertThat(fixture.node().isObserver()).isTrue();
         fixture.receive(new AppendEntry(2, 1, 0, 0, 0, TestOperation.batch("a")));
         assertThat(fixture.node().isObserver()).isFalse();
+    }
+
+    @Test
+    void leaderThatCannotPersistHigherTermClosesExactlyOnce() {
+        NodeFixture fixture = new NodeFixture().leading().recordEffects();
+        fixture.storage.failWrites("input/output error");
+        fixture.receive(new AppendResponse(2, 6, 3, false, 0));
+        assertThat(fixture.effects()).containsOnlyOnce("closed");
+        assertThat(fixture.node().role()).isEqualTo(Role.CLOSED);
+    }
+
+    @Test
+    void followerCannotBecomeLeaderWithoutCampaigning() {
+        NodeFixture fixture = new NodeFixture().started();
+        assertThatThrownBy(() -> fixture.call((node, out) -> node.becomeLeader(0, 1, out)))
+                .hasMessageContaining("illegal transition FOLLOWER -> LEADER");
     }
 }

@@ -97,7 +97,7 @@ class FileCorruptionTest {
         NodeFixture fixture = new NodeFixture().log(0, 1, 1, 1, 1);
         fixture.storage.corruptLog(new FileCorruption.TornTail(), HALF);
         fixture.storage.truncateLog(3);
-        fixture.storage.log.append(2, 0, 1, 3, TestOperation.batch("new"));
+        fixture.storage.log().append(2, 0, 1, 3, TestOperation.batch("new"));
         assertThat(fixture.started().node().lastIndex()).isEqualTo(4);
     }
 
@@ -114,8 +114,8 @@ class FileCorruptionTest {
     @Test
     void version2121ResetsLogWhenCommittedEntriesAreMissing() {
         NodeFixture fixture = new NodeFixture().profile(V2_12_1).recovering().snapshot(5, 2);
-        fixture.storage.log.append(2, 3, 2, 5, TestOperation.batch("e6"));
-        fixture.storage.log.append(2, 5, 2, 6, TestOperation.batch("e7"));
+        fixture.storage.log().append(2, 3, 2, 5, TestOperation.batch("e6"));
+        fixture.storage.log().append(2, 5, 2, 6, TestOperation.batch("e7"));
         fixture.storage.corruptSnapshot();
         assertThat(fixture.started().node().lastIndex()).isZero();
     }
@@ -189,8 +189,8 @@ class FileCorruptionTest {
     @Test
     void peerStateInLogOverridesCorruptPeerFile() {
         NodeFixture fixture = withCorruptPeerFile(new FileCorruption.BitFlips(1, 0), 0);
-        fixture.storage.log.append(1, 0, 0, 0, EntryBatch.of(new Entry.PeerState(0b111, 3)));
-        fixture.storage.log.append(1, 1, 1, 1, TestOperation.batch("e2"));
+        fixture.storage.log().append(1, 0, 0, 0, EntryBatch.of(new Entry.PeerState(0b111, 3)));
+        fixture.storage.log().append(1, 1, 1, 1, TestOperation.batch("e2"));
         assertThat(fixture.started().node().clusterSize()).isEqualTo(3);
         assertThat(fixture.storage.isIntact()).isTrue();
     }
@@ -210,12 +210,12 @@ class FileCorruptionTest {
         RaftStorage storage = new NodeFixture().voted(7, 2).log(0, 1, 1).storage;
         storage.setSyncSchedule(0, SyncSchedule.ALWAYS);
         storage.loseSyncs(0, WriteKind.LOG, 1);
-        storage.log.append(1, 0, 1, 2, TestOperation.batch("a"));
+        storage.log().append(1, 0, 1, 2, TestOperation.batch("a"));
         assertThat(storage.copy().powerOff(1, UnsyncedWritePolicy.LOSE, 0)).isEqualTo(1);
         storage.syncIfDue(2);
-        storage.log.append(1, 0, 1, 3, TestOperation.batch("b"));
+        storage.log().append(1, 0, 1, 3, TestOperation.batch("b"));
         assertThat(storage.powerOff(3, UnsyncedWritePolicy.LOSE, 0))
-                .as("the next sync does it all")
+                .as("the next sync persists everything")
                 .isZero();
     }
 

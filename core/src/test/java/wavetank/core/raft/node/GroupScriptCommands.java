@@ -3,6 +3,7 @@ package wavetank.core.raft.node;
 import java.util.List;
 import java.util.function.Consumer;
 import wavetank.core.kernel.Micros;
+import wavetank.core.kernel.PeerSets;
 import wavetank.core.raft.MembershipResult;
 import wavetank.core.raft.RaftEffects;
 import wavetank.core.raft.RaftTimings;
@@ -10,7 +11,6 @@ import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.TestOperation;
 import wavetank.core.raft.log.EntryBatch;
-import wavetank.core.raft.state.Membership;
 
 /** Script commands for the group's lifecycle, time, proposals, leadership, membership and applying. */
 final class GroupScriptCommands implements InteractionRunner.CommandSet {
@@ -179,7 +179,7 @@ final class GroupScriptCommands implements InteractionRunner.CommandSet {
         int peer = context.id(args.get(0));
         int proposer = args.size() > 2 ? context.id(args.get(2)) : context.leader();
         if (adds) {
-            harness().join(peer, harness().node(proposer).peers() | Membership.bit(peer));
+            harness().join(peer, harness().node(proposer).peers() | PeerSets.of(peer));
         }
         call(proposer, node -> {
             MembershipResult result = adds

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import wavetank.core.kernel.PeerSets;
 import wavetank.core.raft.RaftView;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.log.Entry;
 import wavetank.core.raft.log.EntryBatch;
 import wavetank.core.raft.log.RaftLog;
-import wavetank.core.raft.state.Membership;
 
 /**
  * Checks the Raft safety invariants in a {@link RaftHarness}, assuming that no disk loses data. A violation throws an
@@ -77,17 +77,17 @@ final class HarnessSafetyChecker {
             detectKnownDefects(server.runningNode());
         }
         EntryRecord other = entries.putIfAbsent(new LogPosition(index, local.term), local);
-        ensure(other == null || other.equals(local), "I5 log matching", server, index + ": " + local + " and " + other);
+        ensure(other == null || other.equals(local), "log matching", server, index + ": " + local + " and " + other);
     }
 
     private static EntryRecord entryAt(RaftHarness.Server server, long index) {
-        RaftLog log = server.storage.log;
+        RaftLog log = server.storage.log();
         return new EntryRecord(log.termAt(index), log.prevTermAt(index), log.entriesAt(index));
     }
 
     /** Checks that no committed entry is truncated. */
     void onTruncated(RaftHarness.Server server, long index) {
-        ensure(index >= observedState(server.id).commit, "I8 commit monotonic", server, "log cut to " + index);
+        ensure(index >= observedState(server.id).commit, "commit monotonic", server, "log truncated to " + index);
     }
 
     void onCommitted(RaftHarness.Server server) {
@@ -102,9 +102,9 @@ final class HarnessSafetyChecker {
     /** Checks state machine safety: all members reach the same state at each index. */
     void onApplied(RaftHarness.Server server, long index) {
         HashChain.State local = server.chain.state();
-        ensure(local.index() == index, "I7 order of applying", server, index + " gave " + local);
+        ensure(local.index() == index, "apply order", server, index + " gave " + local);
         HashChain.State other = chains.putIfAbsent(index, local);
-        ensure(other == null || other.equals(local), "I7 state machine safety", server, "index " + index);
+        ensure(other == null || other.equals(local), "state machine safety", server, "index " + index);
     }
 
     // ---- checks after each event
@@ -127,12 +127,12 @@ final class HarnessSafetyChecker {
     /** Checks that the persisted term never decreases and that a member votes at most once per term. */
     private void checkVote(RaftHarness.Server server, ObservedState observed) {
         long term = server.storage.term();
-        ensure(term >= observed.term, "I3 term monotonic", server, term + " after " + observed.term);
+        ensure(term >= observed.term, "term monotonic", server, term + " after " + observed.term);
         if (server.storage.vote() != RaftView.NO_PEER) {
             Integer other = votes.putIfAbsent(server.id + " in " + term, server.storage.vote());
             ensure(
                     other == null || other == server.storage.vote(),
-                    "I2 vote once",
+                    "vote once",
                     server,
                     "term " + term + ": " + other + " and " + server.storage.vote());
         }
@@ -141,13 +141,13 @@ final class HarnessSafetyChecker {
     /** Checks election safety, leader append-only and leader completeness. */
     private void checkLeader(RaftHarness.Server server, RaftNode node, ObservedState observed) {
         Integer other = leaders.putIfAbsent(node.term(), server.id);
-        ensure(other == null || other == server.id, "I1 election safety", server, "term " + node.term());
+        ensure(other == null || other == server.id, "election safety", server, "term " + node.term());
         if (observed.role != Role.LEADER || observed.leaderTerm != node.term()) {
             checkCompleteness(server, node);
         } else {
             boolean retained = observed.leaderLast <= node.snapshotIndex()
                     || node.termAt(observed.leaderLast) == observed.leaderLastTerm;
-            ensure(retained, "I4 leader append-only", server, "index " + observed.leaderLast);
+            ensure(retained, "leader append-only", server, "index " + observed.leaderLast);
         }
         observed.leaderTerm = node.term();
         observed.leaderLast = node.lastIndex();
@@ -159,7 +159,7 @@ final class HarnessSafetyChecker {
             EntryRecord expected = committed.get(index);
             boolean later = expected != null && committedIn.getOrDefault(index, 0L) < node.term();
             boolean present = expected == null || !later || node.termAt(index) == expected.term;
-            ensure(present, "I6 leader completeness", server, "index " + index + " of term " + node.termAt(index));
+            ensure(present, "leader completeness", server, "index " + index + " of term " + node.termAt(index));
         }
     }
 
@@ -172,7 +172,7 @@ final class HarnessSafetyChecker {
             committedIn.putIfAbsent(index, node.term());
             ensure(
                     other == null || other.equals(local),
-                    "I7 same entry committed",
+                    "same entry committed",
                     server,
                     index + ": " + local + " and " + other);
         }
@@ -197,19 +197,19 @@ final class HarnessSafetyChecker {
         long index = node.commit();
         long term = node.termAt(index);
         boolean removedItself = (node.peers() >>> node.self() & 1) == 0;
-        ensure(removedItself || term == node.term(), "I10 commit of the own term", leader, index + " of term " + term);
+        ensure(removedItself || term == node.term(), "commit in current term", leader, index + " of term " + term);
         long replicas = 0;
         for (RaftHarness.Server server : harness.servers) {
-            if (server.storage.snapshotIndex() >= index || server.storage.log.termAt(index) == term) {
-                replicas |= Membership.bit(server.id);
+            if (server.storage.snapshotIndex() >= index || server.storage.log().termAt(index) == term) {
+                replicas |= PeerSets.of(server.id);
             }
         }
         boolean onQuorum = Long.bitCount(replicas & before.peers) >= before.quorum
                 || Long.bitCount(replicas & node.peers()) >= node.quorumSize();
         if (!onQuorum && Long.bitCount(replicas) >= node.quorumSize()) {
-            knownDefect = "counted the acknowledgement of a peer that was removed since";
+            knownDefect = "counted an acknowledgement from a removed peer";
         }
-        ensure(onQuorum, "I10 commit rule", leader, index + " held by " + RaftTestFormat.names(replicas));
+        ensure(onQuorum, "commit rule", leader, index + " stored on " + RaftTestFormat.names(replicas));
     }
 
     /**
@@ -232,9 +232,9 @@ final class HarnessSafetyChecker {
             changes += isChange(batch) ? 1 : 0;
         }
         if (expected != node.peers()) {
-            knownDefect = "stood with another peer set than that of its log";
+            knownDefect = "campaigned with a peer set that differs from its log";
         } else if (changes > 1) {
-            knownDefect = "two changes in flight";
+            knownDefect = "two pending changes";
         }
     }
 
@@ -249,9 +249,9 @@ final class HarnessSafetyChecker {
         }
         Entry entry = batch.entry(0);
         if (entry instanceof Entry.AddPeer add) {
-            return peers | Membership.bit(add.peer());
+            return peers | PeerSets.of(add.peer());
         }
-        return entry instanceof Entry.RemovePeer remove ? peers & ~Membership.bit(remove.peer()) : peers;
+        return entry instanceof Entry.RemovePeer remove ? peers & ~PeerSets.of(remove.peer()) : peers;
     }
 
     private static boolean isChange(EntryBatch batch) {

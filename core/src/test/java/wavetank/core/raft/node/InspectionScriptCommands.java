@@ -2,10 +2,10 @@ package wavetank.core.raft.node;
 
 import java.util.List;
 import java.util.Locale;
+import wavetank.core.kernel.PeerSets;
 import wavetank.core.raft.Message;
 import wavetank.core.raft.Role;
 import wavetank.core.raft.log.RaftLog;
-import wavetank.core.raft.state.Membership;
 import wavetank.core.raft.storage.RaftSnapshot;
 
 /** Script commands that control tracing and print node state, logs, timers and snapshots. */
@@ -37,7 +37,7 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
     private void traceMessages(String filter) {
         context.harness().traceFilter = switch (filter) {
             case "all" -> message -> true;
-            case "answers" -> message -> message.kind == Message.APPEND_RESPONSE;
+            case "responses" -> message -> message.kind == Message.APPEND_RESPONSE;
             case "votes" -> message -> message.kind == Message.VOTE_REQUEST || message.kind == Message.VOTE_RESPONSE;
             case "none" -> message -> false;
             default -> throw new IllegalArgumentException(filter);
@@ -48,7 +48,7 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
     private void show(List<String> names) {
         long selected = names.isEmpty() ? -1 : context.peerSet(names);
         for (RaftHarness.Server server : context.harness().servers) {
-            if ((selected & Membership.bit(server.id)) == 0) {
+            if ((selected & PeerSets.of(server.id)) == 0) {
                 continue;
             }
             if (server.isUp()) {
@@ -84,7 +84,7 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
     }
 
     private void printLog(RaftHarness.Server server) {
-        RaftLog log = server.storage.log;
+        RaftLog log = server.storage.log();
         for (long index = log.first(); index <= log.last(); index++) {
             context.print(index + " (" + log.termAt(index) + ") "
                     + RaftTestFormat.withServerNames(RaftTestFormat.entries(log.entriesAt(index))));
@@ -96,14 +96,14 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
         for (RaftHarness.Server server : context.harness().servers) {
             if (server.isUp() && server.runningNode().role() != Role.LEADER) {
                 long remaining = server.runningNode().deadline() - context.harness().now;
-                context.print(RaftHarness.name(server.id) + " stands in " + RaftHarness.seconds(remaining) + " s");
+                context.print(RaftHarness.name(server.id) + " campaigns in " + RaftHarness.seconds(remaining) + " s");
             }
         }
     }
 
     private void printSnapshots() {
         for (RaftHarness.Server server : context.harness().servers) {
-            RaftSnapshot snapshot = server.storage.snapshot;
+            RaftSnapshot snapshot = server.storage.snapshot();
             if (snapshot != null) {
                 context.print(RaftHarness.name(server.id) + " has a snapshot of index " + snapshot.index() + ", term "
                         + snapshot.term() + ", peers " + RaftTestFormat.names(snapshot.peers()) + " of "
@@ -121,8 +121,8 @@ final class InspectionScriptCommands implements InteractionRunner.CommandSet {
             context.print(RaftHarness.name(peer)
                     + (node.isPeerCurrent(peer, now) ? " current" : " outdated")
                     + (lastContact < 0
-                            ? ", never heard"
-                            : ", heard " + RaftHarness.seconds(now - lastContact) + " s ago")
+                            ? ", no contact"
+                            : ", last contact " + RaftHarness.seconds(now - lastContact) + " s ago")
                     + ", lag " + node.lag(peer));
         }
     }

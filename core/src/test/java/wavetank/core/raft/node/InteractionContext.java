@@ -3,8 +3,8 @@ package wavetank.core.raft.node;
 import java.util.ArrayList;
 import java.util.List;
 import wavetank.core.kernel.Micros;
+import wavetank.core.kernel.PeerSets;
 import wavetank.core.raft.RaftView;
-import wavetank.core.raft.state.Membership;
 
 /** The state of a running interaction script (its harness and output), with helpers that parse command arguments. */
 final class InteractionContext {
@@ -51,7 +51,7 @@ final class InteractionContext {
     int leader() {
         int leader = harness.leader();
         if (leader == RaftView.NO_PEER) {
-            throw new IllegalArgumentException("nobody leads\n" + String.join("\n", printed));
+            throw new IllegalArgumentException("the group has no leader\n" + String.join("\n", printed));
         }
         return leader;
     }
@@ -61,7 +61,7 @@ final class InteractionContext {
     }
 
     long peerSet(List<String> names) {
-        return ids(names).stream().mapToLong(Membership::bit).reduce(0, (a, b) -> a | b);
+        return ids(names).stream().mapToLong(PeerSets::of).reduce(0, (a, b) -> a | b);
     }
 
     static long parseDuration(String text) {

@@ -34,7 +34,7 @@ class MembershipHandlerTest {
                 .containsExactly("store 2 (86 B)", "-> all append [add(3)] term=1 prev=1:1 commit=1");
         assertThat(fixture.node().clusterSize()).isEqualTo(4);
         assertThat(fixture.node().quorumSize()).isEqualTo(3);
-        assertThat(fixture.storage.clusterSize).isEqualTo(3);
+        assertThat(fixture.storage.clusterSize()).isEqualTo(3);
         fixture.acknowledge(2);
         assertThat(fixture.node().commit()).isEqualTo(1);
         fixture.recordEffects().acknowledge(3);
@@ -195,7 +195,7 @@ class MembershipHandlerTest {
         fixture.receive(new AppendResponse(3, 1, 2, true, 0));
         assertThat(fixture.node().commit()).isEqualTo(1);
         fixture.propose("b");
-        fixture.call((node, out) -> LeaderHandler.tryCommit(node, fixture.now(), 2, out));
+        fixture.call((node, out) -> Replicator.tryCommit(node, fixture.now(), 2, out));
         assertThat(fixture.node().commit()).isEqualTo(2);
     }
 }

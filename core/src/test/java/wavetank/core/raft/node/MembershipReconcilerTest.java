@@ -52,7 +52,7 @@ class MembershipReconcilerTest {
         NodeFixture fixture = leaderWithDesiredPeers(0b1110);
         long term = fixture.node().term();
         fixture.receive(new AppendResponse(3, term, 0, true, 0)).advanceMillis(1000);
-        assertThat(fixture.node().peers()).as("it does not trust its log").isEqualTo(0b111);
+        assertThat(fixture.node().peers()).as("the new peer has not caught up").isEqualTo(0b111);
         fixture.acknowledge(3);
         assertThat(fixture.node().peers()).isEqualTo(0b1111);
         fixture.acknowledge(2).acknowledge(3).advanceMillis(1000);
@@ -121,10 +121,10 @@ class MembershipReconcilerTest {
         assertThat(fixture.node().hasPendingChange()).isTrue();
         fixture.receive(new AppendEntry(2, 3, 9, 3, 9, EntryBatch.EMPTY));
         CatchupState catchup = fixture.node().catchup;
-        assert catchup != null;
+        assertThat(catchup.isActive()).isTrue();
         EntryBatch snapshot =
                 EntryBatch.of(List.of(new Entry.Snapshot(new TextSnapshot("s9")), new Entry.PeerState(0b111, 3)));
-        fixture.receive(new CatchupEntry(2, catchup.inbox, 3, 9, 3, 9, snapshot, 0));
+        fixture.receive(new CatchupEntry(2, catchup.inbox(), 3, 9, 3, 9, snapshot, 0));
         assertThat(fixture.node().hasPendingChange()).isFalse();
     }
 }

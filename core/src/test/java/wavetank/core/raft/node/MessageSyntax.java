@@ -41,7 +41,7 @@ final class MessageSyntax {
         if (message.success) {
             return "ack";
         }
-        return message.inbox != 0 ? "catch me up from" : "stale, I am at";
+        return message.inbox != 0 ? "request catch-up after" : "reject stale term, at";
     }
 
     // ---- parsing

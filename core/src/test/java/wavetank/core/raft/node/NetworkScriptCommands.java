@@ -2,7 +2,6 @@ package wavetank.core.raft.node;
 
 import java.util.List;
 import wavetank.core.raft.Message;
-import wavetank.core.raft.state.CatchupState;
 
 /** Script commands that cut links, delay messages and inject messages. */
 final class NetworkScriptCommands implements InteractionRunner.CommandSet {
@@ -19,9 +18,9 @@ final class NetworkScriptCommands implements InteractionRunner.CommandSet {
             case "cut" -> harness.links.cut(context.id(args.get(0)), context.id(args.get(1)));
             case "split" -> harness.links.split(context.peerSet(args));
             case "heal" -> harness.heal();
-            case "keep" -> harness.links.hold(context.id(args.get(0)), context.id(args.get(1)));
-            case "flow" -> harness.links.release(context.id(args.get(0)), context.id(args.get(1)));
-            case "late" -> harness.deliverHeld(context.id(args.get(0)), context.id(args.get(1)));
+            case "delay" -> harness.links.hold(context.id(args.get(0)), context.id(args.get(1)));
+            case "undelay" -> harness.links.release(context.id(args.get(0)), context.id(args.get(1)));
+            case "deliver" -> harness.deliverHeld(context.id(args.get(0)), context.id(args.get(1)));
             case "from" -> inject(args);
             default -> {
                 return false;
@@ -47,11 +46,6 @@ final class NetworkScriptCommands implements InteractionRunner.CommandSet {
 
     /** Returns the inbox of the active catch-up, or of the last completed one. */
     private static long currentInbox(RaftNode node) {
-        CatchupState running = node.catchup;
-        CatchupState ended = node.rare.endedCatchup;
-        if (running != null) {
-            return running.inbox;
-        }
-        return ended == null ? 0 : ended.completedInbox;
+        return node.isCatchingUp() ? node.catchup.inbox() : node.catchup.completedInbox();
     }
 }

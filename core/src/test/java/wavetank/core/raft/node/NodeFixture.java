@@ -41,36 +41,38 @@ public final class NodeFixture {
     // ---- persisted state
 
     NodeFixture peers(long set, int clusterSize) {
-        storage.peers = set;
-        storage.clusterSize = clusterSize;
+        storage.writePeers(set, clusterSize);
         return this;
     }
 
     NodeFixture voted(long term, int vote) {
-        storage.term = term;
-        storage.vote = (byte) vote;
+        storage.writeVote(term, (byte) vote);
         return this;
     }
 
     /** Appends entries e1, e2, ... with the given terms. The last one carries the commit index {@code commit}. */
     public NodeFixture log(long commit, long... terms) {
-        long prevTerm = storage.snapshot == null ? 0 : storage.snapshot.term();
+        long prevTerm = storage.snapshot() == null ? 0 : storage.snapshot().term();
         long index = storage.snapshotIndex();
         for (int i = 0; i < terms.length; i++) {
             long entryCommit = i == terms.length - 1 ? commit : storage.snapshotIndex();
-            storage.log.append(terms[i], entryCommit, prevTerm, index, TestOperation.batch("e" + (index + 1)));
+            storage.log().append(terms[i], entryCommit, prevTerm, index, TestOperation.batch("e" + (index + 1)));
             prevTerm = terms[i];
             index++;
         }
-        storage.term = Math.max(storage.term, prevTerm);
+        raiseTerm(prevTerm);
         return this;
     }
 
     NodeFixture snapshot(long index, long term) {
-        storage.snapshot =
-                new RaftSnapshot(index, term, storage.peers, storage.clusterSize, new TextSnapshot("state" + index));
-        storage.term = Math.max(storage.term, term);
+        storage.writeSnapshot(new RaftSnapshot(
+                index, term, storage.peers(), storage.clusterSize(), new TextSnapshot("state" + index)));
+        raiseTerm(term);
         return this;
+    }
+
+    private void raiseTerm(long term) {
+        voted(Math.max(storage.term(), term), storage.vote());
     }
 
     /** Selects a profile other than the default, 2.14.5. */
@@ -148,12 +150,12 @@ public final class NodeFixture {
     }
 
     NodeFixture call(BiConsumer<RaftNode, RaftEffects> action) {
-        long deadline = node.electionAt();
+        long deadline = node.electionTimer.deadline();
         action.accept(node, recorder);
         node.flush(now, recorder);
         boolean hasElectionTimer = node.role() == Role.FOLLOWER || node.role() == Role.CANDIDATE;
-        if (recording && hasElectionTimer && node.electionAt() != deadline) {
-            recorder.lines.add("election in " + (node.electionAt() - now) / Micros.MILLISECOND + " ms");
+        if (recording && hasElectionTimer && node.electionTimer.deadline() != deadline) {
+            recorder.lines.add("election in " + (node.electionTimer.deadline() - now) / Micros.MILLISECOND + " ms");
         }
         applyAndFlush();
         return this;
@@ -168,7 +170,7 @@ public final class NodeFixture {
     }
 
     NodeFixture electionTimeout() {
-        now = node.electionAt();
+        now = node.electionTimer.deadline();
         return call((node, out) -> node.tick(now, out));
     }
 

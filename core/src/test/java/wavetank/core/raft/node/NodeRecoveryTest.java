@@ -29,8 +29,7 @@ class NodeRecoveryTest {
     void snapshotIsAppliedBeforeLog() {
         NodeFixture fixture =
                 new NodeFixture().snapshot(7, 2).log(8, 2, 2).recordEffects().started();
-        assertThat(fixture.effects())
-                .containsExactly("snapshot for the layer above: 7 state7", "commit 8", "apply 8 [e8]");
+        assertThat(fixture.effects()).containsExactly("restore snapshot: 7 state7", "commit 8", "apply 8 [e8]");
         assertThat(fixture.node().firstIndex()).isEqualTo(8);
     }
 
@@ -47,7 +46,7 @@ class NodeRecoveryTest {
     @Test
     void uncommittedAdditionSurvivesRestart() {
         NodeFixture fixture = new NodeFixture().log(0, 1);
-        fixture.storage.log.append(1, 0, 1, 1, EntryBatch.of(new Entry.AddPeer(3)));
+        fixture.storage.log().append(1, 0, 1, 1, EntryBatch.of(new Entry.AddPeer(3)));
         fixture.started();
         assertThat(fixture.node().clusterSize()).isEqualTo(4);
         assertThat(fixture.node().hasPendingChange(3)).isTrue();
@@ -103,7 +102,7 @@ class NodeRecoveryTest {
                 .recordEffects();
         fixture.call((node, out) -> node.drainAndReplaySnapshot(fixture.now(), out));
         assertThat(fixture.effects())
-                .contains("does not lead in term 1", "snapshot for the layer above: 2 s2")
+                .contains("does not lead in term 1", "restore snapshot: 2 s2")
                 .doesNotContain("apply 3 [b]");
         assertThat(fixture.node().commit()).isEqualTo(2);
         fixture.recordEffects().call((node, out) -> node.resumeApply(fixture.now(), out));
@@ -151,7 +150,7 @@ class NodeRecoveryTest {
     void logInMemoryIsGoneAfterAnyRestart() {
         RaftStorage storage = RaftStorage.bootstrap(0b111, 3);
         storage.assignToDisk(0, false);
-        storage.log.append(1, 0, 0, 0, TestOperation.batch("a"));
+        storage.log().append(1, 0, 0, 0, TestOperation.batch("a"));
         RaftOptions options = new RaftOptions(0, 1, RaftProfile.V2_14_5, RaftTimings.PRODUCTION, true, false, false);
         RaftNode node = new RaftNode(options, storage, new wavetank.core.kernel.RandomSource(1));
         node.start(0, new RecordingEffects(storage));

@@ -247,7 +247,7 @@ final class RaftHarness {
         }
         boolean held = links.tryHold(message);
         if (traceFilter.test(message)) {
-            trace(from, "to " + name(to) + ": " + MessageSyntax.format(message) + (held ? " (kept back)" : ""));
+            trace(from, "to " + name(to) + ": " + MessageSyntax.format(message) + (held ? " (delayed)" : ""));
         }
         if (held) {
             return;
@@ -445,7 +445,7 @@ final class RaftHarness {
 
         @Override
         public void voteRequest(long term, long lastTerm, long lastIndex) {
-            trace(server, "asks for votes in term " + term);
+            trace(server, "requests votes in term " + term);
             broadcast(server, () -> {
                 Message message = new Message();
                 message.kind = Message.VOTE_REQUEST;
@@ -501,7 +501,7 @@ final class RaftHarness {
         @Override
         public void appendResponse(int to, long term, long index, boolean success, long inbox) {
             if (inbox != 0) {
-                trace(server, "asks " + name(to) + " to be caught up from " + term + ":" + index);
+                trace(server, "requests a catch-up from " + name(to) + " after " + term + ":" + index);
             }
             Message message = new Message();
             message.kind = Message.APPEND_RESPONSE;
@@ -541,7 +541,7 @@ final class RaftHarness {
 
         private void crashIfDue() {
             if (server.crashCountdown > 0 && --server.crashCountdown == 0) {
-                trace(server, "dies while it writes");
+                trace(server, "crashes during a write");
                 throw new KilledException();
             }
         }
@@ -559,7 +559,8 @@ final class RaftHarness {
         public void persistedPeers() {
             trace(
                     server,
-                    "has peers " + RaftTestFormat.names(server.storage.peers) + " of " + server.storage.clusterSize);
+                    "has peers " + RaftTestFormat.names(server.storage.peers()) + " of "
+                            + server.storage.clusterSize());
         }
 
         @Override
@@ -570,7 +571,7 @@ final class RaftHarness {
 
         @Override
         public void truncated(long index) {
-            trace(server, "cuts its log to " + index);
+            trace(server, "truncates its log to " + index);
             checker.onTruncated(server, index);
             server.lastApplied = Math.min(server.lastApplied, index);
         }
@@ -588,7 +589,7 @@ final class RaftHarness {
 
         @Override
         public void snapshotReceived(long index) {
-            trace(server, "goes on from the snapshot at " + index);
+            trace(server, "restores the snapshot at " + index);
             server.hasNewSnapshot = true;
         }
 
@@ -601,7 +602,7 @@ final class RaftHarness {
 
         @Override
         public void catchupChanged(boolean active) {
-            trace(server, active ? "is being caught up" : "is no longer being caught up");
+            trace(server, active ? "starts catching up" : "stops catching up");
         }
 
         @Override

@@ -231,10 +231,9 @@ class RaftProfileTest {
         NodeFixture fixture = fixtureFor(profileNamed(version)).leading();
         fixture.propose("a");
         long index = fixture.node().lastIndex();
-        fixture.node().leaderState.acks.add(index, 0, fixture.node().commit());
+        fixture.node().leaderState.acks().add(index, 0, fixture.node().commit());
         remove(fixture, 0);
-        assertThat(profileNamed(version).membershipProtocol.countReplicas(fixture.node(), index))
-                .isEqualTo(replicas);
+        assertThat(fixture.node().protocol.countReplicas(fixture.node(), index)).isEqualTo(replicas);
     }
 
     @ParameterizedTest
@@ -273,7 +272,7 @@ class RaftProfileTest {
     void textbookFlagsVotesAsEmptyAfterLogLoss() {
         NodeFixture fixture = fixtureFor(TEXTBOOK).recovering().started().recordEffects();
         fixture.receive(new AppendEntry(0, 4, 5, 4, 7, EntryBatch.EMPTY));
-        assertThat(fixture.effects()).anyMatch(line -> line.startsWith("-> 0 catch me up"));
+        assertThat(fixture.effects()).anyMatch(line -> line.startsWith("-> 0 request catch-up"));
         fixture.recordEffects().receive(new VoteRequest(2, 5, 4, 7));
         assertThat(fixture.effects()).contains("-> 2 vote granted (empty) term=5");
     }
@@ -290,7 +289,7 @@ class RaftProfileTest {
         NodeFixture fixture = fixtureFor(TEXTBOOK).leading();
         RaftMessage recoveringAck = new AppendResponse(0, fixture.node().term(), 0, true, 0);
         fixture.receive(recoveringAck);
-        assertThat(fixture.node().lastIndex()).as("others have just written").isEqualTo(1);
+        assertThat(fixture.node().lastIndex()).as("the leader is not idle yet").isEqualTo(1);
         fixture.advanceMillis(1000).receive(recoveringAck);
         assertThat(fixture.node().lastIndex()).isEqualTo(2);
     }

@@ -14,9 +14,9 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import wavetank.core.kernel.Micros;
+import wavetank.core.kernel.PeerSets;
 import wavetank.core.raft.RaftTimings;
 import wavetank.core.raft.RaftView;
-import wavetank.core.raft.state.Membership;
 
 /**
  * Property tests with random crashes, pauses, partitions, message loss and leadership transfers, but no disk faults. No
@@ -175,7 +175,7 @@ class RaftPropertiesTest {
             }
             case ADD -> {
                 if (hasLeader) {
-                    harness.join(a, harness.node(leader).peers() | Membership.bit(a));
+                    harness.join(a, harness.node(leader).peers() | PeerSets.of(a));
                     harness.call(leader, node -> node.proposeAddPeer(harness.now, a, harness.sink(leader)));
                 }
             }

@@ -56,7 +56,7 @@ final class RecordingEffects implements RaftEffects {
 
     @Override
     public void appendResponse(int to, long term, long index, boolean success, long inbox) {
-        String kind = success ? "ack" : inbox != 0 ? "catch me up from" : "stale, I am at";
+        String kind = success ? "ack" : inbox != 0 ? "request catch-up after" : "reject stale term, at";
         lines.add("-> " + to + " " + kind + " " + term + ":" + index);
     }
 
@@ -77,7 +77,7 @@ final class RecordingEffects implements RaftEffects {
 
     @Override
     public void persistedPeers() {
-        lines.add("persist peers=" + RaftTestFormat.peers(storage.peers) + " size=" + storage.clusterSize);
+        lines.add("persist peers=" + RaftTestFormat.peers(storage.peers()) + " size=" + storage.clusterSize());
     }
 
     @Override
@@ -102,7 +102,7 @@ final class RecordingEffects implements RaftEffects {
 
     @Override
     public void snapshotReceived(long index) {
-        lines.add("snapshot for the layer above: " + index
+        lines.add("restore snapshot: " + index
                 + (node == null ? "" : " " + node.snapshot().state()));
     }
 

@@ -20,19 +20,21 @@ class RaftStorageTest {
 
     private void append(long now, long term) {
         storage.syncIfDue(now);
-        long last = storage.log.last();
-        storage.log.append(term, 0, storage.log.termAt(last), last, TestOperation.batch("e" + term + "." + (last + 1)));
+        long last = storage.log().last();
+        storage.log()
+                .append(term, 0, storage.log().termAt(last), last, TestOperation.batch("e" + term + "." + (last + 1)));
     }
 
     private void truncate(long now, long index) {
         storage.syncIfDue(now);
-        storage.log.truncateAfter(index);
+        storage.log().truncateAfter(index);
     }
 
     private List<String> entries() {
         List<String> entries = new ArrayList<>();
-        for (long index = storage.log.first(); index <= storage.log.last(); index++) {
-            entries.add(index + ":" + storage.log.termAt(index) + ":" + storage.log.entriesAt(index));
+        for (long index = storage.log().first(); index <= storage.log().last(); index++) {
+            entries.add(index + ":" + storage.log().termAt(index) + ":"
+                    + storage.log().entriesAt(index));
         }
         return entries;
     }
@@ -108,8 +110,7 @@ class RaftStorageTest {
     @Test
     void keepsTermAndVoteAlthoughItLosesTheLog() {
         append(1, 1);
-        storage.term = 7;
-        storage.vote = 2;
+        storage.writeVote(7, (byte) 2);
         storage.powerOff(2, UnsyncedWritePolicy.LOSE, 0);
         assertThat(storage.lastIndex()).isZero();
         assertThat(List.of(storage.term(), (long) storage.vote())).containsExactly(7L, 2L);
@@ -128,7 +129,7 @@ class RaftStorageTest {
     void onlyAnUnsyncedEntryIsTorn() {
         append(1, 1);
         append(1, 1);
-        storage.log.markSynced();
+        storage.log().markSynced();
         truncate(2, 1);
         assertThat(storage.powerOff(3, UnsyncedWritePolicy.TORN, -1L)).isZero();
         assertThat(storage.firstUnreadable()).isZero();
@@ -156,7 +157,7 @@ class RaftStorageTest {
                 now += 100 - now % 100;
                 atLastSync = entries();
             } else if (step <= 4) {
-                truncate(now, Math.max(0, storage.log.last() - step));
+                truncate(now, Math.max(0, storage.log().last() - step));
                 term++;
             } else {
                 append(now, term);
@@ -171,10 +172,10 @@ class RaftStorageTest {
     void entriesRemovedByResetAreRestoredAtOriginalIndexes() {
         append(1, 1);
         append(1, 1);
-        storage.log.markSynced();
+        storage.log().markSynced();
         truncate(2, 0);
-        storage.log.compactTo(200);
-        storage.log.append(2, 200, 2, 200, TestOperation.batch("e2.201"));
+        storage.log().compactTo(200);
+        storage.log().append(2, 200, 2, 200, TestOperation.batch("e2.201"));
         truncate(3, 0);
         append(4, 3);
         storage.powerOff(5, UnsyncedWritePolicy.LOSE, 0);
@@ -196,16 +197,16 @@ class RaftStorageTest {
         long now = 0;
         long term = 1;
         for (int step : steps) {
-            long last = storage.log.last();
+            long last = storage.log().last();
             if (step == 0) {
                 now += 100 - now % 100;
             } else if (step <= 4) {
                 truncate(now, step == 4 ? 0 : Math.max(0, last - step));
                 term++;
             } else if (step <= 6) {
-                storage.log.compactTo(Math.max(storage.log.first() - 1, last - step + 4));
+                storage.log().compactTo(Math.max(storage.log().first() - 1, last - step + 4));
             } else if (step == 7) {
-                storage.log.compactTo(last + step);
+                storage.log().compactTo(last + step);
             } else {
                 append(now, term);
             }
@@ -213,9 +214,9 @@ class RaftStorageTest {
         long pending = storage.unsyncedCount(now);
         long lost = storage.powerOff(now, mode, randomBits);
         assertThat(lost).isBetween(0L, mode == UnsyncedWritePolicy.KEEP ? 0L : pending);
-        for (long index = storage.log.first(); index <= storage.log.last(); index++) {
-            assertThat(storage.log.entriesAt(index))
-                    .isEqualTo(TestOperation.batch("e" + storage.log.termAt(index) + "." + index));
+        for (long index = storage.log().first(); index <= storage.log().last(); index++) {
+            assertThat(storage.log().entriesAt(index))
+                    .isEqualTo(TestOperation.batch("e" + storage.log().termAt(index) + "." + index));
         }
         assertThat(storage.unsyncedCount(now)).isZero();
     }
@@ -230,9 +231,9 @@ class RaftStorageTest {
         truncate(11 * SECOND, 7);
         append(12 * SECOND, 2);
         append(12 * SECOND, 2);
-        storage.log.compactTo(9);
+        storage.log().compactTo(9);
         storage.powerOff(13 * SECOND, UnsyncedWritePolicy.LOSE, 0);
-        storage.log.compactTo(9); // as recovery would
+        storage.log().compactTo(9); // as recovery would
         assertThat(entries()).isEmpty();
     }
 

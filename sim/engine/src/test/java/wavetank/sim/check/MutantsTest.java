@@ -31,9 +31,9 @@ class MutantsTest {
                         200,
                         new Mutant()
                                 .with(
-                                        "raft.node.ElectionHandler",
-                                        "        if (!node.persistVote(out) && !node.profile.grantsUnpersistedVotes) {",
-                                        "        if (false) {")),
+                                        "raft.node.RaftState",
+                                        "vote = (byte) candidate; return persistVote(out);",
+                                        "vote = (byte) candidate; return candidate != self || persistVote(out);")),
                 new Case(
                         "stale-term entry committed by counting",
                         Invariant.S4,
@@ -42,12 +42,13 @@ class MutantsTest {
                         new Mutant()
                                 .with(
                                         "raft.node.LeaderHandler",
-                                        "message.term != node.term || !node.profile",
-                                        "!node.profile")
+                                        "ack.term != node.term() || !node.protocol",
+                                        "!node.protocol")
                                 .with(
                                         "raft.node.LeaderHandler",
-                                        "        leaderState.announceIndex = node.lastIndex + 1;\n        append(node, now, leaderState.peerState(node.members), out);",
-                                        "        leaderState.announceIndex = node.lastIndex;\n        sendHeartbeat(node, now, out);\n        if (node.processed >= node.lastIndex) {\n            announce(node, now, out);\n        }")),
+                                        "node.lastIndex() + 1, out); Replicator.appendPeerState(node, now, out);",
+                                        "node.lastIndex(), out); Replicator.sendHeartbeat(node, now, out);"
+                                                + " if (node.processed() >= node.lastIndex()) { node.announceLeadership(now, out); }")),
                 new Case(
                         "leader counts a removed peer",
                         Invariant.S6,
@@ -66,8 +67,9 @@ class MutantsTest {
                         new Mutant()
                                 .with(
                                         "raft.node.SpeculativeMembershipProtocol",
-                                        "        node.members.remove(peer);\n        boolean shrunk",
-                                        "        node.members.remove(peer);\n        node.members.endChange();\n        node.persistPeers(out);\n        boolean shrunk")),
+                                        "boolean shrunk = PeerSetUpdater.apply(node, now, peer, true);",
+                                        "node.members.remove(peer); node.members.endChange(); node.persistPeers(out);"
+                                                + " boolean shrunk = PeerSetUpdater.apply(node, now, peer, true);")),
                 new Case(
                         "follower keeps a conflicting suffix",
                         Invariant.S2,
@@ -86,7 +88,7 @@ class MutantsTest {
                         new Mutant()
                                 .with(
                                         "raft.node.LogConflictResolver",
-                                        "if (message.prevIndex < node.commit) {",
+                                        "if (message.prevIndex < node.commit()) {",
                                         "if (message.prevIndex < 0) {")),
                 new Case(
                         "snapshot applied at a lower index",
@@ -97,11 +99,12 @@ class MutantsTest {
                                 .with(
                                         "raft.node.CatchupHandler",
                                         "if (from < node.log.first()) {",
-                                        "if (node.storage.snapshot != null) {")
+                                        "if (node.storage.snapshot() != null) {")
                                 .with(
                                         "raft.node.LogConflictResolver",
-                                        "        if (message.prevIndex <= node.lastIndex) {",
-                                        "        if (message.prevIndex <= node.lastIndex && !SnapshotHandler.isSnapshotAndPeers(message.batch())) {")),
+                                        "if (message.prevIndex <= node.lastIndex()) {",
+                                        "if (message.prevIndex <= node.lastIndex()"
+                                                + " && !SnapshotHandler.isSnapshotAndPeers(message.batch())) {")),
                 new Case(
                         "election timer not reset on a granted vote",
                         Invariant.L1,
@@ -110,8 +113,8 @@ class MutantsTest {
                         new Mutant()
                                 .with(
                                         "raft.node.ElectionHandler",
-                                        "        node.resetElectionTimer(now);\n        return true;",
-                                        "        return true;")),
+                                        "node.electionTimer.reset(now); return true;",
+                                        "return true;")),
                 new Case(
                         "catch-up never resumes after an abort",
                         Invariant.L2,

@@ -23,8 +23,9 @@ class QuiescenceEquivalenceTest {
      * captured states cover their meaning.
      */
     private static final String[] IGNORED_FIELDS = {
-        ".*leaderState.(acks|proposals|peerState|spareCatchup|lastAppendAt|leaderSince|votes|emptyVotes)",
-        ".*electionAt",
+        ".*leaderState.(acks|proposals|cachedPeerState|spareCatchup|lastAppendAt|announcedAt)",
+        ".*tally",
+        ".*electionTimer.encodedDeadline",
         ".*members.(progress|solePeer|solePeerContact)",
         ".*log.(slots|commitOffsets|olderRuns|runStart|runTerm)"
     };

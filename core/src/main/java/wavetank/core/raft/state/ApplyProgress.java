@@ -1,0 +1,136 @@
+package wavetank.core.raft.state;
+
+/**
+ * How far a node's log is committed, processed, applied and covered by a snapshot.
+ *
+ * <p>NATS distinguishes <em>processed</em> entries, which the state machine has seen, from <em>applied</em> entries,
+ * from which it could restart.
+ */
+public final class ApplyProgress {
+    private long commit;
+    private long processed;
+    private long applied;
+    private long appliedAt;
+    private long snapshotIndex;
+    private boolean paused;
+
+    /** The commit index received while paused (NATS {@code hcommit}), or 0. */
+    private long deferredCommit;
+
+    private long pendingSnapshotEntry;
+
+    public long commit() {
+        return commit;
+    }
+
+    /** Sets the commit index. It decreases only when the node is rewound to a snapshot. */
+    public void setCommit(long index) {
+        commit = index;
+    }
+
+    /** Returns the commit index, or a higher one that was deferred while paused. */
+    public long highestKnownCommit() {
+        return Math.max(commit, deferredCommit);
+    }
+
+    public long processed() {
+        return processed;
+    }
+
+    public long applied() {
+        return applied;
+    }
+
+    /** Returns the virtual time (µs) at which the applied index last advanced. */
+    public long appliedAt() {
+        return appliedAt;
+    }
+
+    /** Records the state machine's progress. Neither index moves backwards. */
+    public void recordProcessed(long now, long index, long appliedIndex) {
+        assert index <= commit : "processed " + index + " beyond commit " + commit;
+        processed = Math.max(processed, index);
+        long newApplied = Math.min(appliedIndex, index);
+        if (newApplied > applied) {
+            applied = newApplied;
+            appliedAt = now;
+        }
+    }
+
+    /** Treats all entries up to {@code index} as committed, and as applied at the given time. */
+    public void skipTo(long index, long time) {
+        commit = index;
+        processed = index;
+        applied = index;
+        appliedAt = time;
+    }
+
+    /** Lowers the commit, processed and applied indexes after the log was truncated to {@code lastIndex}. */
+    public void truncateTo(long lastIndex) {
+        if (pendingSnapshotEntry > lastIndex) {
+            pendingSnapshotEntry = 0;
+        }
+        commit = Math.min(commit, lastIndex);
+        processed = Math.min(processed, commit);
+        applied = Math.min(applied, processed);
+    }
+
+    // ---- snapshots
+
+    public long snapshotIndex() {
+        return snapshotIndex;
+    }
+
+    public void setSnapshotIndex(long index) {
+        snapshotIndex = index;
+    }
+
+    /** Returns the commit index, counting entries that the snapshot covers as committed. */
+    public long effectiveCommit() {
+        return Math.max(commit, snapshotIndex);
+    }
+
+    /** Returns the applied index, counting entries that the snapshot covers as applied. */
+    public long effectiveApplied() {
+        return Math.max(applied, snapshotIndex);
+    }
+
+    /** Returns the index of a committed snapshot entry that is to be installed once it is processed, or 0. */
+    public long pendingSnapshotEntry() {
+        return pendingSnapshotEntry;
+    }
+
+    public void setPendingSnapshotEntry(long index) {
+        pendingSnapshotEntry = index;
+    }
+
+    // ---- pausing
+
+    public boolean isPaused() {
+        return paused;
+    }
+
+    public void pause() {
+        paused = true;
+        deferredCommit = highestKnownCommit();
+    }
+
+    /** Records a commit index to act on when the pause ends. */
+    public void deferCommit(long index) {
+        assert paused : "not paused";
+        deferredCommit = index;
+    }
+
+    public void resume() {
+        paused = false;
+        deferredCommit = 0;
+    }
+
+    /** Asserts the order of the indexes and returns true, for use in an {@code assert}. */
+    public boolean invariant(long lastIndex) {
+        assert commit <= lastIndex : "commit " + commit + " > last index " + lastIndex;
+        assert processed <= highestKnownCommit() : "processed " + processed + " > commit " + commit;
+        assert applied <= processed : "applied " + applied + " > processed " + processed;
+        return true;
+    }
+}

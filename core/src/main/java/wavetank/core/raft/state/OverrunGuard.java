@@ -1,0 +1,50 @@
+package wavetank.core.raft.state;
+
+/**
+ * Overrun protection. A node is <em>overrun</em> when its backlog of uncommitted or unapplied entries is too large. An
+ * overrun follower drops append entries until its backlog has shrunk, and an overrun leader steps down.
+ */
+public final class OverrunGuard {
+    /** NATS {@code pauseQuorumThreshold}. */
+    private static final long PAUSE_THRESHOLD = 100_000;
+
+    /** NATS {@code paeWarnThreshold}. */
+    private static final long RESUME_THRESHOLD = 10_000;
+
+    private boolean quorumPaused;
+    private int overrunCount;
+
+    /** Returns whether this follower is currently dropping entries (NATS {@code quorumPaused}). */
+    public boolean isQuorumPaused() {
+        return quorumPaused;
+    }
+
+    /** Returns whether a backlog of that many entries overruns the node. The limit is lower while the quorum is paused. */
+    public boolean isOverrun(long backlog) {
+        return backlog > (quorumPaused ? RESUME_THRESHOLD : PAUSE_THRESHOLD);
+    }
+
+    public void pauseQuorum() {
+        assert !quorumPaused : "already paused";
+        quorumPaused = true;
+        overrunCount++;
+    }
+
+    public void resumeQuorum() {
+        quorumPaused = false;
+    }
+
+    public void recordLeaderStepDown() {
+        overrunCount++;
+    }
+
+    /** Returns how often the node has been overrun, as follower or leader. */
+    public int overrunCount() {
+        return overrunCount;
+    }
+
+    /** Restores the count when the node wakes from quiescence. */
+    public void restore(int savedOverrunCount) {
+        overrunCount = savedOverrunCount;
+    }
+}
