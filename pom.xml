@@ -107,6 +107,12 @@
       </dependency>
       <dependency>
         <groupId>io.github.wavetank</groupId>
+        <artifactId>wavetank-protocol</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.github.wavetank</groupId>
         <artifactId>wavetank-engine</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>

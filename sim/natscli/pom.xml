@@ -24,6 +24,12 @@
       <groupId>org.jline</groupId>
       <artifactId>jline-terminal</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.github.wavetank</groupId>
+      <artifactId>wavetank-protocol</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -34,6 +34,12 @@
       <groupId>io.soabase.record-builder</groupId>
       <artifactId>record-builder-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.github.wavetank</groupId>
+      <artifactId>wavetank-protocol</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -51,5 +51,11 @@
       <artifactId>jnats</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.github.wavetank</groupId>
+      <artifactId>wavetank-protocol</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

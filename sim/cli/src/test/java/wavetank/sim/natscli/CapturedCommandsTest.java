@@ -54,7 +54,7 @@ class CapturedCommandsTest {
             differences.add("exit status " + exit + " instead of " + capture.exit());
         }
         if (!matchesOutput(capture, out.toString())) {
-            differences.add("printed\n" + out + "instead of\n" + capture.output());
+            differences.add("actual output:\n" + out + "expected:\n" + capture.output());
         }
         return differences;
     }
@@ -198,6 +198,8 @@ class CapturedCommandsTest {
                 + ", different: " + failures.size());
         assertThat(compared).isGreaterThan(800);
         assertThat(failures).isEmpty();
-        assertThat(nowMatching).as("no exceptions any more").isEmpty();
+        assertThat(nowMatching)
+                .as("captures listed in exceptions.tsv that now match")
+                .isEmpty();
     }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import wavetank.sim.testdata.GoldenFiles;
 
 /**
  * Runs the CLI in a pseudo-terminal, provided by util-linux {@code script}, and compares its prompts with the real
@@ -33,7 +34,7 @@ class PseudoTerminalTest {
     static void requirePseudoTerminal() {
         boolean available = Files.isExecutable(SCRIPT) && isLinux();
         if (!available) {
-            System.out.println("no pseudo-terminal here: questions at one are not compared");
+            System.out.println("skipped: no pseudo-terminal is available");
         }
         Assumptions.assumeTrue(available);
     }
@@ -46,7 +47,7 @@ class PseudoTerminalTest {
                 .filter(candidate -> candidate.name().equals(CAPTURE))
                 .findFirst()
                 .orElseThrow();
-        String captured = CommandCapture.readResource("/natscli/oracle/" + CAPTURE + ".prompts.txt");
+        String captured = GoldenFiles.read("natscli/oracle/" + CAPTURE + ".prompts.txt");
         List<String> expected = promptLines(captured.substring(captured.lastIndexOf("=====")));
         // The terminal echoes a key that arrives before the prompt enters raw mode, so a prompt line may appear twice.
         assertThat(promptLines(ScreenEmulator.render(runWithKeys(capture)))).containsSubsequence(expected);
@@ -115,7 +116,7 @@ class PseudoTerminalTest {
         while (output.indexOf(text, start) < 0) {
             int next = stdout.read();
             if (next < 0) {
-                throw new AssertionError("it ended after " + output);
+                throw new AssertionError("the process exited after printing " + output);
             }
             output.append((char) next);
         }

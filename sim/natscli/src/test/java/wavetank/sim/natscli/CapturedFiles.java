@@ -8,27 +8,35 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import wavetank.sim.natscli.client.CliFileSystem;
+import wavetank.sim.testdata.GoldenFiles;
 
 /** The file system that the captured commands saw: a two-line text file and the backups that the real CLI wrote. */
 final class CapturedFiles implements CliFileSystem {
     private static final CliFileSystem LOCAL = CliFileSystem.local();
     private static final String DATA_DIRECTORY = "/data/";
     private static final String NOTE = DATA_DIRECTORY + "note.txt";
-    private static final Path BACKUPS = backups();
+    private static final String BACKUPS = "natscli/oracle/28-backups/files/";
+    private static final Path TEST_DATA = testDataRoot();
 
-    private static Path backups() {
+    private static Path testDataRoot() {
         try {
-            return Path.of(Objects.requireNonNull(CapturedFiles.class.getResource("/natscli/oracle/28-backups/files"))
-                    .toURI());
+            return Path.of(Objects.requireNonNull(CapturedFiles.class.getResource("/aliases.tsv"))
+                            .toURI())
+                    .resolveSibling("");
         } catch (URISyntaxException e) {
             throw new AssertionError(e);
         }
     }
 
+    private String goldenName(String path) {
+        return BACKUPS + absolutePath(path).substring(DATA_DIRECTORY.length());
+    }
+
     private String fixturePath(String path) {
-        return BACKUPS.resolve(absolutePath(path).substring(DATA_DIRECTORY.length()))
-                .toString();
+        String name = goldenName(path);
+        return TEST_DATA.resolve(GoldenFiles.aliases().getOrDefault(name, name)).toString();
     }
 
     @Override
@@ -45,7 +53,14 @@ final class CapturedFiles implements CliFileSystem {
 
     @Override
     public List<String> list(String path) throws IOException {
-        return LOCAL.list(fixturePath(path));
+        String prefix = goldenName(path) + "/";
+        Stream<String> aliases = GoldenFiles.aliases().keySet().stream()
+                .filter(alias -> alias.startsWith(prefix))
+                .map(alias -> alias.substring(prefix.length()).split("/", 2)[0]);
+        return Stream.concat(LOCAL.list(fixturePath(path)).stream(), aliases)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     @Override

@@ -57,13 +57,13 @@ final class CapturedReportsTest {
             .mapToObj(Duration::ofMillis)
             .toList();
 
-    private static final Set<String> RANDOM_ORDER = Set.of("/oracle/03-reports-many-streams/008-stream-report-leaders");
+    private static final Set<String> RANDOM_ORDER = Set.of("oracle/03-reports-many-streams/008-stream-report-leaders");
 
     private static final Set<String> TERMINAL_CAPTURES = Set.of(
-            "/oracle/01-docs-supercluster/016-stream-info-select-prompt",
-            "/oracle/01-docs-supercluster/016-stream-info-select-prompt.classic",
-            "/oracle/01-docs-supercluster/037-server-report-jetstream-80cols",
-            "/oracle/03-reports-many-streams/002-stream-report-80cols");
+            "oracle/01-docs-supercluster/016-stream-info-select-prompt",
+            "oracle/01-docs-supercluster/016-stream-info-select-prompt.classic",
+            "oracle/01-docs-supercluster/037-server-report-jetstream-80cols",
+            "oracle/03-reports-many-streams/002-stream-report-80cols");
 
     @Test
     void loadsAllCaptures() {

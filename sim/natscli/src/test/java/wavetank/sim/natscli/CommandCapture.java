@@ -1,9 +1,5 @@
 package wavetank.sim.natscli;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -13,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.testdata.GoldenFiles;
 
 /**
  * A recording of one real CLI command: its invocation, its exchanges with the servers and its output.
@@ -35,7 +32,7 @@ public record CommandCapture(
 
     public static List<CommandCapture> all() {
         List<CommandCapture> captures = new ArrayList<>();
-        for (String line : readResource("/natscli/captures.tsv").lines().toList()) {
+        for (String line : GoldenFiles.read("natscli/captures.tsv").lines().toList()) {
             if (!line.startsWith("#")) {
                 captures.add(parse(line.split("\t", -1)));
             }
@@ -62,14 +59,14 @@ public record CommandCapture(
 
     /** Returns the interleaved stdout and stderr. */
     public String output() {
-        return readResource(path(".txt"));
+        return GoldenFiles.read(path(".txt"));
     }
 
     /** Returns the requests and their responses in order; empty if the command sent none. */
     List<JsonNode> exchanges() {
         List<JsonNode> exchanges = new ArrayList<>();
-        if (CommandCapture.class.getResource(path(".json")) != null) {
-            for (JsonNode exchange : JSON.readTree(readResource(path(".json")))) {
+        if (GoldenFiles.exists(path(".json"))) {
+            for (JsonNode exchange : JSON.readTree(GoldenFiles.read(path(".json")))) {
                 if (exchange.has("subject")) {
                     exchanges.add(exchange);
                 }
@@ -80,8 +77,8 @@ public record CommandCapture(
 
     /** Returns the start time of the command, or a fixed default for captures that do not depend on it. */
     public Instant startTime() {
-        if (CommandCapture.class.getResource(path(".json")) != null) {
-            for (JsonNode exchange : JSON.readTree(readResource(path(".json")))) {
+        if (GoldenFiles.exists(path(".json"))) {
+            for (JsonNode exchange : JSON.readTree(GoldenFiles.read(path(".json")))) {
                 if (exchange.has("began")) {
                     return OffsetDateTime.parse(exchange.path("began").asString())
                             .toInstant();
@@ -94,8 +91,8 @@ public record CommandCapture(
     /** Returns the messages that were not matched to a request, such as pulled messages. */
     List<JsonNode> unsolicited() {
         List<JsonNode> messages = new ArrayList<>();
-        if (CommandCapture.class.getResource(path(".json")) != null) {
-            for (JsonNode exchange : JSON.readTree(readResource(path(".json")))) {
+        if (GoldenFiles.exists(path(".json"))) {
+            for (JsonNode exchange : JSON.readTree(GoldenFiles.read(path(".json")))) {
                 exchange.path("unsolicited").forEach(messages::add);
             }
         }
@@ -103,19 +100,8 @@ public record CommandCapture(
     }
 
     private String path(String suffix) {
-        String shared = "/oracle/" + name + suffix;
-        return CommandCapture.class.getResource(shared) == null ? "/natscli" + shared : shared;
-    }
-
-    static String readResource(String resource) {
-        try (InputStream in = CommandCapture.class.getResourceAsStream(resource)) {
-            if (in == null) {
-                throw new IllegalArgumentException("no test resource " + resource);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String shared = "oracle/" + name + suffix;
+        return GoldenFiles.exists(shared) ? shared : "natscli/" + shared;
     }
 
     @Override

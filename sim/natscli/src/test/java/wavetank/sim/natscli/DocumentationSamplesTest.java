@@ -12,10 +12,10 @@ import wavetank.core.api.stream.StreamInfo;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.ReportFixtures;
-import wavetank.sim.natscli.format.ReportResources;
 import wavetank.sim.natscli.server.JetStreamReport;
 import wavetank.sim.natscli.stream.StreamInfoReport;
 import wavetank.sim.natscli.stream.StreamReport;
+import wavetank.sim.testdata.GoldenFiles;
 
 /** Compares the {@code docs} style with the samples on the administration page of the NATS documentation. */
 final class DocumentationSamplesTest {
@@ -33,7 +33,7 @@ final class DocumentationSamplesTest {
                 stream("ORDERS_4", 0, 0, 0, "n1-c1", "n2-c1", "n3-c1"),
                 stream("ORDERS_5", 0, 0, 0, "n3-c1", "n1-c1", "n2-c1"));
         assertThat(StreamReport.render(list, StreamReport.Options.DEFAULT, DOCS))
-                .isEqualTo(ReportResources.read("docs/stream-report.txt"));
+                .isEqualTo(GoldenFiles.read("reports/docs/stream-report.txt"));
     }
 
     @Test
@@ -52,7 +52,7 @@ final class DocumentationSamplesTest {
                 ReportFixtures.jsz("n2-c1", 6, 24, 2946, BYTES_PER_SERVER, 15, 0),
                 ReportFixtures.jsz("n1-c1", 6, 24, 2946, BYTES_PER_SERVER, 31, 0, replicas));
         assertThat(JetStreamReport.render(replies, JetStreamReport.Options.DEFAULT, DOCS))
-                .isEqualTo(ReportResources.read("docs/server-report-jetstream.txt"));
+                .isEqualTo(GoldenFiles.read("reports/docs/server-report-jetstream.txt"));
     }
 
     @Test
@@ -66,7 +66,7 @@ final class DocumentationSamplesTest {
                         ReportFixtures.current("n4-c1", Duration.ofMillis(70)),
                         ReportFixtures.current("n3-c1", Duration.ofMillis(70))));
         assertThat(StreamInfoReport.renderCreated(added, DOCS))
-                .satisfies(text -> assertContainsLinesOf(text, "docs/stream-add.txt"));
+                .satisfies(text -> assertContainsLinesOf(text, "reports/docs/stream-add.txt"));
 
         StreamInfo moved = ReportFixtures.stream(
                 ReportFixtures.config("ORDERS").build(),
@@ -77,13 +77,13 @@ final class DocumentationSamplesTest {
                         ReportFixtures.current("n1-c1", Duration.ofMillis(20)),
                         ReportFixtures.outdated("n2-c1", Duration.ofMillis(420), 0)));
         assertThat(StreamInfoReport.render(moved, false, DOCS))
-                .satisfies(text -> assertContainsLinesOf(text, "docs/stream-info.txt"));
+                .satisfies(text -> assertContainsLinesOf(text, "reports/docs/stream-info.txt"));
     }
 
     /** Asserts that the text contains the sample's lines in order. An ellipsis in the sample matches any lines. */
     private static void assertContainsLinesOf(String text, String sample) {
         int offset = 0;
-        for (String line : ReportResources.read(sample).lines().toList()) {
+        for (String line : GoldenFiles.read(sample).lines().toList()) {
             if (line.startsWith("...")) {
                 continue;
             }

@@ -15,6 +15,7 @@ import wavetank.sim.natscli.client.CliEnvironment;
 import wavetank.sim.natscli.client.CommandIo;
 import wavetank.sim.natscli.client.Dialer;
 import wavetank.sim.natscli.format.CliStyle;
+import wavetank.sim.testdata.GoldenFiles;
 
 /** Compares the help pages byte for byte with natscli v0.4.0, and with the older page in the NATS documentation. */
 class HelpPagesTest {
@@ -151,7 +152,7 @@ class HelpPagesTest {
         args.add("--help");
         String file = command.isEmpty() ? "nats" : command.replace(' ', '-');
         assertThat(maskTimestamps(runCli(args, CliStyle.MODERN)))
-                .isEqualTo(maskTimestamps(CommandCapture.readResource("/natscli/help/" + file + ".txt")));
+                .isEqualTo(maskTimestamps(GoldenFiles.read("natscli/help/" + file + ".txt")));
     }
 
     @Test
@@ -203,7 +204,7 @@ class HelpPagesTest {
     private static String runCli(List<String> args, CliStyle style) {
         StringBuilder out = new StringBuilder();
         Dialer failingDialer = target -> {
-            throw new AssertionError("help needs no connection");
+            throw new AssertionError("help must not connect");
         };
         int exit = NatsCli.run(
                 args,

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import wavetank.sim.natscli.client.CliEnvironment;
 import wavetank.sim.natscli.client.CommandIo;
 import wavetank.sim.natscli.prompt.Prompter;
+import wavetank.sim.testdata.GoldenFiles;
 
 /**
  * A captured terminal session of the real CLI.
@@ -31,13 +32,13 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
 
     public static List<PromptCapture> all() {
         return CommandCapture.all().stream()
-                .filter(c -> CommandCapture.class.getResource(resource(c, ".prompts.txt")) != null)
+                .filter(c -> GoldenFiles.exists(resource(c, ".prompts.txt")))
                 .map(PromptCapture::load)
                 .toList();
     }
 
     private static PromptCapture load(CommandCapture capture) {
-        String text = CommandCapture.readResource(resource(capture, ".prompts.txt"));
+        String text = GoldenFiles.read(resource(capture, ".prompts.txt"));
         List<String> screens = new ArrayList<>();
         List<String> keys = new ArrayList<>();
         Matcher block = BLOCK.matcher(text);
@@ -56,12 +57,12 @@ public record PromptCapture(CommandCapture capture, List<String> screens, List<S
     }
 
     private static String resource(CommandCapture capture, String suffix) {
-        return "/natscli/oracle/" + capture.name() + suffix;
+        return "natscli/oracle/" + capture.name() + suffix;
     }
 
     /** Returns the real CLI's raw output, including escape sequences. */
     String rawOutput() {
-        return CommandCapture.readResource(resource(capture, ".tty.raw"));
+        return GoldenFiles.read(resource(capture, ".tty.raw"));
     }
 
     /** Runs the captured command against the captured responses, with input from the prompter. */

@@ -78,7 +78,7 @@ final class ReplayConnection implements CliConnection {
             return List.of();
         }
         List<String> all = new ArrayList<>(deviations);
-        exchanges.forEach(e -> all.add("not asked: " + e.path("subject").asString()));
+        exchanges.forEach(e -> all.add("request not sent: " + e.path("subject").asString()));
         return all;
     }
 
@@ -286,7 +286,7 @@ final class ReplayConnection implements CliConnection {
         }
         JsonNode exchange = strict ? exchanges.poll() : takeExchangeFor(subject);
         if (exchange == null) {
-            deviations.add("asked beyond the capture: " + subject);
+            deviations.add("unexpected request: " + subject);
             return null;
         }
         Instant sent = start.plusMillis(exchange.path("t_ms").asLong());
@@ -310,7 +310,7 @@ final class ReplayConnection implements CliConnection {
     private void compare(JsonNode exchange, String subject, Payload body) {
         String captured = exchange.path("subject").asString();
         if (!maskGeneratedValues(captured).equals(maskGeneratedValues(subject))) {
-            deviations.add("asked " + subject + " instead of " + captured);
+            deviations.add("requested " + subject + " instead of " + captured);
             return;
         }
         String expected = maskGeneratedValues(exchange.path("request").toString());

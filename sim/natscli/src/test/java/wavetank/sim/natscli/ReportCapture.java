@@ -13,8 +13,8 @@ import wavetank.sim.json.ResponseReader;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.format.ColorScheme;
 import wavetank.sim.natscli.format.ReportContext;
-import wavetank.sim.natscli.format.ReportResources;
 import wavetank.sim.natscli.format.TableFormat;
+import wavetank.sim.testdata.GoldenFiles;
 
 /**
  * A recording of one real CLI command for the renderer tests: its invocation, the responses and its output.
@@ -27,17 +27,17 @@ record ReportCapture(String name, ReportContext context, List<String> arguments)
 
     /** Returns the captures of the real CLI against real servers. */
     static List<ReportCapture> all() {
-        return read("captures.tsv", "/oracle/");
+        return read("reports/captures.tsv", "oracle/");
     }
 
     /** Returns the captures of natscli v0.4.0 against synthetic responses. */
     static List<ReportCapture> synthetic() {
-        return read("observed.tsv", "observed/");
+        return read("reports/observed.tsv", "reports/observed/");
     }
 
     private static List<ReportCapture> read(String index, String directory) {
         List<ReportCapture> captures = new ArrayList<>();
-        for (String line : ReportResources.read(index).lines().toList()) {
+        for (String line : GoldenFiles.read(index).lines().toList()) {
             if (!line.startsWith("#")) {
                 List<String> fields = List.of(line.split("\t", -1));
                 captures.add(new ReportCapture(
@@ -70,7 +70,7 @@ record ReportCapture(String name, ReportContext context, List<String> arguments)
 
     /** Returns the output, without a leading prompt line. */
     String output() {
-        String text = ReportResources.read(name + ".txt");
+        String text = GoldenFiles.read(name + ".txt");
         return text.startsWith("? ") ? text.substring(text.indexOf('\n') + 1) : text;
     }
 
@@ -98,7 +98,7 @@ record ReportCapture(String name, ReportContext context, List<String> arguments)
 
     private List<ApiResponse> decodeResponses() {
         List<ApiResponse> responses = new ArrayList<>();
-        for (JsonNode exchange : JSON.readTree(ReportResources.read(name + ".json"))) {
+        for (JsonNode exchange : JSON.readTree(GoldenFiles.read(name + ".json"))) {
             for (JsonNode response : exchange.path("responses")) {
                 JsonNode body = response.has("_payload") ? response.get("_payload") : response;
                 byte[] bytes = body.toString().getBytes(StandardCharsets.UTF_8);

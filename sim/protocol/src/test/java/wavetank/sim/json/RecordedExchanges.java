@@ -9,10 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import wavetank.sim.testdata.GoldenFiles;
 
 /**
  * Request/response exchanges captured from real servers, loaded from the test resources. {@code -Doracle.root=DIR}
@@ -20,6 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class RecordedExchanges {
     static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private static final String DIRECTORY = "oracle/";
+    private static final String ROOT_OVERRIDE = System.getProperty("oracle.root", "");
 
     /**
      * A request and its responses.
@@ -34,22 +40,26 @@ final class RecordedExchanges {
 
     /** Returns all exchanges, sorted by file. */
     static List<Exchange> exchanges() {
+        SortedSet<String> names = new TreeSet<>();
         Path root = root();
-        List<Exchange> exchanges = new ArrayList<>();
         try (Stream<Path> files = Files.walk(root)) {
-            files.filter(file -> file.toString().endsWith(".json"))
-                    .sorted()
-                    .forEach(file -> read(root, file, exchanges));
+            files.forEach(file -> names.add(root.relativize(file).toString()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        if (ROOT_OVERRIDE.isEmpty()) {
+            GoldenFiles.aliases().keySet().stream()
+                    .filter(alias -> alias.startsWith(DIRECTORY))
+                    .forEach(alias -> names.add(alias.substring(DIRECTORY.length())));
+        }
+        List<Exchange> exchanges = new ArrayList<>();
+        names.stream().filter(name -> name.endsWith(".json")).forEach(name -> read(name, exchanges));
         return exchanges;
     }
 
-    static Path root() {
-        String override = System.getProperty("oracle.root", "");
-        if (!override.isEmpty()) {
-            return Path.of(override);
+    private static Path root() {
+        if (!ROOT_OVERRIDE.isEmpty()) {
+            return Path.of(ROOT_OVERRIDE);
         }
         URL url = Objects.requireNonNull(RecordedExchanges.class.getResource("/oracle"), "test resources lack oracle/");
         try {
@@ -60,6 +70,9 @@ final class RecordedExchanges {
     }
 
     static String readFile(String file) {
+        if (ROOT_OVERRIDE.isEmpty()) {
+            return GoldenFiles.read(DIRECTORY + file);
+        }
         try {
             return Files.readString(root().resolve(file));
         } catch (IOException e) {
@@ -67,9 +80,8 @@ final class RecordedExchanges {
         }
     }
 
-    private static void read(Path root, Path file, List<Exchange> exchanges) {
-        String name = root.relativize(file).toString();
-        JsonNode content = JSON.readTree(file);
+    private static void read(String name, List<Exchange> exchanges) {
+        JsonNode content = JSON.readTree(readFile(name));
         if (!content.isArray()) {
             exchanges.add(new Exchange(name, "", null, List.of(content)));
             return;

@@ -1,12 +1,12 @@
 package wavetank.sim.run;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
+import wavetank.sim.testdata.GoldenFiles;
 
 /** Loads test resources and scenario files. */
 public final class RunResources {
@@ -16,14 +16,7 @@ public final class RunResources {
 
     /** Reads a resource relative to this package. */
     public static String resource(String name) {
-        try (InputStream in = RunResources.class.getResourceAsStream(name.startsWith("/") ? name : "/run/" + name)) {
-            if (in == null) {
-                throw new IllegalArgumentException("no resource " + name);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return GoldenFiles.read(name.startsWith("/") ? name.substring(1) : "run/" + name);
     }
 
     /** Reads a file from the project's {@code scenarios} directory. */

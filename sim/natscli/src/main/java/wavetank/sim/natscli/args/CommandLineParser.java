@@ -96,7 +96,7 @@ public final class CommandLineParser<A> {
         }
         A action = line.command().action();
         if (action == null) {
-            throw new AssertionError("nothing runs " + line.command().name());
+            throw new AssertionError("no action for command " + line.command().name());
         }
         return new ParseResult.Run<>(action, collectValues(line), line.commandNames());
     }

@@ -67,7 +67,7 @@ public final class ParsedArgs {
         try {
             return text.isEmpty() ? 0 : FiskDurations.parse(text);
         } catch (FiskDurations.InvalidDurationException e) {
-            throw new AssertionError(name + " was not checked: " + text, e);
+            throw new AssertionError("unvalidated value of --" + name + ": " + text, e);
         }
     }
 
@@ -75,7 +75,7 @@ public final class ParsedArgs {
         try {
             return text.isEmpty() ? 0 : GoStrconv.parseLenient(text);
         } catch (GoStrconv.InvalidNumberException e) {
-            throw new AssertionError("not checked: " + text, e);
+            throw new AssertionError("unvalidated number: " + text, e);
         }
     }
 }

@@ -1,4 +1,6 @@
-/** TODO: describe the package. */
+/**
+ * The backup and restore commands for streams and accounts, including the chunked transfer and the directory layout.
+ */
 @NullMarked
 package wavetank.sim.natscli.backup;
 

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** The {@code nats server check} commands and their Nagios, Prometheus, JSON and text output. */
 @NullMarked
 package wavetank.sim.natscli.check;
 

@@ -373,7 +373,7 @@ public final class JsmClient {
     private static <T extends ApiResponse> T expect(ApiResponse response, Class<T> type) throws CommandException {
         if (!type.isInstance(response)) {
             throw CommandException.of(
-                    "unexpected answer of type " + response.getClass().getSimpleName());
+                    "unexpected response type " + response.getClass().getSimpleName());
         }
         return type.cast(response);
     }

@@ -206,7 +206,7 @@ public final class NatsGoClient {
         }
         if (!type.isInstance(response)) {
             throw CommandException.of(
-                    "unexpected answer of type " + response.getClass().getSimpleName());
+                    "unexpected response type " + response.getClass().getSimpleName());
         }
         return type.cast(response);
     }

@@ -22,13 +22,13 @@ public interface ProgramRunner {
 
     /** Opens the text in an editor and returns the edited text. */
     default String edit(String editor, String text) throws IOException {
-        throw new IOException("no editor can be opened here");
+        throw new IOException("an editor is not available in this mode");
     }
 
     /** Returns a runner that refuses to start any program. */
     static ProgramRunner none() {
         return (commandLine, input) -> {
-            throw new IOException("a scenario runs no other programs; ./wavetank nats and the shell do");
+            throw new IOException("scenarios cannot run external programs; use wavetank nats or wavetank shell");
         };
     }
 }

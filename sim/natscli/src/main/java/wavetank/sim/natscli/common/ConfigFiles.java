@@ -73,7 +73,9 @@ public final class ConfigFiles {
 
     private static CommandException parseError(ApiRequest request) {
         return CommandException.of(
-                request instanceof ApiRequest.Malformed malformed ? malformed.error() : "no configuration in the file");
+                request instanceof ApiRequest.Malformed malformed
+                        ? malformed.error()
+                        : "the file contains no configuration");
     }
 
     private static String read(CliSession session) throws CommandException {

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** The {@code nats kv} commands and a key-value bucket client. */
 @NullMarked
 package wavetank.sim.natscli.kv;
 

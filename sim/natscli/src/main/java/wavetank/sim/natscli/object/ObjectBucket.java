@@ -232,7 +232,7 @@ final class ObjectBucket {
         try {
             return MessageDigest.getInstance("SHA-256").digest(content);
         } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java has it", e);
+            throw new AssertionError("every JVM provides SHA-256", e);
         }
     }
 

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** The {@code nats object} commands and an object store client. */
 @NullMarked
 package wavetank.sim.natscli.object;
 

@@ -51,8 +51,7 @@ public final class ScriptedPrompter implements Prompter {
         String scripted = next(question.message());
         String value = scripted.isEmpty() ? question.defaultValue() : scripted;
         if (value.isEmpty() && question.required()) {
-            throw new ScriptMismatchException(
-                    "the question \"" + question.message() + "\" needs an answer that is not empty");
+            throw new ScriptMismatchException("prompt \"" + question.message() + "\" requires a non-empty answer");
         }
         print(question.message() + " " + value);
         return value;
@@ -72,8 +71,8 @@ public final class ScriptedPrompter implements Prompter {
             case "y", "yes" -> true;
             case "n", "no" -> false;
             default ->
-                throw new ScriptMismatchException("the question \"" + question.message()
-                        + "\" takes y, n or an empty answer, not \"" + scripted + "\"");
+                throw new ScriptMismatchException("invalid answer \"" + scripted + "\" to prompt \""
+                        + question.message() + "\": expected y, n or an empty string");
         };
     }
 
@@ -82,8 +81,8 @@ public final class ScriptedPrompter implements Prompter {
         String scripted = next(question.message());
         String value = scripted.isEmpty() ? question.defaultOption() : scripted;
         if (!question.options().contains(value)) {
-            throw new ScriptMismatchException("the question \"" + question.message() + "\" has no option \"" + scripted
-                    + "\", only " + String.join(", ", question.options()));
+            throw new ScriptMismatchException("invalid answer \"" + scripted + "\" to prompt \"" + question.message()
+                    + "\": expected one of " + String.join(", ", question.options()));
         }
         print(question.message() + " " + value);
         return value;
@@ -98,7 +97,7 @@ public final class ScriptedPrompter implements Prompter {
     private String next(String message) {
         String value = script.poll();
         if (value == null) {
-            throw new ScriptMismatchException("no answer is left for the question \"" + message + "\"");
+            throw new ScriptMismatchException("no scripted answer left for prompt \"" + message + "\"");
         }
         return value;
     }

@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * Interactive input: the {@link wavetank.sim.natscli.prompt.Prompter} interface, its scripted and non-interactive
+ * implementations, and the prompt colors. The terminal implementation is in the {@code cli} module.
+ */
 @NullMarked
 package wavetank.sim.natscli.prompt;
 

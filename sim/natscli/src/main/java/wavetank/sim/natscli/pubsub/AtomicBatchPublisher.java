@@ -49,7 +49,7 @@ final class AtomicBatchPublisher {
             }
         }
         if (messages.isEmpty()) {
-            throw CommandException.of("there is nothing to publish");
+            throw CommandException.of("no messages to publish");
         }
         NatsGoClient library = new NatsGoClient(session, api);
         String subject = args.argument("subject");

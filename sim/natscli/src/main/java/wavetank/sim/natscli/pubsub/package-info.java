@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** The messaging commands: {@code publish}, {@code request}, {@code subscribe}, {@code events} and {@code rtt}. */
 @NullMarked
 package wavetank.sim.natscli.pubsub;
 

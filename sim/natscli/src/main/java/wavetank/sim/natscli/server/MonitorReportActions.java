@@ -132,7 +132,7 @@ public final class MonitorReportActions {
 
     static void rejectWatchFlag(ParsedArgs args) throws CommandException {
         if (args.number("watch") > 0) {
-            throw CommandException.of("the simulator does not watch, run the report again instead");
+            throw CommandException.of("--watch is not simulated; run the report again instead");
         }
     }
 

@@ -30,9 +30,7 @@ final class ServerReportActions {
     static int jetStream(CliSession session) throws CommandException {
         ParsedArgs args = session.args();
         session.connection();
-        if (args.number("watch") > 0) {
-            throw CommandException.of("the simulator does not watch, run the report again instead");
-        }
+        MonitorReportActions.rejectWatchFlag(args);
         List<ApiResponse.Jsz> replies = SystemClient.parseJsz(new SystemClient(session)
                 .jsz(jszOptions(args.string("account")), serverFilter(args), (int) args.numberArgument("limit")));
         if (replies.isEmpty()) {

@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * The {@code nats server} commands for monitoring and for administering the meta group: their definitions, actions and
+ * renderers.
+ */
 @NullMarked
 package wavetank.sim.natscli.server;
 

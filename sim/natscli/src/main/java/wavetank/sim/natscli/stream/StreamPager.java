@@ -59,7 +59,7 @@ final class StreamPager {
                 new AssetSelector(session, api, false).selectStream(args.argument("stream"));
         StreamInfo stream = StreamInfoActions.loadInfo(api, selected, "");
         if (stream.config().retention() != Retention.LIMITS) {
-            throw CommandException.of("the simulator pages streams with limits only");
+            throw CommandException.of("stream view is simulated only for streams with limits retention");
         }
         ConsumerConfig config = consumerConfig();
         api.createConsumer(selected.name(), config);

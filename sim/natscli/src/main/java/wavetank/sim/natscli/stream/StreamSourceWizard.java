@@ -64,7 +64,7 @@ final class StreamSourceWizard {
     private StreamSource promptAll() throws CommandException {
         String quoted = GoText.quote(stream);
         if (session.confirm("Configure a custom durable consumer" + (mirror ? "" : " for " + quoted), false)) {
-            throw CommandException.of("the simulator has no custom durable consumers of mirrors and sources");
+            throw CommandException.of("custom durable consumers for mirrors and sources are not simulated");
         }
         StreamSource source = StreamSource.of(stream);
         if (session.confirm("Adjust " + (mirror ? "mirror" : "source " + quoted) + " start", false)) {

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** The {@code nats stream} commands: their definitions, actions and renderers. */
 @NullMarked
 package wavetank.sim.natscli.stream;
 

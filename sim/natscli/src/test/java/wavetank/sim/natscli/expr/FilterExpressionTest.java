@@ -2,15 +2,13 @@ package wavetank.sim.natscli.expr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import wavetank.sim.testdata.GoldenFiles;
 
 /** Compares the result or error of each expression in {@code expressions.tsv} with that of the Go library expr 1.17. */
 class FilterExpressionTest {
@@ -49,16 +47,14 @@ class FilterExpressionTest {
     }
 
     @Test
-    void matchesTheGoExprLibrary() throws IOException {
+    void matchesTheGoExprLibrary() {
         List<String> expected = new ArrayList<>();
         List<String> actual = new ArrayList<>();
-        try (InputStream in = FilterExpressionTest.class.getResourceAsStream("/natscli/expr/expressions.tsv")) {
-            for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList()) {
-                expected.add(line);
-                actual.add(line.split("\t", 2)[0] + "\t" + evaluate(line.split("\t", 2)[0]));
-            }
+        for (String line :
+                GoldenFiles.read("natscli/expr/expressions.tsv").lines().toList()) {
+            String expression = line.split("\t", 2)[0];
+            expected.add(line);
+            actual.add(expression + "\t" + evaluate(expression));
         }
         assertThat(actual).hasSizeGreaterThan(100).containsExactlyElementsOf(expected);
     }

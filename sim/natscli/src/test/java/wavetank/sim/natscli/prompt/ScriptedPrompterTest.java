@@ -48,11 +48,11 @@ class ScriptedPrompterTest {
         Prompter.Select peers = new Prompter.Select("Select a Peer", List.of("n1-c1"), "", "");
         assertThatThrownBy(() -> prompter("n9-c1").select(peers))
                 .isInstanceOf(ScriptedPrompter.ScriptMismatchException.class)
-                .hasMessage("the question \"Select a Peer\" has no option \"n9-c1\", only n1-c1");
+                .hasMessage("invalid answer \"n9-c1\" to prompt \"Select a Peer\": expected one of n1-c1");
         assertThatThrownBy(() -> prompter("perhaps").confirm(new Prompter.Confirm("Really", false)))
-                .hasMessage("the question \"Really\" takes y, n or an empty answer, not \"perhaps\"");
+                .hasMessage("invalid answer \"perhaps\" to prompt \"Really\": expected y, n or an empty string");
         assertThatThrownBy(() -> prompter().select(peers))
-                .hasMessage("no answer is left for the question \"Select a Peer\"");
+                .hasMessage("no scripted answer left for prompt \"Select a Peer\"");
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import wavetank.sim.natscli.format.ReportResources;
+import wavetank.sim.testdata.GoldenFiles;
 
 /**
  * Compares the charts of {@code subscribe --graph} with those of natscli v0.4.0 on a terminal of 50 columns and 24
@@ -21,6 +21,6 @@ final class RateGraphTest {
             }
             drawn.append("----\n").append(graph.advanceAndRender());
         }
-        assertThat(drawn).hasToString(ReportResources.read("rate-graph.txt"));
+        assertThat(drawn).hasToString(GoldenFiles.read("reports/rate-graph.txt"));
     }
 }

@@ -10,18 +10,18 @@ import wavetank.core.api.common.Payload;
 import wavetank.sim.json.ResponseReader;
 import wavetank.sim.natscli.format.CliStyle;
 import wavetank.sim.natscli.format.ReportContext;
-import wavetank.sim.natscli.format.ReportResources;
+import wavetank.sim.testdata.GoldenFiles;
 
 class ServerActivityReportTest {
     /** Renders the captured STATSZ events of three servers. */
     @Test
     void matchesCapturedOutput() {
-        List<Statsz> reports = ReportResources.read("server-watch-jetstream.json")
+        List<Statsz> reports = GoldenFiles.read("reports/server-watch-jetstream.json")
                 .lines()
                 .map(line -> (Statsz) ResponseReader.read(Payload.of(line)))
                 .toList();
         Instant now = Instant.parse("2026-12-17T20:43:18Z");
         assertThat(ServerActivityReport.render(reports, "assets", 0, now, ReportContext.of(CliStyle.MODERN)))
-                .isEqualTo(ReportResources.read("server-watch-jetstream.txt"));
+                .isEqualTo(GoldenFiles.read("reports/server-watch-jetstream.txt"));
     }
 }

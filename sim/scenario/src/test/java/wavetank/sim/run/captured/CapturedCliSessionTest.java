@@ -1,12 +1,8 @@
 package wavetank.sim.run.captured;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static wavetank.core.kernel.Micros.SECOND;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -15,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import wavetank.sim.run.ClusterFixture;
 import wavetank.sim.run.RunResources;
 import wavetank.sim.run.command.CommandResult;
+import wavetank.sim.testdata.GoldenFiles;
 
 /**
  * Replays captured CLI sessions against simulated servers. Each command runs at its captured time, and its output is
@@ -145,15 +142,7 @@ final class CapturedCliSessionTest {
     }
 
     private static String captured(String name) {
-        InputStream shared = RunResources.class.getResourceAsStream("/oracle/" + name + ".txt");
-        try (InputStream in =
-                shared != null ? shared : RunResources.class.getResourceAsStream("/natscli/oracle/" + name + ".txt")) {
-            if (in == null) {
-                throw new AssertionError("no capture " + name);
-            }
-            return new String(in.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String shared = "oracle/" + name + ".txt";
+        return GoldenFiles.read(GoldenFiles.exists(shared) ? shared : "natscli/" + shared);
     }
 }
