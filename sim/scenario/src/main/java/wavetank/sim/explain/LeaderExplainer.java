@@ -87,8 +87,9 @@ final class LeaderExplainer {
         facts.put("since_us", context.sinceStart(election.announcedAt()));
         facts.put("leaderless_us", election.lostAt() < 0 ? -1 : election.announcedAt() - election.lostAt());
         lines.add(TextLayout.justify(
-                        group.text() + ": " + leader.name() + " is leader since " + formatClock(election.announcedAt())
-                                + ", term " + election.term() + raftGroupSuffix(raft, group),
+                        group.text() + ": " + leader.name() + " has been leader since "
+                                + formatClock(election.announcedAt()) + ", term " + election.term()
+                                + raftGroupSuffix(raft, group),
                         leaderless)
                 .stripTrailing());
         addSteps(election);
@@ -131,7 +132,7 @@ final class LeaderExplainer {
         }
         return String.format(
                 Locale.ROOT,
-                ", %s after the leader was lost",
+                ", after %s without a leader",
                 DurationFormat.formatSeconds(step.time() - election.lostAt()));
     }
 

@@ -105,7 +105,6 @@ public final class ScenarioRun {
     private Optional<NemesisDriver> nemesis = Optional.empty();
     private List<TimelineEntry> remainingEntries = List.of();
     private boolean isCopy;
-    private boolean violated;
 
     public ScenarioRun(Scenario scenario, long seed, CliStyle style, RunOutput output) {
         this(scenario, seed, style, output, true);
@@ -286,7 +285,7 @@ public final class ScenarioRun {
     }
 
     /**
-     * Runs the whole scenario: setup, timeline, {@code runShowCommands} commands, settling and expectations.
+     * Runs the whole scenario: setup, timeline, {@code show} commands, settling and expectations.
      *
      * @param until time in µs since t0 at which to stop; settling, once started, always completes
      * @throws ScenarioException if setup fails or the scenario contains an unsupported action
@@ -295,7 +294,7 @@ public final class ScenarioRun {
         requireSupported(scenario);
         output.onRunStarted(seed);
         runCatchingViolation(() -> execute(until));
-        RunResult result = computeResult();
+        RunResult result = result();
         result.anomalies().forEach(output::onAnomaly);
         output.onRunFinished(result);
         return result;
@@ -509,7 +508,7 @@ public final class ScenarioRun {
         replayRun.startWorkloadsAndFaults();
         replayRun.runCatchingViolation(() -> replayRun.timeline.replayUpTo(
                 scenarioWithManualEntries().timeline(),
-                violated ? Micros.NEVER - 1 : timeline.performedCount(),
+                violationReport.isPresent() ? Micros.NEVER - 1 : timeline.performedCount(),
                 context.time()));
     }
 
@@ -518,7 +517,7 @@ public final class ScenarioRun {
         try {
             action.run();
         } catch (ViolationException e) {
-            violated = true;
+
             ViolationReport report = createReport(e.violation());
             violationReport = Optional.of(report);
             output.onViolation(report);
@@ -549,11 +548,6 @@ public final class ScenarioRun {
     /** Returns the time since t0 in µs. */
     public long time() {
         return context.time();
-    }
-
-    /** Returns the result that the run would have if it ended now. */
-    public RunResult result() {
-        return computeResult();
     }
 
     /** Starts the workloads and executes the timeline up to {@code time} µs after t0. Call after {@link #setUp}. */
@@ -631,13 +625,16 @@ public final class ScenarioRun {
                 Optional.empty());
     }
 
-    private RunResult computeResult() {
+    /** Returns the result that the run would have if it ended now. */
+    public RunResult result() {
         long minimum =
                 scenario.checks().minAcked().orElse(workloads.publishers().isEmpty() ? 0 : 1);
         RunTotals totals = totalsBeforeProgressCheck.orElseGet(this::currentTotals);
         RunResult.Verdict verdict = RunResult.Verdict.PASS;
         List<Anomaly> anomalies = violationPolicy.anomalies();
-        if (violated || !expectations.allMet() || !anomalies.stream().allMatch(Anomaly::allowed)) {
+        if (violationReport.isPresent()
+                || !expectations.allMet()
+                || !anomalies.stream().allMatch(Anomaly::allowed)) {
             verdict = RunResult.Verdict.FAIL;
         } else if (totals.acked() < minimum) {
             verdict = RunResult.Verdict.INCONCLUSIVE;

@@ -1,7 +1,7 @@
 /**
- * Runs scenarios. {@link wavetank.sim.run.ScenarioRun} is the entry point: one run with one seed. It uses
- * {@link wavetank.sim.run.ClusterSetup} to bring the cluster to t0 and {@link wavetank.sim.run.TimelineExecutor} to execute the
- * timeline.
+ * Runs scenarios. {@link wavetank.sim.run.ScenarioRun} is the entry point: it sets up the cluster, executes the
+ * timeline and computes the result for one seed. The sub-packages provide the faults, workloads, commands, checks and
+ * output that it combines.
  */
 @NullMarked
 package wavetank.sim.run;

@@ -159,6 +159,11 @@ public final class FaultOptions {
             this.keyword = keyword;
         }
 
+        /** Returns whether the file consists of appended records and is synced by a timer. */
+        public boolean isAppendOnly() {
+            return this == MESSAGE_BLOCKS || this == RAFT_LOG;
+        }
+
         @Override
         public String keyword() {
             return keyword;

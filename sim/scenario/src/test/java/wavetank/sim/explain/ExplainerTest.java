@@ -81,7 +81,7 @@ class ExplainerTest {
         execute("kill n1", "until ORDERS has a leader");
         assertThat(explain("leader", "ORDERS").text())
                 .containsPattern(
-                        "ORDERS: n[23] is leader since 00:00:0\\d\\.\\d+, term 2 \\(S-R3F-\\w+\\) +leaderless for \\d\\.\\d+ s")
+                        "ORDERS: n[23] has been leader since 00:00:0\\d\\.\\d+, term 2 \\(S-R3F-\\w+\\) +leaderless for \\d\\.\\d+ s")
                 .containsPattern("00:00:00.000  n1 is killed \\(was leader\\); last seen by n2 at \\S+, n3 at")
                 .containsPattern("n[23] starts an election for term 2, last entry 1:\\d+")
                 .containsPattern("n[23] votes yes: has not voted in term 2, its last entry 1:\\d+ is not newer")

@@ -5,6 +5,7 @@ import static wavetank.core.kernel.Micros.HOUR;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,7 @@ final class HeartbeatSkippingTest {
     @ParameterizedTest
     @MethodSource("scenarios")
     void scenariosPrintTheSame(Path file) throws IOException {
-        compare(ScenarioReader.read(file.toString(), java.nio.file.Files.readString(file)), 1);
+        compare(ScenarioReader.read(file.toString(), Files.readString(file)), 1);
     }
 
     /** Returns a sample of the shorter bundled scenarios and of the supported example scenarios. */
@@ -96,7 +97,7 @@ final class HeartbeatSkippingTest {
                 Path.of("scenarios", "raft"),
                 Path.of("bench", "scenarios"),
                 Path.of("sim/testdata/scenario/examples"))) {
-            try (Stream<Path> files = java.nio.file.Files.walk(directory)) {
+            try (Stream<Path> files = Files.walk(directory)) {
                 files.filter(f -> f.toString().endsWith(".yaml"))
                         .sorted()
                         .filter(HeartbeatSkippingTest::isSupported)
@@ -113,7 +114,7 @@ final class HeartbeatSkippingTest {
 
     private static boolean isSupported(Path file) {
         try {
-            ScenarioRun.requireSupported(ScenarioReader.read(file.toString(), java.nio.file.Files.readString(file)));
+            ScenarioRun.requireSupported(ScenarioReader.read(file.toString(), Files.readString(file)));
             return true;
         } catch (ScenarioException e) {
             return false;

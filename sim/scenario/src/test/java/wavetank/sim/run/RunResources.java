@@ -3,6 +3,7 @@ package wavetank.sim.run;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import wavetank.sim.scenario.Scenario;
 import wavetank.sim.scenario.file.ScenarioReader;
@@ -23,8 +24,7 @@ public final class RunResources {
     public static Scenario scenario(String file) {
         try {
             return ScenarioReader.read(
-                    "scenarios/" + file,
-                    java.nio.file.Files.readString(SCENARIOS.resolve(file), StandardCharsets.UTF_8));
+                    "scenarios/" + file, Files.readString(SCENARIOS.resolve(file), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,9 +3,11 @@ package wavetank.sim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +25,7 @@ final class ScenarioLibraryTest {
             List.of("administration.yaml", "administration-supercluster.yaml");
 
     static List<String> files() throws IOException {
-        try (Stream<Path> files = java.nio.file.Files.walk(LIBRARY)) {
+        try (Stream<Path> files = Files.walk(LIBRARY)) {
             return files.map(f -> LIBRARY.relativize(f).toString().replace('\\', '/'))
                     .filter(f -> f.endsWith(".yaml"))
                     .filter(f -> !TESTED_SEPARATELY.contains(f))
@@ -52,8 +54,8 @@ final class ScenarioLibraryTest {
 
     @Test
     void indexListsExactlyTheScenarioFiles() throws IOException {
-        String index = java.nio.file.Files.readString(LIBRARY.resolve("README.md"));
-        List<String> named = java.util.regex.Pattern.compile("\\]\\(([^)]+\\.yaml)\\)")
+        String index = Files.readString(LIBRARY.resolve("README.md"));
+        List<String> named = Pattern.compile("\\]\\(([^)]+\\.yaml)\\)")
                 .matcher(index)
                 .results()
                 .map(m -> m.group(1))

@@ -1,5 +1,6 @@
 package wavetank.sim.run.command;
 
+import com.google.common.base.Splitter;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +87,7 @@ public final class SimDialer implements Dialer {
         if (servers.isEmpty()) {
             return defaultServer.get();
         }
-        for (String url : com.google.common.base.Splitter.on(',').split(servers)) {
+        for (String url : Splitter.on(',').split(servers)) {
             Optional<SimServer> server = byUrl(url.strip());
             if (server.isPresent()) {
                 return server;

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** Connects the {@code nats} CLI implementation to the simulated cluster and runs its commands in virtual time. */
 @NullMarked
 package wavetank.sim.run.command;
 

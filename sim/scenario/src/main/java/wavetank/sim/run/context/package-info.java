@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * The state that all parts of a run share: the cluster, the run clock, and read-only queries that resolve leaders,
+ * replicas and server selectors.
+ */
 @NullMarked
 package wavetank.sim.run.context;
 

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,6 @@ import wavetank.sim.run.invariant.ConvergenceCheck;
 import wavetank.sim.run.output.ClusterEventLogger;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.run.output.RunResult;
-import wavetank.sim.run.workload.PublishWorkload;
 import wavetank.sim.run.workload.WorkloadManager;
 import wavetank.sim.scenario.DeclaredExpectation;
 import wavetank.sim.scenario.Expectation;
@@ -51,7 +49,7 @@ public final class ExpectationEvaluator {
     private final FaultInjector faults;
     private final ClusterEventLogger eventLogger;
     private final PubAckRecorder pubAcks;
-    private final JetStreamChecker checker;
+    private final LostMessageFinder lostMessages;
     private final RunOutput output;
     private final List<RunResult.Outcome> outcomes = new ArrayList<>();
 
@@ -82,7 +80,7 @@ public final class ExpectationEvaluator {
         this.faults = faults;
         this.eventLogger = eventLogger;
         this.pubAcks = pubAcks;
-        this.checker = checker;
+        this.lostMessages = new LostMessageFinder(context, workloads, checker);
         this.output = output;
     }
 
@@ -186,46 +184,7 @@ public final class ExpectationEvaluator {
      * a stream has no leader, all its messages count as lost.
      */
     public long lostCount() {
-        return lostMessages().size();
-    }
-
-    private List<PublishWorkload.AckedMessage> lostMessages() {
-        List<PublishWorkload.AckedMessage> lost = new ArrayList<>();
-        for (PublishWorkload publisher : workloads.publishers()) {
-            for (PublishWorkload.AckedMessage acked : publisher.ackedMessages()) {
-                if (!isStored(acked)) {
-                    lost.add(acked);
-                }
-            }
-        }
-        return lost;
-    }
-
-    /**
-     * Returns whether the message is accounted for: stored, legitimately removed according to the D2 checker, or
-     * deleted with its stream.
-     */
-    private boolean isStored(PublishWorkload.AckedMessage acked) {
-        if (belongsToDeletedStream(acked)) {
-            return true;
-        }
-        Optional<StreamNode> leader = context.inspector().leaderReplica(acked.stream());
-        if (leader.isEmpty()) {
-            return false;
-        }
-        var message = leader.get().store().get(acked.seq());
-        return message == null
-                ? !checker.isMissing(leader.get(), acked.seq())
-                : message.headers().get("Nats-Msg-Id").equals(acked.id());
-    }
-
-    private boolean belongsToDeletedStream(PublishWorkload.AckedMessage acked) {
-        Instant at = context.cluster().spec().wallClockAt(acked.at());
-        boolean streamExists = context.inspector().stream(acked.stream())
-                .filter(stream -> !at.isBefore(stream.created()))
-                .isPresent();
-        return !streamExists
-                && checker.isDeletionRequested(context.inspector().account(acked.stream()), acked.stream());
+        return lostMessages.find().size();
     }
 
     private void checkAckedBy(String text, Expectation.AckedBy ackedBy) {
@@ -237,7 +196,7 @@ public final class ExpectationEvaluator {
         long to = fault.get().undoneAt().orElse(context.cluster().now());
         compare(
                 text,
-                pubAcks.count(selectors.resolve(ackedBy.servers()), fault.get().appliedAt, to),
+                pubAcks.count(selectors.resolve(ackedBy.servers()), fault.get().appliedAt(), to),
                 ackedBy.comparison());
     }
 
@@ -251,9 +210,9 @@ public final class ExpectationEvaluator {
             record(text, false, RunResult.NO_DATA_PREFIX + "no fault " + before.fault());
             return;
         }
-        long from = fault.get().appliedAt - before.withinMicros();
-        long outside = lostMessages().stream()
-                .filter(acked -> acked.at() < from || acked.at() > fault.get().completedAt)
+        long from = fault.get().appliedAt() - before.withinMicros();
+        long outside = lostMessages.find().stream()
+                .filter(acked -> acked.at() < from || acked.at() > fault.get().completedAt())
                 .count();
         record(text, outside == 0, outside + " lost messages were acknowledged outside that window");
     }

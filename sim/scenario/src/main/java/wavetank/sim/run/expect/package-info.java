@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** Evaluates the conditions ({@code when}) and expectations ({@code expect}) of a scenario. */
 @NullMarked
 package wavetank.sim.run.expect;
 

@@ -14,7 +14,7 @@ import wavetank.sim.scenario.Action;
 public final class AppliedFault {
     final String id;
     final String kind;
-    public final long appliedAt;
+    private final long appliedAt;
     final List<SimServer> servers;
 
     /** The action that caused the fault; empty if the fault was skipped. */
@@ -23,8 +23,7 @@ public final class AppliedFault {
     /** The links that the fault affects. */
     final List<PartitionResolver.DirectedLink> links;
 
-    /** Virtual time (µs) by which injection is complete. Later than {@link #appliedAt} only for a staggered power-off. */
-    public final long completedAt;
+    private final long completedAt;
 
     Optional<Runnable> undo = Optional.empty();
 
@@ -56,6 +55,16 @@ public final class AppliedFault {
         this.completedAt = appliedAt + durationMicros;
         this.servers = servers;
         this.pendingHalts = servers.size();
+    }
+
+    /** Returns the virtual time (µs) at which injection started. */
+    public long appliedAt() {
+        return appliedAt;
+    }
+
+    /** Returns the virtual time (µs) by which injection is complete, which is later only for a staggered power-off. */
+    public long completedAt() {
+        return completedAt;
     }
 
     boolean isActive() {

@@ -1,9 +1,7 @@
 package wavetank.sim.run.fault;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import wavetank.core.raft.storage.FileCorruption;
 import wavetank.core.raft.storage.WriteKind;
 import wavetank.sim.cluster.DiskController;
@@ -16,9 +14,7 @@ import wavetank.sim.scenario.FaultOptions.DiskOperation;
 import wavetank.sim.scenario.FaultOptions.FileKind;
 
 /** Injects disk faults: file corruption, I/O errors, lost fsyncs and slow disks. */
-public final class DiskFaultInjector {
-    /** Files that consist of appended records and are synced by a timer. */
-    public static final Set<FileKind> APPEND_ONLY_FILES = EnumSet.of(FileKind.MESSAGE_BLOCKS, FileKind.RAFT_LOG);
+final class DiskFaultInjector {
 
     private final DiskController disks;
     private final Latency readLatency;
@@ -47,7 +43,7 @@ public final class DiskFaultInjector {
             return canFail(lost.file(), DiskOperation.SYNC);
         }
         if (action instanceof Action.Misdirect || action instanceof Action.StaleChunks) {
-            return APPEND_ONLY_FILES.contains(((Action.DiskFault) action).file());
+            return ((Action.DiskFault) action).file().isAppendOnly();
         }
         return action instanceof Action.DiskFault || action instanceof Action.SlowDisk;
     }
@@ -60,7 +56,7 @@ public final class DiskFaultInjector {
         return switch (operation) {
             case READ -> file == FileKind.RAFT_LOG;
             case WRITE -> file == FileKind.RAFT_LOG || file == FileKind.VOTE_FILE || file == FileKind.RAFT_SNAPSHOT;
-            case SYNC -> APPEND_ONLY_FILES.contains(file) || file == FileKind.VOTE_FILE;
+            case SYNC -> file.isAppendOnly() || file == FileKind.VOTE_FILE;
         };
     }
 

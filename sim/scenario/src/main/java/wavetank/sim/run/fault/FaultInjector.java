@@ -2,24 +2,21 @@ package wavetank.sim.run.fault;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import wavetank.core.kernel.Micros;
 import wavetank.core.raft.RaftProfile;
-import wavetank.core.raft.storage.UnsyncedWritePolicy;
 import wavetank.sim.cluster.MetaGroupFaults;
 import wavetank.sim.cluster.SimCluster;
 import wavetank.sim.cluster.SimServer;
-import wavetank.sim.cluster.host.CrashPoints;
 import wavetank.sim.cluster.host.ServerState;
 import wavetank.sim.run.context.ClusterSpecFactory;
 import wavetank.sim.run.context.RunContext;
 import wavetank.sim.run.context.SelectorResolver;
 import wavetank.sim.run.output.RunOutput;
 import wavetank.sim.scenario.Action;
-import wavetank.sim.scenario.FaultOptions;
 import wavetank.sim.scenario.FaultOptions.FileKind;
 import wavetank.sim.scenario.HealTarget;
 import wavetank.sim.scenario.text.DurationFormat;
@@ -45,13 +42,11 @@ public final class FaultInjector {
     private final NetworkFaultInjector network;
     private final ClockFaultInjector clocks;
     private final DiskFaultInjector disks;
+    private final ProcessFaultInjector processes;
     private final DiskFaultBudget budget;
     private final StepDownRequester stepDowns;
     private final List<RaftProfile> versions = new ArrayList<>();
     private final List<AppliedFault> applied = new ArrayList<>();
-
-    /** Paused servers whose disk was repaired and that must restart when they are resumed. */
-    private final List<SimServer> restartOnResume = new ArrayList<>();
 
     public FaultInjector(RunContext context, SelectorResolver selectors, RunOutput output) {
         this.context = context;
@@ -64,11 +59,13 @@ public final class FaultInjector {
         this.disks = new DiskFaultInjector(
                 cluster.diskFaults(),
                 ClusterSpecFactory.toLatencyTable(context.scenario().disk().read()));
+        this.processes = new ProcessFaultInjector(context, disks, output);
         this.budget = new DiskFaultBudget(context);
         this.stepDowns = new StepDownRequester(context);
         versions.add(cluster.spec().profile());
     }
 
+    /** Returns all faults of the run so far, oldest first. */
     public List<AppliedFault> applied() {
         return applied;
     }
@@ -88,14 +85,9 @@ public final class FaultInjector {
         if (action instanceof Action.Clock clock) {
             return ClockFaultInjector.supports(clock);
         }
-        return action instanceof Action.Kill
-                || action instanceof Action.PowerOff
-                || action instanceof Action.Stop
-                || action instanceof Action.Start
+        return action instanceof Action.Start
                 || action instanceof Action.Restart
-                || action instanceof Action.Pause
                 || action instanceof Action.Resume
-                || action instanceof Action.LameDuck
                 || action instanceof Action.Wipe
                 || action instanceof Action.PauseApplies
                 || action instanceof Action.Observe
@@ -105,6 +97,7 @@ public final class FaultInjector {
                 || action instanceof Action.Heal
                 || action instanceof Action.StepDown
                 || (action instanceof Action.Upgrade upgrade && upgrade.to() != ServerProfile.TEXTBOOK)
+                || ProcessFaultInjector.supports(action)
                 || DiskFaultInjector.supports(action)
                 || NetworkFaultInjector.supports(action);
     }
@@ -114,7 +107,7 @@ public final class FaultInjector {
      *
      * @throws NotApplicableException if there are none
      */
-    List<SimServer> resolveTargets(Action.ServerAction action) throws NotApplicableException {
+    private List<SimServer> resolveTargets(Action.ServerAction action) throws NotApplicableException {
         List<SimServer> selected = selectors.resolve(action.target());
         List<SimServer> eligible = selected.stream().filter(eligibility(action)).toList();
         if (eligible.isEmpty()) {
@@ -131,7 +124,7 @@ public final class FaultInjector {
     }
 
     private static String stateName(SimServer server) {
-        return server.state().name().toLowerCase(java.util.Locale.ROOT).replace('_', ' ');
+        return server.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     private static Predicate<SimServer> eligibility(Action action) {
@@ -160,12 +153,11 @@ public final class FaultInjector {
      *
      * @param line text shown in the run output
      * @param servers target servers
-     * @param id fault ID such as {@code F1}; empty for a recovery action
      */
-    record Plan(String line, List<SimServer> servers, Optional<String> id) {}
+    private record Plan(String line, List<SimServer> servers) {}
 
     /** Validates an action and resolves its targets without applying it. */
-    Plan plan(Action action) throws NotApplicableException {
+    private Plan plan(Action action) throws NotApplicableException {
         if (action instanceof Action.AddServer && cluster.servers().size() == SimCluster.MAX_SERVERS) {
             throw new NotApplicableException("cannot add server: the limit is " + SimCluster.MAX_SERVERS + " servers");
         }
@@ -182,7 +174,7 @@ public final class FaultInjector {
         if (action instanceof Action.Heal heal && heal.target() instanceof HealTarget.Fault fault) {
             requireNetworkFault(fault.id());
         }
-        Optional<String> id = action instanceof Action.Fault ? Optional.of(nextId()) : Optional.empty();
+        String idSuffix = action instanceof Action.Fault ? " (" + nextId() + ")" : "";
         List<SimServer> servers = action instanceof Action.ServerAction serverAction
                 ? resolveTargets(serverAction)
                 : involvedServers(action);
@@ -192,8 +184,7 @@ public final class FaultInjector {
                 : action.subject();
         boolean alreadyNamed = names.equals(targetText) || ("[" + names + "]").equals(targetText);
         String targetSuffix = servers.isEmpty() || alreadyNamed ? "" : " → " + names;
-        return new Plan(
-                action.text() + targetSuffix + id.map(f -> " (" + f + ")").orElse(""), servers, id);
+        return new Plan(action.text() + targetSuffix + idSuffix, servers);
     }
 
     /** Rejects {@code heal} for a fault that is not a network fault, and suggests how to end that fault. */
@@ -253,10 +244,10 @@ public final class FaultInjector {
     }
 
     /** Applies the action to the servers of the plan. */
-    void perform(Action action, Plan plan) {
+    private void perform(Action action, Plan plan) {
         selectors.recordTargets(plan.servers());
         if (action instanceof Action.DiskFault diskFault && budget.rejects(diskFault, plan.servers())) {
-            record(action.kind(), List.of());
+            record(new AppliedFault(nextId(), action.kind(), cluster.now(), 0, List.of(), Optional.empty(), List.of()));
             output.onClusterEvent(context.time(), "skipped: would exceed the disk fault budget");
         } else if (action instanceof Action.Fault faultAction) {
             List<PartitionResolver.DirectedLink> links = network.resolveLinks(action, plan.servers());
@@ -276,13 +267,6 @@ public final class FaultInjector {
         }
     }
 
-    /** Records a fault that has no action and is never undone, and returns its ID. */
-    String record(String kind, List<SimServer> servers) {
-        AppliedFault fault = new AppliedFault(nextId(), kind, cluster.now(), 0, servers, Optional.empty(), List.of());
-        record(fault);
-        return fault.id;
-    }
-
     private void record(AppliedFault fault) {
         applied.add(fault);
         output.onFault(context.time(), fault.id, fault.kind, names(fault.servers), false);
@@ -298,20 +282,8 @@ public final class FaultInjector {
 
     private Optional<Runnable> inject(Action action, AppliedFault fault) {
         List<SimServer> servers = fault.servers;
-        if (action instanceof Action.Kill kill) {
-            return Optional.of(haltServers(fault, kill.during(), s -> halt(fault, s, cluster::kill)));
-        }
-        if (action instanceof Action.PowerOff powerOff) {
-            return Optional.of(haltServers(fault, powerOff.during(), s -> powerOff(fault, s, powerOff)));
-        }
-        if (action instanceof Action.Stop) {
-            return Optional.of(haltServers(fault, cluster::stop));
-        }
-        if (action instanceof Action.LameDuck) {
-            return Optional.of(haltServers(fault, cluster::lameDuck));
-        }
-        if (action instanceof Action.Pause) {
-            return Optional.of(haltServers(fault, cluster::pause));
+        if (ProcessFaultInjector.supports(action)) {
+            return Optional.of(processes.apply(action, fault));
         }
         if (action instanceof Action.Wipe wipe) {
             servers.forEach(wipe.metaOnly() ? groupFaults::wipeMeta : cluster::wipe);
@@ -336,7 +308,7 @@ public final class FaultInjector {
             return Optional.of(() -> undoActions.forEach(Runnable::run));
         }
         if (action instanceof Action.Restart restart) {
-            servers.forEach(s -> restart(s, restart.downMicros() + restart.recoveryMicros()));
+            servers.forEach(s -> processes.restart(s, restart.downMicros() + restart.recoveryMicros()));
             return Optional.empty();
         }
         if (action instanceof Action.Upgrade upgrade) {
@@ -352,7 +324,7 @@ public final class FaultInjector {
             return undo.map(repair -> () -> {
                 repair.run();
                 if (action instanceof Action.IoError) {
-                    servers.forEach(this::restartAfterDiskRepair);
+                    servers.forEach(processes::restartAfterDiskRepair);
                 }
             });
         }
@@ -373,135 +345,10 @@ public final class FaultInjector {
                 .toList();
     }
 
-    private Runnable haltServers(AppliedFault fault, Consumer<SimServer> haltAction) {
-        return haltServers(fault, Optional.empty(), s -> halt(fault, s, haltAction));
-    }
-
-    /**
-     * Stops or pauses the fault's servers, either now or at a crash point. Returns the undo action, which skips servers
-     * that a later action has started or halted.
-     */
-    private Runnable haltServers(
-            AppliedFault fault, Optional<Action.CrashTrigger> during, Consumer<SimServer> haltAction) {
-        List<Runnable> cancelActions = new ArrayList<>();
-        for (SimServer server : fault.servers) {
-            if (during.isPresent()) {
-                cancelActions.add(haltAtCrashPoint(during.get(), server, () -> haltAction.accept(server)));
-            } else {
-                haltAction.accept(server);
-            }
-        }
-        return () -> {
-            cancelActions.forEach(Runnable::run);
-            List.copyOf(fault.halted).forEach(this::resumeOrStart);
-        };
-    }
-
-    private Runnable haltAtCrashPoint(Action.CrashTrigger crash, SimServer server, Runnable haltAction) {
-        CrashPoints.Point point = CrashPoints.Point.valueOf(crash.point().name());
-        return cluster.crashPoints().arm(server, point, crash.occurrence(), () -> {
-            output.onClusterEvent(
-                    context.time(), server.name() + " crashes " + crash.point().keyword());
-            haltAction.run();
-        });
-    }
-
-    private void halt(AppliedFault fault, SimServer server, Consumer<SimServer> haltAction) {
-        release(server);
-        restartOnResume.remove(server);
-        fault.markHalted(server);
-        haltAction.accept(server);
-    }
-
-    /** Detaches the server from earlier process faults, so that undoing them no longer affects it. */
-    private void release(SimServer server) {
-        applied.forEach(fault -> fault.release(server, cluster.now()));
-    }
-
-    /**
-     * Powers off the server at a random time within the action's window, unless it is already off or the fault has
-     * ended.
-     */
-    private void powerOff(AppliedFault fault, SimServer server, Action.PowerOff powerOff) {
-        UnsyncedWritePolicy mode = toUnsyncedMode(powerOff.unsynced());
-        long delay = powerOff.withinMicros() == 0 ? 0 : context.nextRandomMicros(powerOff.withinMicros());
-        if (delay == 0) {
-            halt(fault, server, s -> cluster.powerOff(s, mode));
-            return;
-        }
-        cluster.loop().at(cluster.now() + delay, () -> {
-            if (fault.isActive() && server.state() != ServerState.POWER_OFF) {
-                halt(fault, server, s -> cluster.powerOff(s, mode));
-            }
-        });
-    }
-
-    private static UnsyncedWritePolicy toUnsyncedMode(FaultOptions.UnsyncedWrites unsynced) {
-        return switch (unsynced) {
-            case LOSE -> UnsyncedWritePolicy.LOSE;
-            case KEEP -> UnsyncedWritePolicy.KEEP;
-            case PREFIX -> UnsyncedWritePolicy.PREFIX;
-            case TORN -> UnsyncedWritePolicy.TORN;
-        };
-    }
-
     /** Frees the disk and restarts the server, as an operator would, because a server does not retry a failed write. */
     private void freeDiskAndRestart(SimServer server) {
         cluster.setDiskFull(server, false);
-        restartAfterDiskRepair(server);
-    }
-
-    /**
-     * Restarts a running server. A paused server restarts when it is resumed; one that is shutting down is left to
-     * stop.
-     */
-    private void restartAfterDiskRepair(SimServer server) {
-        if (server.isPaused()) {
-            restartOnResume.add(server);
-        } else if (server.state() == ServerState.UP) {
-            restart(server, 0);
-        }
-    }
-
-    private void resumeOrStart(SimServer server) {
-        release(server);
-        if (server.isPaused()) {
-            cluster.resume(server);
-            if (restartOnResume.remove(server)) {
-                restart(server, 0);
-                return;
-            }
-        }
-        if (isShuttingDown(server)) {
-            cluster.exitNow(server);
-        }
-        if (!server.isRunning()) {
-            cluster.start(server);
-        }
-    }
-
-    /** Starts a server. It stays unreachable while it reads its files and for {@code extraRecoveryMicros} µs beyond that. */
-    private void start(SimServer server, long extraRecoveryMicros) {
-        release(server);
-        long recovery = disks.recoveryReadMicros(server) + extraRecoveryMicros;
-        if (recovery == 0) {
-            cluster.start(server);
-        } else {
-            startAfter(server, recovery);
-        }
-    }
-
-    private void restart(SimServer server, long downMicros) {
-        release(server);
-        if (server.isRunning() && !isShuttingDown(server)) {
-            cluster.stop(server);
-        }
-        startAfter(server, downMicros);
-    }
-
-    private static boolean isShuttingDown(SimServer server) {
-        return server.isRunning()
-                && (server.state() == ServerState.LAME_DUCK || server.state() == ServerState.STOPPING);
+        processes.restartAfterDiskRepair(server);
     }
 
     private void upgrade(SimServer server, RaftProfile to) {
@@ -509,28 +356,14 @@ public final class FaultInjector {
             versions.add(to);
         }
         server.upgrade(to);
-        restart(server, Micros.SECOND);
-    }
-
-    private void startAfter(SimServer server, long micros) {
-        int startCount = server.startCount();
-        cluster.loop().at(cluster.now() + micros, () -> {
-            boolean halted = applied.stream().anyMatch(fault -> fault.halted.contains(server));
-            if (halted || server.startCount() != startCount) {
-                return;
-            }
-            if (server.isRunning()) {
-                cluster.exitNow(server);
-            }
-            cluster.start(server);
-        });
+        processes.restart(server, Micros.SECOND);
     }
 
     private void applyRecovery(Action action, List<SimServer> servers) {
         if (action instanceof Action.Start start) {
-            servers.forEach(s -> start(s, start.recoveryMicros()));
+            servers.forEach(s -> processes.start(s, start.recoveryMicros()));
         } else if (action instanceof Action.Resume) {
-            servers.forEach(this::resumeOrStart);
+            servers.forEach(processes::resumeOrStart);
         } else if (action instanceof Action.AddServer added) {
             SimServer newServer = cluster.add(ClusterSpecFactory.server(context.scenario(), added));
             LinkConfigurer.apply(context.scenario().network(), cluster, newServer);
@@ -560,7 +393,7 @@ public final class FaultInjector {
     }
 
     /** Undoes a fault. Does nothing if it is irreversible or already undone. */
-    void undo(AppliedFault fault) {
+    private void undo(AppliedFault fault) {
         if (fault.undo.isPresent()) {
             fault.undo.get().run();
             fault.markUndone(cluster.now());
@@ -569,7 +402,7 @@ public final class FaultInjector {
     }
 
     /** Returns the most recently injected fault. */
-    Optional<AppliedFault> lastApplied() {
+    private Optional<AppliedFault> lastApplied() {
         return applied.isEmpty() ? Optional.empty() : Optional.of(applied.get(applied.size() - 1));
     }
 
@@ -580,17 +413,18 @@ public final class FaultInjector {
     public OptionalLong lastFaultTime(SimServer server, long until) {
         OptionalLong paused = applied.stream()
                 .filter(fault -> fault.kind.equals("pause") && fault.servers.contains(server))
-                .filter(fault -> fault.appliedAt <= until && fault.undoneAt().orElse(Long.MAX_VALUE) >= until)
-                .mapToLong(fault -> fault.appliedAt)
+                .filter(fault -> fault.appliedAt() <= until && fault.undoneAt().orElse(Long.MAX_VALUE) >= until)
+                .mapToLong(fault -> fault.appliedAt())
                 .findFirst();
         return paused.isPresent()
                 ? paused
                 : applied.stream()
-                        .filter(fault -> fault.appliedAt <= until && fault.affects(server))
-                        .mapToLong(fault -> fault.appliedAt)
+                        .filter(fault -> fault.appliedAt() <= until && fault.affects(server))
+                        .mapToLong(fault -> fault.appliedAt())
                         .max();
     }
 
+    /** Returns the fault with an ID such as {@code F1}. */
     public Optional<AppliedFault> byId(String id) {
         return applied.stream().filter(f -> f.id.equals(id)).findFirst();
     }
@@ -610,7 +444,7 @@ public final class FaultInjector {
     public List<String> describeRecent(int count) {
         List<String> texts = new ArrayList<>();
         for (AppliedFault fault : applied.subList(Math.max(0, applied.size() - count), applied.size())) {
-            texts.add(fault.id + " " + DurationFormat.format(context.toRunTime(fault.appliedAt)) + " " + fault.kind
+            texts.add(fault.id + " " + DurationFormat.format(context.toRunTime(fault.appliedAt())) + " " + fault.kind
                     + " " + String.join(" ", names(fault.servers)));
         }
         return texts;
@@ -634,7 +468,7 @@ public final class FaultInjector {
         for (SimServer server : cluster.servers()) {
             cluster.crashPoints().disarm(server);
             if (!excluded.contains(server) && (server.isPaused() || !leaveDown.contains(server))) {
-                resumeOrStart(server);
+                processes.resumeOrStart(server);
             }
         }
     }

@@ -21,12 +21,9 @@ import wavetank.sim.scenario.FaultOptions.MessageKind;
 import wavetank.sim.scenario.FaultOptions.PartitionMode;
 
 /** Injects network faults: partitions, isolation, slow or clogged links, and dropped messages. */
-public final class NetworkFaultInjector {
+final class NetworkFaultInjector {
     /** The fault kinds that {@code heal} applies to. */
     static final List<String> KINDS = List.of("partition", "isolate", "cut gateway", "slow", "clog", "swizzle", "drop");
-
-    public static final List<MessageKind> RAFT_MESSAGE_KINDS =
-            List.copyOf(EnumSet.range(MessageKind.VOTE_REQUEST, MessageKind.SNAPSHOT));
 
     /** The messages that one {@code drop} fault discards. Compared by identity. */
     private static final class DropRule {

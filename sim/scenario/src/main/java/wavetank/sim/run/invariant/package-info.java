@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** Connects the invariant checkers to a run, decides whether a finding fails it, and checks liveness at the end. */
 @NullMarked
 package wavetank.sim.run.invariant;
 

@@ -3,20 +3,21 @@ package wavetank.sim.run.nemesis;
 import static wavetank.core.kernel.Micros.MILLISECOND;
 import static wavetank.core.kernel.Micros.MINUTE;
 
+import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.IntUnaryOperator;
-import wavetank.sim.run.fault.DiskFaultInjector;
-import wavetank.sim.run.fault.NetworkFaultInjector;
 import wavetank.sim.scenario.Action;
 import wavetank.sim.scenario.FaultOptions;
 import wavetank.sim.scenario.FaultOptions.Direction;
 import wavetank.sim.scenario.FaultOptions.DiskOperation;
 import wavetank.sim.scenario.FaultOptions.FileKind;
+import wavetank.sim.scenario.FaultOptions.MessageKind;
 import wavetank.sim.scenario.FaultOptions.PartitionMode;
 import wavetank.sim.scenario.FaultOptions.UnsyncedWrites;
 import wavetank.sim.scenario.LinkSelector;
@@ -50,7 +51,10 @@ final class NemesisActions {
     private static final int CHUNK_BYTES = 4096;
 
     private static final FileKind[] ALL_FILES = FileKind.values();
-    private static final FileKind[] APPEND_ONLY_FILES = DiskFaultInjector.APPEND_ONLY_FILES.toArray(FileKind[]::new);
+    private static final FileKind[] APPEND_ONLY_FILES =
+            Arrays.stream(ALL_FILES).filter(FileKind::isAppendOnly).toArray(FileKind[]::new);
+    private static final MessageKind[] RAFT_MESSAGE_KINDS =
+            EnumSet.range(MessageKind.VOTE_REQUEST, MessageKind.SNAPSHOT).toArray(MessageKind[]::new);
     private static final FileKind[] SYNCED_FILES = {FileKind.MESSAGE_BLOCKS, FileKind.RAFT_LOG, FileKind.VOTE_FILE};
     private static final FileKind[] WRITTEN_FILES = {FileKind.RAFT_LOG, FileKind.VOTE_FILE};
 
@@ -200,8 +204,7 @@ final class NemesisActions {
 
     /** Returns a fault that drops some or all of one kind of Raft message sent by the victims. */
     private static Action drop(ServerSelector victims, IntUnaryOperator random) {
-        FaultOptions.MessageKind kind = NetworkFaultInjector.RAFT_MESSAGE_KINDS.get(
-                random.applyAsInt(NetworkFaultInjector.RAFT_MESSAGE_KINDS.size()));
+        MessageKind kind = pickRandom(RAFT_MESSAGE_KINDS, random);
         return new Action.Drop(List.of(kind), victims, new ServerSelector.All(), 1.0 / (1 << random.applyAsInt(4)));
     }
 

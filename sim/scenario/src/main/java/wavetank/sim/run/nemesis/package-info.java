@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** The nemesis: random faults whose kinds, times and targets are determined by the seed. */
 @NullMarked
 package wavetank.sim.run.nemesis;
 

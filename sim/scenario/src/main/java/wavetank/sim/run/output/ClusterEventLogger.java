@@ -251,16 +251,11 @@ public final class ClusterEventLogger implements ClusterObserver {
             }
         }
         if (added.isEmpty() && !removed.isEmpty()) {
-            log(group.text() + ": " + String.join(", ", removed) + verb(removed, " leave")
-                    + ", nobody takes the place");
+            log(group.text() + ": " + String.join(", ", removed) + " removed without a replacement");
         } else if (!added.isEmpty()) {
-            String replacing = removed.isEmpty() ? "" : " in place of " + String.join(", ", removed);
-            log(group.text() + ": " + String.join(", ", added) + verb(added, " join") + replacing);
+            String replacing = removed.isEmpty() ? "" : ", replacing " + String.join(", ", removed);
+            log(group.text() + ": " + String.join(", ", added) + " added" + replacing);
         }
-    }
-
-    private static String verb(List<String> subjects, String plural) {
-        return subjects.size() == 1 ? plural + "s" : plural;
     }
 
     private void checkJoiningPeers() {
@@ -281,8 +276,8 @@ public final class ClusterEventLogger implements ClusterObserver {
                 long joinedAt = groupState.joining.remove(peer);
                 joining--;
                 catchUpTimes.add(context.cluster().now() - joinedAt);
-                log(group.text() + ": " + displayName(peer) + " current ("
-                        + DurationFormat.formatSeconds(context.cluster().now() - joinedAt) + ")");
+                log(group.text() + ": " + displayName(peer) + " caught up in "
+                        + DurationFormat.formatSeconds(context.cluster().now() - joinedAt));
             }
         }
     }

@@ -1,4 +1,7 @@
-/** TODO: describe the package. */
+/**
+ * The events and the result of a run, and their text format. Implement {@link wavetank.sim.run.output.RunOutput} to
+ * receive them.
+ */
 @NullMarked
 package wavetank.sim.run.output;
 

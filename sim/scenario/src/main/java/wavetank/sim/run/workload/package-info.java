@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** Simulated clients that publish, consume, get, delete and purge messages during a run. */
 @NullMarked
 package wavetank.sim.run.workload;
 

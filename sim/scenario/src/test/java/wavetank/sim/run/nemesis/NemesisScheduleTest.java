@@ -6,6 +6,7 @@ import static wavetank.core.kernel.Micros.SECOND;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -79,7 +80,7 @@ final class NemesisScheduleTest {
     /** Each seed omits some kinds of fault, so that the others occur more often. */
     @Test
     void swarmVariesFaultsAndRatesBySeed() {
-        Set<Set<NemesisSpec.FaultType>> subsets = new java.util.HashSet<>();
+        Set<Set<NemesisSpec.FaultType>> subsets = new HashSet<>();
         int few = 0;
         int many = 0;
         for (long seed = 0; seed < 200; seed++) {

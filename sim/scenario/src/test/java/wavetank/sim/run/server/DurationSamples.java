@@ -2,6 +2,7 @@ package wavetank.sim.run.server;
 
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongList;
+import java.util.Arrays;
 import java.util.Locale;
 
 /** A set of measured durations in µs. */
@@ -35,7 +36,7 @@ final class DurationSamples {
 
     private long quantile(double fraction) {
         long[] sorted = values.toLongArray();
-        java.util.Arrays.sort(sorted);
+        Arrays.sort(sorted);
         return sorted[(int) Math.round(fraction * (sorted.length - 1))];
     }
 

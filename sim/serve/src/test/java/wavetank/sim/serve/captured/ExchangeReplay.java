@@ -421,7 +421,7 @@ final class ExchangeReplay {
      *   <li>{@code kill, start, stop, pause, resume, wipe, restart, lame-duck} followed by servers
      *   <li>{@code wish servers leader|-}, {@code wish none}: set or clear the placement and leader override
      *   <li>{@code lead group server}: make the server the group's leader
-     *   <li>{@code publish server subject count size}: publish and wait for PubAcks; {@code publishWithoutAck} does not wait
+     *   <li>{@code publish server subject count size}: publish and wait for PubAcks; {@code offer} does not wait
      *   <li>{@code ask user server subject body}: send a request that was not captured
      *   <li>{@code clients server count}: connect idle clients
      *   <li>{@code current group replicas}: wait until the replicas are current

@@ -4,6 +4,7 @@ import static wavetank.core.kernel.Micros.SECOND;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,7 +104,7 @@ final class PlanReplay {
 
     private static List<String> lines(String plan) {
         try {
-            return java.nio.file.Files.readAllLines(Path.of("sim", "conformance", "tool", plan + ".plan")).stream()
+            return Files.readAllLines(Path.of("sim", "conformance", "tool", plan + ".plan")).stream()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .toList();
         } catch (IOException e) {
