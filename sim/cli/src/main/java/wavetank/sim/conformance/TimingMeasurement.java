@@ -49,14 +49,17 @@ public record TimingMeasurement(
     private static final Map<String, String> NOTES = Map.ofEntries(
             Map.entry(
                     "f-0",
-                    "bimodal (1-1.5 s and 2-2.5 s); share in the later mode: real 15/30, other series 8/16 when idle and 31/180 at load 2-11, simulated 2/5"),
+                    "bimodal (1-1.5 s and 2-2.5 s); share in the later mode: real 15/30, other series"
+                            + " 8/16 when idle and 31/180 at load 2-11, simulated 2/5"),
             Map.entry(
                     "f-100k",
-                    "only 10 real samples; the leader's log is sized to match their four catch-up rounds; six more samples with a shorter log took 8.1-9.5 s"),
+                    "only 10 real samples; the leader's log is sized to match their four catch-up rounds;"
+                            + " six more samples with a shorter log took 8.1-9.5 s"),
             Map.entry("g", "real: 30 samples, plus 60 at load 4-11"),
             Map.entry(
                     "g2",
-                    "real: 25 samples, plus 60 at load 2-7; the 30 samples of one cluster are correlated, so the median needs at least 500 seeds"),
+                    "real: 25 samples, plus 60 at load 2-7; the 30 samples of one cluster are correlated,"
+                            + " so the median needs at least 500 seeds"),
             Map.entry("f-0any", "real: a separate series of 60 samples on an idle machine, 27 of them above 2 s"),
             Map.entry("d-T3q", "real: a separate series of 120 samples"),
             Map.entry("e-T3q", "real: a separate series of 120 samples"),

@@ -70,7 +70,8 @@ final class JepsenTableTest {
 
     @Test
     void pageListsEveryScenarioWithoutFailures() throws IOException {
-        Map<String, Row> documented = rows(Files.readAllLines(Path.of("docs", "jepsen.md")));
+        Map<String, Row> documented =
+                rows(Files.readAllLines(Path.of("docs", "how-to", "reproduce-jepsen-findings.md")));
         List<String> titles = ScenarioFiles.load(
                         List.of("scenarios/jepsen"),
                         Optional.empty(),

@@ -27,7 +27,8 @@ final class QuorumLossImpact {
 
     String describe() {
         if (group instanceof GroupRef.Meta) {
-            return "create, update and delete requests fail with 10008 on servers that have detected the loss of the leader, and time out otherwise";
+            return "create, update and delete requests fail with 10008 on servers that have detected the"
+                    + " loss of the leader, and time out otherwise";
         }
         return group instanceof GroupRef.Stream
                 ? "publishes are not acknowledged; "

@@ -250,8 +250,8 @@ final class ClusterSetup {
     }
 
     /**
-     * Advances a new consumer past all but the last {@code unprocessed} of its pending messages. Assumes that they share one
-     * subject.
+     * Advances a new consumer past all but the last {@code unprocessed} of its pending messages. Assumes that they
+     * share one subject.
      */
     private void skipProcessed(StreamSpec stream, ConsumerInfo consumer, long unprocessed) {
         long processed = consumer.numPending() - unprocessed;

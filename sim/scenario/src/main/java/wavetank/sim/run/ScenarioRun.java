@@ -64,8 +64,8 @@ import wavetank.sim.trace.TraceWriter;
 /**
  * One run of a scenario with one seed, from an empty cluster to the result.
  *
- * <p>Use {@link #run} for a complete run, or {@link #startInteractive()} followed by {@link #execute(TimelineEntry)} to drive the run
- * interactively. t0 is the virtual time at which setup ends. Not thread-safe.
+ * <p>Use {@link #run} for a complete run, or {@link #startInteractive()} followed by {@link #execute(TimelineEntry)} to
+ * drive the run interactively. t0 is the virtual time at which setup ends. Not thread-safe.
  */
 public final class ScenarioRun {
     /** Number of recent faults listed in a violation report. */
@@ -372,7 +372,9 @@ public final class ScenarioRun {
         startInteractive(0);
     }
 
-    /** Like {@link #startInteractive()}, but delays t0 until at least {@code earliest} µs after the scenario's epoch. */
+    /**
+     * Like {@link #startInteractive()}, but delays t0 until at least {@code earliest} µs after the scenario's epoch.
+     */
     public void startInteractive(long earliest) {
         requireSupported(scenario);
         new ClusterSetup(context).run();
@@ -461,8 +463,8 @@ public final class ScenarioRun {
      * Explains an aspect of the current cluster state without changing it.
      *
      * @param words the arguments of {@code explain}
-     * @throws wavetank.sim.explain.InvalidQuestionException if the arguments are invalid or name something that does not
-     *     exist
+     * @throws wavetank.sim.explain.InvalidQuestionException if the arguments are invalid or name something that does
+     *     not exist
      */
     public Explanation explain(List<String> words) {
         return new Explainer(explainContext()).explain(words);

@@ -15,8 +15,8 @@ import wavetank.sim.scenario.Action;
 import wavetank.sim.scenario.FaultOptions;
 
 /**
- * Kills, powers off, stops, pauses and restarts servers. It tracks which fault keeps each server halted, so that the end
- * of one fault does not undo a later action on the same server.
+ * Kills, powers off, stops, pauses and restarts servers. It tracks which fault keeps each server halted, so that the
+ * end of one fault does not undo a later action on the same server.
  */
 final class ProcessFaultInjector {
     private final RunContext context;
@@ -164,7 +164,10 @@ final class ProcessFaultInjector {
         }
     }
 
-    /** Starts a server. It stays unreachable while it reads its files and for {@code extraRecoveryMicros} µs beyond that. */
+    /**
+     * Starts a server. It stays unreachable while it reads its files and for {@code extraRecoveryMicros} µs beyond
+     * that.
+     */
     void start(SimServer server, long extraRecoveryMicros) {
         release(server);
         long recovery = disks.recoveryReadMicros(server) + extraRecoveryMicros;

@@ -18,8 +18,8 @@ import wavetank.sim.scenario.ServerSelector;
 import wavetank.sim.scenario.TimelineEntry;
 
 /**
- * Injects the faults of a {@link NemesisSchedule} from the event loop, independently of the timeline. Each fault is undone
- * after the configured recovery time.
+ * Injects the faults of a {@link NemesisSchedule} from the event loop, independently of the timeline. Each fault is
+ * undone after the configured recovery time.
  */
 public final class NemesisDriver {
     private final RunContext context;

@@ -35,8 +35,8 @@ public final class ClusterEventLogger implements ClusterObserver {
      * @param leaderlessMicros time without a leader in µs, or -1 if unknown
      * @param deposed index of the previous leader if it kept running but was cut off; -1 if it stopped or stepped
      *     down voluntarily
-     * @param lastQuorumContact virtual time (µs) of the previous leader's last contact with a quorum, or {@link Micros#NEVER}
-     *     if unknown
+     * @param lastQuorumContact virtual time (µs) of the previous leader's last contact with a quorum, or
+     *     {@link Micros#NEVER} if unknown
      */
     public record Election(
             GroupRef group, String leader, long at, long leaderlessMicros, int deposed, long lastQuorumContact) {

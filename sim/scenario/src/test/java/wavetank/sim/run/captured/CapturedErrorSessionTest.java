@@ -14,8 +14,8 @@ import wavetank.sim.run.command.CommandResult;
 /**
  * Checks that failing CLI commands print the same errors as against a real cluster.
  *
- * <p>A session file consists of blocks: {@code $ command} followed by {@code = exit status} and a {@link OutputPattern} of the
- * output, or one of {@code ! kill servers}, {@code ! start servers} and {@code ! wait seconds}.
+ * <p>A session file consists of blocks: {@code $ command} followed by {@code = exit status} and a {@link OutputPattern}
+ * of the output, or one of {@code ! kill servers}, {@code ! start servers} and {@code ! wait seconds}.
  */
 final class CapturedErrorSessionTest {
     /** With this seed, the error wins the race between the responses to a purge, as in the capture. */

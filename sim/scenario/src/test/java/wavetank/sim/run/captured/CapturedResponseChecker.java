@@ -20,7 +20,10 @@ import wavetank.sim.run.TestSubscriber;
 import wavetank.sim.run.command.SimConnection;
 import wavetank.sim.wire.HeaderBlock;
 
-/** Asks a cluster what real servers were asked, and compares the answers; see {@code sim/conformance/api/capture.py}. */
+/**
+ * Replays requests captured from real servers and compares the responses. See {@code sim/conformance/api/capture.py}
+ * for the format.
+ */
 public final class CapturedResponseChecker {
     /** Words that a capture uses for a long success response, for "no responders" and for a timeout. */
     private static final Set<String> PLACEHOLDERS = Set.of("fine", "nobody", "silence");

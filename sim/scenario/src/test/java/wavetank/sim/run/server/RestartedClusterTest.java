@@ -11,7 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import wavetank.sim.cluster.SimServer;
 import wavetank.sim.run.ClusterFixture;
 
-/** What is there after all servers were killed and started again, as seen on three real ones ({@code sim/conformance/tool/commands/restarts.txt}). */
+/**
+ * What is there after all servers were killed and started again, as seen on three real ones
+ * ({@code sim/conformance/tool/commands/restarts.txt}).
+ */
 final class RestartedClusterTest {
     private final ClusterFixture fixture = ClusterFixture.start(
             """

@@ -39,8 +39,8 @@ import wavetank.sim.serve.ServedRun;
 
 /**
  * Replays the captured sessions with the real {@code nats} CLI against simulated servers, and compares its output
- * except for what {@link OutputMasks} hides. {@code exchanges/tool.txt} lists other known differences with reasons. The test
- * is skipped if the CLI is not installed; {@code .ci/run} installs it.
+ * except for what {@link OutputMasks} hides. {@code exchanges/tool.txt} lists other known differences with reasons. The
+ * test is skipped if the CLI is not installed; {@code .ci/run} installs it.
  */
 @Tag("campaign")
 final class CapturedRealCliTest {
