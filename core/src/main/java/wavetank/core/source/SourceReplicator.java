@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ApiErrors;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
-import wavetank.core.api.common.ApiError;
 import wavetank.core.api.common.ApiTime;
 import wavetank.core.api.common.Headers;
 import wavetank.core.api.consumer.AckPolicy;
@@ -383,9 +382,8 @@ public final class SourceReplicator {
     }
 
     private boolean storeSourced(Delivery delivery) {
-        ApiError error = stream.appendSourced(
+        return stream.appendSourced(
                 new PublishRequest(map(delivery.subject()), sourcedHeaders(delivery), delivery.payload(), Inbox.NONE));
-        return error == null;
     }
 
     /** Returns the headers without the expectation and batch headers, which applied only to the origin. */

@@ -36,36 +36,35 @@ final class AtomicBatchHandler {
         long lastMessageAt;
     }
 
-    /** Listener for abandoned batches. */
-    interface AbandonListener {
+    /** The receiver of each batch's outcome. */
+    interface Callbacks {
+        /** Proposes a complete and valid batch. */
+        void proposeBatch(StreamOp.Batch batch);
+
+        /** Reports a batch that is {@code large}, {@code incomplete} or hit its {@code timeout}. */
         void onAbandoned(String id, String reason);
     }
 
     private final ServerContext env;
     private final PublishValidator validator;
     private final CounterHandler counters;
-    private final AbandonListener abandonListener;
+    private final Callbacks callbacks;
     private final SortedMap<String, Batch> staged = new TreeMap<>();
 
-    AtomicBatchHandler(
-            ServerContext env, PublishValidator validator, CounterHandler counters, AbandonListener abandonListener) {
+    AtomicBatchHandler(ServerContext env, PublishValidator validator, CounterHandler counters, Callbacks callbacks) {
         this.env = env;
         this.validator = validator;
         this.counters = counters;
-        this.abandonListener = abandonListener;
+        this.callbacks = callbacks;
     }
 
     static boolean isBatchMessage(PublishRequest publish) {
         return !publish.headers().get(ID).isEmpty();
     }
 
-    /** Builds the acknowledgment of a stored message, with the batch id and size if the message commits a batch. */
-    static ApiResponse.PubAck acknowledgment(StreamConfig config, StreamOp.Message op, long seq) {
-        String id = op.headers().get(COMMIT).isEmpty() ? "" : op.headers().get(ID);
-        boolean isBatch = !id.isEmpty();
-        int count = isBatch ? sequence(op.headers()) : 0;
-        return new ApiResponse.PubAck(
-                config.name(), "", seq, false, id, count, isBatch ? "" : CounterHandler.formatTotal(config, op));
+    /** Returns the id of the batch that a message with these headers commits, or an empty string. */
+    static String committedBatchId(Headers headers) {
+        return headers.get(COMMIT).isEmpty() ? "" : headers.get(ID);
     }
 
     /** Discards all staged batches after a leader change. */
@@ -74,36 +73,48 @@ final class AtomicBatchHandler {
     }
 
     /**
-     * Stages a message and responds to it, unless it commits its batch.
+     * Stages a message. If it commits its batch, validates and proposes the batch; otherwise responds immediately.
      *
      * @param nextSeq the sequence that the next proposed message receives
      * @param lseq the preceding sequence, including failed operations
-     * @return the complete batch to propose, or null if the batch is unfinished or rejected
      */
-    StreamOp.@Nullable Batch stage(StreamConfig config, PublishRequest publish, Inbox reply, long nextSeq, long lseq) {
-        String id = publish.headers().get(ID);
-        String commit = publish.headers().get(COMMIT);
-        ApiError error = validate(config, publish);
+    void stage(StreamConfig config, PublishRequest publish, Inbox reply, long nextSeq, long lseq) {
+        ApiError error = checkMessage(config, publish);
         if (error != null) {
-            return reject(config, reply, error);
+            reject(config, reply, error);
+            return;
         }
+        String id = publish.headers().get(ID);
         Batch batch = staged.computeIfAbsent(id, this::startBatch);
-        error = validate(publish.headers(), batch);
+        error = checkContinuation(publish.headers(), batch);
+        if (error != null) {
+            abort(id, error);
+            reject(config, reply, error);
+            return;
+        }
         batch.messages.add(publish);
         batch.lastMessageAt = env.now();
-        if (error == null && commit.isEmpty()) {
+        String commit = publish.headers().get(COMMIT);
+        if (commit.isEmpty()) {
             env.outbox().reply(reply, new ApiResponse.Success(""));
-            return null;
+            return;
         }
         staged.remove(id);
-        if (TOO_LARGE.equals(error)) {
-            abandonListener.onAbandoned(id, "large");
-        } else if (ApiErrors.ATOMIC_PUBLISH_INCOMPLETE.equals(error)) {
-            abandonListener.onAbandoned(id, "incomplete");
-        }
         List<PublishRequest> messages = commit.equals(END_OF_BATCH) ? withoutEndMarker(batch.messages) : batch.messages;
-        error = error == null ? validator.validateBatch(config, messages, nextSeq - 1) : error;
-        return error == null ? toOperation(config, messages, reply, nextSeq, lseq) : reject(config, reply, error);
+        if (validator.validateBatch(config, messages, nextSeq - 1) instanceof ValidationResult.Declined declined) {
+            env.outbox().reply(reply, declined.toResponse(config.name()));
+        } else {
+            callbacks.proposeBatch(toOperation(config, messages, reply, nextSeq, lseq));
+        }
+    }
+
+    private void abort(String id, ApiError error) {
+        staged.remove(id);
+        if (error.equals(TOO_LARGE)) {
+            callbacks.onAbandoned(id, "large");
+        } else if (error.equals(ApiErrors.ATOMIC_PUBLISH_INCOMPLETE)) {
+            callbacks.onAbandoned(id, "incomplete");
+        }
     }
 
     private Batch startBatch(String id) {
@@ -122,18 +133,16 @@ final class AtomicBatchHandler {
             env.scheduler().schedule(remaining, () -> checkTimeout(id, batch));
         } else {
             staged.remove(id);
-            abandonListener.onAbandoned(id, "timeout");
+            callbacks.onAbandoned(id, "timeout");
         }
     }
 
-    /** Sends the error to the client and returns null, since there is nothing to propose. */
-    private StreamOp.@Nullable Batch reject(StreamConfig config, Inbox reply, ApiError error) {
+    private void reject(StreamConfig config, Inbox reply, ApiError error) {
         env.outbox().reply(reply, new ApiResponse.PubFailed(config.name(), error));
-        return null;
     }
 
     /** Returns the error that rejects a message without affecting its batch, or null. */
-    private @Nullable ApiError validate(StreamConfig config, PublishRequest publish) {
+    private @Nullable ApiError checkMessage(StreamConfig config, PublishRequest publish) {
         ApiError sizeError = PublishValidator.checkSealedAndSize(config, publish);
         String id = publish.headers().get(ID);
         if (sizeError != null) {
@@ -159,7 +168,7 @@ final class AtomicBatchHandler {
     }
 
     /** Returns the error with which a message aborts its batch, or null. */
-    private static @Nullable ApiError validate(Headers headers, Batch batch) {
+    private static @Nullable ApiError checkContinuation(Headers headers, Batch batch) {
         String commit = headers.get(COMMIT);
         int sequence = sequence(headers);
         if (!commit.isEmpty() && !commit.equals("1") && !commit.equals(END_OF_BATCH)) {
@@ -205,7 +214,7 @@ final class AtomicBatchHandler {
     }
 
     /** Returns the message's sequence within its batch, or −1 if the header is missing or invalid. */
-    private static int sequence(Headers headers) {
+    static int sequence(Headers headers) {
         return (int) DigitParser.parse(headers.get(SEQUENCE), DigitParser.MAX_INT_DIGITS, -1);
     }
 }

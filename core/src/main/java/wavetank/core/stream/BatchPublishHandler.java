@@ -1,7 +1,6 @@
 package wavetank.core.stream;
 
 import org.jspecify.annotations.Nullable;
-import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
 import wavetank.core.api.stream.StreamConfig;
@@ -14,34 +13,26 @@ final class BatchPublishHandler {
     /** Idle time after which a batch is abandoned, in µs. */
     static final long IDLE_TIMEOUT = 10 * Micros.SECOND;
 
-    /** Receiver of the validated messages and batches to propose. */
-    interface Proposer {
-        void proposeAccepted(PublishRequest publish, Inbox reply);
-
-        void proposeAccepted(StreamOp.Batch batch);
+    /** The stream replica that proposes validated messages and batches. */
+    interface Callbacks extends AtomicBatchHandler.Callbacks {
+        /** Proposes one message of a fast batch. */
+        void proposeMessage(PublishRequest publish, Inbox reply);
     }
 
     private final ServerContext env;
     private final PublishValidator validator;
-    private final Proposer proposer;
     private final CounterHandler counters;
-    private final AtomicBatchHandler.AbandonListener abandonListener;
+    private final Callbacks callbacks;
 
     // Created on first use, because most streams receive no batches.
     private @Nullable AtomicBatchHandler atomic;
     private @Nullable FastBatchHandler fast;
 
-    BatchPublishHandler(
-            ServerContext env,
-            PublishValidator validator,
-            CounterHandler counters,
-            AtomicBatchHandler.AbandonListener abandonListener,
-            Proposer proposer) {
+    BatchPublishHandler(ServerContext env, PublishValidator validator, CounterHandler counters, Callbacks callbacks) {
         this.env = env;
         this.validator = validator;
-        this.proposer = proposer;
         this.counters = counters;
-        this.abandonListener = abandonListener;
+        this.callbacks = callbacks;
     }
 
     static boolean isBatchMessage(PublishRequest publish) {
@@ -50,7 +41,7 @@ final class BatchPublishHandler {
 
     private AtomicBatchHandler atomic() {
         AtomicBatchHandler handler =
-                atomic == null ? new AtomicBatchHandler(env, validator, counters, abandonListener) : atomic;
+                atomic == null ? new AtomicBatchHandler(env, validator, counters, callbacks) : atomic;
         atomic = handler;
         return handler;
     }
@@ -69,28 +60,15 @@ final class BatchPublishHandler {
      */
     void onPublish(StreamConfig config, PublishRequest publish, Inbox reply, long nextSeq, long lseq) {
         if (!FastBatchReply.isFastBatch(publish.reply())) {
-            StreamOp.Batch batch = atomic().stage(config, publish, reply, nextSeq, lseq);
-            if (batch != null) {
-                proposer.proposeAccepted(batch);
-            }
+            atomic().stage(config, publish, reply, nextSeq, lseq);
         } else if (fast().accept(config, publish, reply, nextSeq - 1)) {
-            proposer.proposeAccepted(publish, reply);
+            callbacks.proposeMessage(publish, reply);
         }
     }
 
-    /**
-     * Acknowledges a message that was stored or skipped.
-     *
-     * @param isLeader whether this replica has been announced as the leader
-     * @param isResponder whether this replica responds to clients
-     */
-    void onStored(StreamConfig config, StreamOp.Message op, long seq, boolean isLeader, boolean isResponder) {
-        if (FastBatchReply.isFastBatch(op.reply())) {
-            fast().onStored(config, op.reply(), seq, isLeader);
-        } else if (isResponder) {
-            ApiResponse.PubAck acknowledgment = AtomicBatchHandler.acknowledgment(config, op, seq);
-            env.outbox().reply(op.reply(), acknowledgment);
-        }
+    /** Advances a fast batch after one of its messages was stored, and sends any acknowledgment that is due. */
+    void onFastBatchMessageStored(StreamConfig config, Inbox reply, long seq, boolean isLeader) {
+        fast().onStored(config, reply, seq, isLeader);
     }
 
     /** Applies a configuration update. */

@@ -96,9 +96,8 @@ final class FastBatchHandler {
         if (batchReply.op() == FastBatchReply.BatchOp.START) {
             env.outbox().reply(reply, new ApiResponse.FlowAck(0, batch.ackInterval));
         }
-        ApiResponse response = validator.validate(config, publish, lastSeq);
-        if (response != null) {
-            handleNotStored(config, batch, batchReply, reply, response);
+        if (validator.validate(config, publish, lastSeq) instanceof ValidationResult.Declined declined) {
+            onDeclined(config, batch, batchReply, reply, declined);
             return false;
         }
         batch.pending++;
@@ -219,9 +218,13 @@ final class FastBatchHandler {
     }
 
     /** Handles a message that was rejected or is a duplicate. */
-    private void handleNotStored(
-            StreamConfig config, Batch batch, FastBatchReply batchReply, Inbox reply, ApiResponse response) {
-        boolean isDuplicate = response instanceof ApiResponse.PubAck;
+    private void onDeclined(
+            StreamConfig config,
+            Batch batch,
+            FastBatchReply batchReply,
+            Inbox reply,
+            ValidationResult.Declined result) {
+        boolean isDuplicate = result instanceof ValidationResult.Duplicate;
         if (isDuplicate) {
             if (batch.pending == 0) {
                 batch.lastStored = batchReply.seq();
@@ -233,16 +236,14 @@ final class FastBatchHandler {
         }
         if (!batchReply.gapOk() && batch.lastReceived == 1) {
             batches.remove(batchReply.id());
-            env.outbox()
-                    .reply(
-                            reply,
-                            response instanceof ApiResponse.PubAck ack
-                                    ? acknowledgment(config, batch, ack.seq(), true, batchReply.seq())
-                                    : response);
+            ApiResponse response = result instanceof ValidationResult.Duplicate duplicate
+                    ? acknowledgment(config, batch, duplicate.seq(), true, batchReply.seq())
+                    : result.toResponse(config.name());
+            env.outbox().reply(reply, response);
             return;
         }
-        if (response instanceof ApiResponse.PubFailed failed) {
-            env.outbox().reply(reply, new ApiResponse.FlowError(batchReply.seq(), failed.error()));
+        if (result instanceof ValidationResult.Rejected rejected) {
+            env.outbox().reply(reply, new ApiResponse.FlowError(batchReply.seq(), rejected.error()));
         }
         if (batchReply.gapOk() && !batchReply.isLast()) {
             return;

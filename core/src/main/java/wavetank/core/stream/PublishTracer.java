@@ -4,7 +4,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ApiErrors;
-import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
 import wavetank.core.api.common.ApiError;
@@ -48,11 +47,11 @@ final class PublishTracer {
      * response only if the message would be rejected or is a duplicate.
      */
     void traceOnly(StreamConfig config, PublishRequest publish, Inbox reply, long lastSeq, boolean isRetained) {
-        ApiResponse response = validator.validateUnreplicated(config, publish, lastSeq, false);
+        ValidationResult result = validator.validateUnreplicated(config, publish, lastSeq, false);
         PublishTrace trace = publish.trace();
-        if (response != null) {
-            env.outbox().reply(reply, response);
-            onNotProposed(config, publish, response, true);
+        if (result instanceof ValidationResult.Declined declined) {
+            env.outbox().reply(reply, declined.toResponse(config.name()));
+            onDeclined(config, publish, declined, true);
         } else if (trace != null) {
             trace.onResult(config.name(), publish.subject(), isRetained, "");
         }
@@ -90,10 +89,11 @@ final class PublishTracer {
     }
 
     /** Reports a rejected or duplicate message. {@code isUnreplicated} selects the wording of an unreplicated stream. */
-    void onNotProposed(StreamConfig config, PublishRequest publish, ApiResponse response, boolean isUnreplicated) {
+    void onDeclined(
+            StreamConfig config, PublishRequest publish, ValidationResult.Declined result, boolean isUnreplicated) {
         PublishTrace trace = publish.trace();
         if (trace != null) {
-            ApiError error = response instanceof ApiResponse.PubFailed failed ? failed.error() : null;
+            ApiError error = result instanceof ValidationResult.Rejected rejected ? rejected.error() : null;
             boolean reachedStore = isUnreplicated && error != null && isStoreError(error);
             trace.onResult(
                     config.name(),

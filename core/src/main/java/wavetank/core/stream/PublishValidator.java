@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import wavetank.core.api.ApiErrors;
-import wavetank.core.api.ApiResponse;
 import wavetank.core.api.Inbox;
 import wavetank.core.api.ServerContext;
 import wavetank.core.api.common.ApiError;
@@ -57,48 +56,48 @@ final class PublishValidator {
     // ---- check order
 
     /**
-     * Validates a client's message on a replicated stream. Returns the response to a rejected or duplicate message, or
-     * null if it is accepted.
+     * Validates a client's message on a replicated stream.
      *
      * @param lastSeq the sequence before the one that the message would receive
      */
-    @Nullable
-    ApiResponse validate(StreamConfig config, PublishRequest publish, long lastSeq) {
+    ValidationResult validate(StreamConfig config, PublishRequest publish, long lastSeq) {
         ApiError error = checkMessage(config, publish);
-        long duplicateSeq = error == null ? findDuplicate(publish) : 0;
-        if (error == null && duplicateSeq == 0) {
-            error = checkAgainstState(config, publish, lastSeq, NO_INFLIGHT);
+        if (error != null) {
+            return new ValidationResult.Rejected(error);
         }
-        return validate(config, error, duplicateSeq);
+        long duplicateSeq = findDuplicate(publish);
+        if (duplicateSeq > 0) {
+            return new ValidationResult.Duplicate(duplicateSeq);
+        }
+        error = checkAgainstState(config, publish, lastSeq, NO_INFLIGHT);
+        return error == null ? ValidationResult.ACCEPTED : new ValidationResult.Rejected(error);
     }
 
     /**
-     * Validates a client's message on an unreplicated stream. {@code isRetained} is false if the message would only consume
-     * a sequence.
+     * Validates a client's message on an unreplicated stream.
+     *
+     * @param lastSeq the sequence before the one that the message would receive
+     * @param isRetained false if the message would only consume a sequence
      */
-    @Nullable
-    ApiResponse validateUnreplicated(StreamConfig config, PublishRequest publish, long lastSeq, boolean isRetained) {
+    ValidationResult validateUnreplicated(
+            StreamConfig config, PublishRequest publish, long lastSeq, boolean isRetained) {
         ApiError error = checkBeforeDedupe(config, publish, lastSeq);
-        long duplicateSeq = error == null ? findDuplicate(publish) : 0;
-        if (error == null && duplicateSeq == 0) {
-            error = checkAfterDedupe(config, publish);
+        if (error != null) {
+            return new ValidationResult.Rejected(error);
         }
-        if (error == null && duplicateSeq == 0 && isRetained) {
+        long duplicateSeq = findDuplicate(publish);
+        if (duplicateSeq > 0) {
+            return new ValidationResult.Duplicate(duplicateSeq);
+        }
+        error = checkAfterDedupe(config, publish);
+        if (error == null && isRetained) {
             error = checkStorable(config, publish);
         }
-        return validate(config, error, duplicateSeq);
+        return error == null ? ValidationResult.ACCEPTED : new ValidationResult.Rejected(error);
     }
 
-    private static @Nullable ApiResponse validate(StreamConfig config, @Nullable ApiError error, long duplicateSeq) {
-        if (error != null) {
-            return new ApiResponse.PubFailed(config.name(), error);
-        }
-        return duplicateSeq > 0 ? new ApiResponse.PubAck(config.name(), "", duplicateSeq, true) : null;
-    }
-
-    /** Returns the first error of any message in an atomic batch, which rejects the whole batch, or null. */
-    @Nullable
-    ApiError validateBatch(StreamConfig config, List<PublishRequest> messages, long lastSeq) {
+    /** Validates the messages of an atomic batch. The first invalid or duplicate message rejects the whole batch. */
+    ValidationResult validateBatch(StreamConfig config, List<PublishRequest> messages, long lastSeq) {
         InflightMessages batch = new InflightMessages();
         for (PublishRequest publish : messages) {
             ApiError error = publish.headers().get(EXPECTED_LAST_MSG_ID).isEmpty()
@@ -111,22 +110,18 @@ final class PublishValidator {
                 error = checkAgainstState(config, publish, lastSeq + batch.messages(), batch);
             }
             if (error != null) {
-                return error;
+                return new ValidationResult.Rejected(error);
             }
             batch.add(publish.subject(), publish.headers(), size(config, publish));
         }
-        return null;
+        return ValidationResult.ACCEPTED;
     }
 
-    /**
-     * Returns the error for a sourced message, or null. Expectation headers are ignored because they applied to the
-     * origin.
-     */
-    @Nullable
-    ApiError validateSourced(StreamConfig config, PublishRequest publish) {
-        ApiError error = checkSealedAndSize(config, publish);
-        error = error == null ? counters.validateTotal(config, publish) : error;
-        return error == null ? checkDiscardNew(config, publish, NO_INFLIGHT) : error;
+    /** Returns whether a sourced message is valid. Expectation headers are ignored because they applied to the origin. */
+    boolean acceptsSourced(StreamConfig config, PublishRequest publish) {
+        return checkSealedAndSize(config, publish) == null
+                && counters.validateTotal(config, publish) == null
+                && checkDiscardNew(config, publish, NO_INFLIGHT) == null;
     }
 
     /**

@@ -29,11 +29,13 @@ import wavetank.core.stream.store.StreamStore;
 /**
  * One replica of a stream (NATS {@code stream}, {@code monitorStream}).
  *
- * <p>The leader of a replicated stream validates each published message and proposes it to Raft. Once the entry
- * commits, every replica stores the message and the leader acknowledges it. An unreplicated (R1) stream has no Raft
- * node: it is always the leader and stores messages immediately.
+ * <p>A published message enters at {@link #onPublish} and takes four steps. The leader runs {@link #validate} and
+ * {@link #propose}. Once Raft commits the entry, every replica stores the message in {@link #apply}, and the leader
+ * sends the PubAck in {@link #acknowledge}.
+ *
+ * <p>An unreplicated (R1) stream has no Raft node: it is always the leader and stores messages immediately.
  */
-public final class StreamNode implements StateMachine, StreamCatchupReceiver.Replica, BatchPublishHandler.Proposer {
+public final class StreamNode implements StateMachine, StreamCatchupReceiver.Replica {
     private final ServerContext env;
     private final String account;
     private final StreamListener listener;
@@ -89,9 +91,8 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         this.counters = new CounterHandler(store);
         this.validator = new PublishValidator(env, store, duplicates, counters);
         this.removals = new RemovalHandler(env, this, listener, validator);
-        this.batches = new BatchPublishHandler(
-                env, validator, counters, (id, reason) -> listener.onBatchAbandoned(this, id, reason), this);
-        this.messageScheduler = new MessageScheduler(env, store, scheduled -> propose(scheduled, Inbox.NONE));
+        this.batches = new BatchPublishHandler(env, validator, counters, new BatchCallbacks());
+        this.messageScheduler = new MessageScheduler(env, store, scheduled -> proposeUnchanged(scheduled, Inbox.NONE));
         this.catchupReceiver = new StreamCatchupReceiver(env, this, channel);
         this.catchupSender = new StreamCatchupSender(env, store, channel);
         this.mapping = SubjectMapping.of(config.subjectTransform());
@@ -168,7 +169,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
 
     @Override
     public RaftMember member() {
-        assert member != null : name() + " has no RAFT node";
+        assert member != null : name() + " has no Raft node";
         return member;
     }
 
@@ -210,7 +211,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         return store.state(env.clock(), withDeleted, subjectsFilter);
     }
 
-    // ---- publishing
+    // ---- validating and proposing
 
     /** Handles a published message. A replica that is not the leader drops it silently. */
     public void onPublish(PublishRequest request) {
@@ -224,56 +225,46 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
             return;
         }
         ApiError limitError = checkResourceLimits(publish);
-        if (limitError == null && BatchPublishHandler.isBatchMessage(publish)) {
+        if (limitError != null) {
+            decline(publish, reply, new ValidationResult.Rejected(limitError));
+        } else if (BatchPublishHandler.isBatchMessage(publish)) {
             batches.onPublish(config, publish, reply, nextSeq(), clseq);
-            return;
-        }
-        ApiResponse response =
-                limitError == null ? validate(publish) : new ApiResponse.PubFailed(config.name(), limitError);
-        if (response == null) {
-            proposeAccepted(publish, reply);
+        } else if (validate(publish) instanceof ValidationResult.Declined declined) {
+            decline(publish, reply, declined);
         } else {
-            env.outbox().reply(reply, response);
-            tracer.onNotProposed(config, publish, response, member == null);
+            propose(publish, reply);
         }
     }
 
-    private @Nullable ApiResponse validate(PublishRequest publish) {
+    private ValidationResult validate(PublishRequest publish) {
         return member == null
                 ? validator.validateUnreplicated(config, publish, nextSeq() - 1, isRetained(publish.subject()))
                 : validator.validate(config, publish, nextSeq() - 1);
     }
 
-    /** Returns the sequence that the next message receives if no in-flight message fails. */
-    private long nextSeq() {
-        clseq = Math.max(clseq, store.lastSeq() + clfs);
-        return clseq - clfs + 1;
+    private void decline(PublishRequest publish, Inbox reply, ValidationResult.Declined result) {
+        env.outbox().reply(reply, result.toResponse(config.name()));
+        tracer.onDeclined(config, publish, result, member == null);
     }
 
-    @Override
-    public void proposeAccepted(PublishRequest publish, Inbox reply) {
-        propose(counters.applyIncrement(config, MessageScheduler.withImplicitRollup(publish)), reply);
-    }
-
+    /** Proposes a client's validated message, after adding its counter total or schedule rollup. */
     private void propose(PublishRequest publish, Inbox reply) {
+        proposeUnchanged(counters.applyIncrement(config, MessageScheduler.withImplicitRollup(publish)), reply);
+    }
+
+    /** Stamps a message with the next sequence and the current time, and proposes it. */
+    private void proposeUnchanged(PublishRequest publish, Inbox reply) {
         StoredMessage message =
                 new StoredMessage(nextSeq(), publish.subject(), publish.headers(), publish.payload(), env.wallMicros());
         StreamOp.Message op = new StreamOp.Message(message, reply, clseq);
         tracer.onProposed(publish, op);
-        if (propose(op) && member != null) {
+        if (submitMessage(op) && member != null) {
             validator.onProposed(config, op);
         }
     }
 
-    @Override
-    public void proposeAccepted(StreamOp.Batch batch) {
-        if (submit(batch) && member != null) {
-            clseq += batch.messages().size();
-            batch.messages().forEach(op -> validator.onProposed(config, op));
-        }
-    }
-
-    private boolean propose(StreamOp.Message op) {
+    /** Hands a message to Raft, or stores it at once if the stream is unreplicated. Returns false if that fails. */
+    private boolean submitMessage(StreamOp.Message op) {
         RaftMember raft = member;
         if (raft == null) {
             boolean isWritable = listener.isWritable(this);
@@ -289,22 +280,45 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         return isProposed;
     }
 
+    /** Returns the sequence that the next message receives if no in-flight message fails. */
+    private long nextSeq() {
+        clseq = Math.max(clseq, store.lastSeq() + clfs);
+        return clseq - clfs + 1;
+    }
+
+    private final class BatchCallbacks implements BatchPublishHandler.Callbacks {
+        @Override
+        public void proposeMessage(PublishRequest publish, Inbox reply) {
+            propose(publish, reply);
+        }
+
+        @Override
+        public void proposeBatch(StreamOp.Batch batch) {
+            if (submit(batch) && member != null) {
+                clseq += batch.messages().size();
+                batch.messages().forEach(op -> validator.onProposed(config, op));
+            }
+        }
+
+        @Override
+        public void onAbandoned(String id, String reason) {
+            listener.onBatchAbandoned(StreamNode.this, id, reason);
+        }
+    }
+
     // ---- mirrors and sources
 
-    /**
-     * Proposes a message from a source. Returns the error if it is rejected, and null if it is proposed or a duplicate.
-     */
-    public @Nullable ApiError appendSourced(PublishRequest sourced) {
+    /** Proposes a message from a source unless it is a duplicate. Returns false if the stream rejects it. */
+    public boolean appendSourced(PublishRequest sourced) {
         PublishRequest publish = sourced.withSubject(mapping.map(sourced.subject()));
         if (validator.findDuplicate(publish) > 0) {
-            return null;
+            return true;
         }
-        ApiError limitError = checkResourceLimits(publish);
-        ApiError error = limitError == null ? validator.validateSourced(config, publish) : limitError;
-        if (error == null) {
-            propose(counters.applyIncrement(config, publish), Inbox.NONE);
+        if (checkResourceLimits(publish) != null || !validator.acceptsSourced(config, publish)) {
+            return false;
         }
-        return error;
+        proposeUnchanged(counters.applyIncrement(config, publish), Inbox.NONE);
+        return true;
     }
 
     /**
@@ -318,7 +332,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         }
         StoredMessage mapped = message.withSubject(mapping.map(message.subject()));
         return (member != null || !validator.exceedsLimits(config, mapped))
-                && propose(new StreamOp.Message(mapped, Inbox.NONE, clseq));
+                && submitMessage(new StreamOp.Message(mapped, Inbox.NONE, clseq));
     }
 
     /** Advances a mirror to {@code seq}, because the origin has no further messages up to that sequence. */
@@ -351,7 +365,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
     /** Proposes a delete marker for the subject if this replica is the leader. */
     private void proposeDeleteMarker(String subject) {
         if (leader) {
-            propose(MessageExpirer.deleteMarker(config, subject), Inbox.NONE);
+            proposeUnchanged(MessageExpirer.deleteMarker(config, subject), Inbox.NONE);
         }
     }
 
@@ -384,7 +398,7 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
         reads.read(member, leader, term, callback);
     }
 
-    // ---- applying
+    // ---- applying and acknowledging
 
     @Override
     public void apply(long now, long index, EntryBatch entries) {
@@ -423,8 +437,8 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
             removals.apply(delete);
         } else if (op instanceof StreamOp.Skip skip) {
             store.skipTo(skip.to());
-        } else if (op instanceof StreamOp.ReadBarrier confirm) {
-            reads.onConfirmed(confirm);
+        } else if (op instanceof StreamOp.ReadBarrier barrier) {
+            reads.onConfirmed(barrier);
         } else {
             throw new AssertionError(op);
         }
@@ -468,19 +482,37 @@ public final class StreamNode implements StateMachine, StreamCatchupReceiver.Rep
             store.skip(op.timeMicros());
             removals.rollUp(op, store.lastSeq());
             duplicates.record(op.headers().get(PublishValidator.MSG_ID), store.lastSeq(), op.timeMicros());
-            batches.onStored(config, op, store.lastSeq(), leader, isResponder());
+            acknowledge(op, store.lastSeq());
             return;
         }
         StoredMessage message = MessageTtl.withMinimumTtl(config, op.withSequence(store.lastSeq() + 1));
         long previousSubjectSeq = config.republish() == null ? 0 : store.lastSeqOf(message.subject());
         append(message);
         removals.rollUp(op, message.seq());
-        batches.onStored(config, op, message.seq(), leader, isResponder());
+        acknowledge(op, message.seq());
         listener.onStored(this, message);
         if (config.republish() != null && isResponder()) {
             republisher.onStored(message, previousSubjectSeq, env.clock());
         }
         expirer.onStored(message);
+    }
+
+    /** Sends the PubAck for a stored message. Fast batches are acknowledged in intervals instead. */
+    private void acknowledge(StreamOp.Message op, long seq) {
+        if (FastBatchReply.isFastBatch(op.reply())) {
+            batches.onFastBatchMessageStored(config, op.reply(), seq, leader);
+        } else if (isResponder()) {
+            env.outbox().reply(op.reply(), pubAck(op, seq));
+        }
+    }
+
+    private ApiResponse.PubAck pubAck(StreamOp.Message op, long seq) {
+        String batchId = AtomicBatchHandler.committedBatchId(op.headers());
+        if (batchId.isEmpty()) {
+            return new ApiResponse.PubAck(config.name(), "", seq, false, "", 0, CounterHandler.formatTotal(config, op));
+        }
+        int batchSize = AtomicBatchHandler.sequence(op.headers());
+        return new ApiResponse.PubAck(config.name(), "", seq, false, batchId, batchSize, "");
     }
 
     /** Permanently stops applying entries and ignores later leader changes (NATS {@code setWriteErr}). */
