@@ -58,8 +58,8 @@ final class AccountLimitValidator {
     }
 
     /**
-     * Returns an error if {@code max_bytes} grows by more than {@code available} bytes, otherwise null. NATS checks the meta
-     * leader's free space, even if that server has no replica of the stream.
+     * Returns an error if {@code max_bytes} grows by more than {@code available} bytes, otherwise null. NATS checks the
+     * meta leader's free space, even if that server has no replica of the stream.
      */
     static @Nullable ApiError growthError(StreamConfig old, StreamConfig config, long available) {
         long growth = Math.max(0, config.maxBytes()) - Math.max(0, old.maxBytes());

@@ -79,7 +79,7 @@ public record ConsumerAssignment(
         return new ConsumerAssignment(newClient, created, name, stream, config, group, newReply, hasFilterOverlap);
     }
 
-    public ConsumerAssignment withFilterOverlap(boolean overlap) {
+    ConsumerAssignment withFilterOverlap(boolean overlap) {
         return new ConsumerAssignment(client, created, name, stream, config, group, reply, overlap);
     }
 }

@@ -69,7 +69,7 @@ final class ConsumerDefaults {
         SortedMap<String, String> metadata = new TreeMap<>(config.metadata());
         metadata.remove("_nats.ver");
         metadata.remove("_nats.level");
-        metadata.put(StreamPlanner.REQUIRED_LEVEL, Integer.toString(requiredLevel(config)));
+        metadata.put(StreamConfigValidator.REQUIRED_LEVEL_KEY, Integer.toString(requiredLevel(config)));
         return config.toBuilder().metadata(metadata).build();
     }
 

@@ -14,8 +14,8 @@ import wavetank.core.raft.RaftView;
  * @param scaleUp whether new peers must receive state before they may campaign
  * @param leaving former peers that keep their replica until the group's log has removed them; used only by
  *     {@link ReplicaHandoff}
- * @param bootstrapPeer the former sole replica, which bootstraps the group on its own, or {@link RaftView#NO_PEER} if all
- *     peers bootstrap together; used only by {@link ReplicaHandoff}
+ * @param bootstrapPeer the former sole replica, which bootstraps the group on its own, or {@link RaftView#NO_PEER} if
+ *     all peers bootstrap together; used only by {@link ReplicaHandoff}
  */
 public record GroupAssignment(
         String name,
@@ -41,7 +41,7 @@ public record GroupAssignment(
     }
 
     /** Converts a list of server indexes to a bit set. */
-    public static long toBitSet(List<Integer> servers) {
+    static long toBitSet(List<Integer> servers) {
         long set = 0;
         for (int server : servers) {
             set |= 1L << server;
@@ -88,7 +88,7 @@ public record GroupAssignment(
         return new GroupAssignment(name, peers, storage, cluster, preferred, scaling, leaving, bootstrapPeer);
     }
 
-    public GroupAssignment withName(String newName) {
+    GroupAssignment withName(String newName) {
         return new GroupAssignment(newName, peers, storage, cluster, preferred, scaleUp, leaving, bootstrapPeer);
     }
 

@@ -18,15 +18,15 @@ import wavetank.core.placement.ServerView;
 import wavetank.core.raft.RaftView;
 
 /** Creates the groups of streams and consumers, choosing their peers, name and preferred leader. */
-public final class GroupFactory {
+final class GroupFactory {
     private final ClusterView clusterView;
 
-    public GroupFactory(ClusterView clusterView) {
+    GroupFactory(ClusterView clusterView) {
         this.clusterView = clusterView;
     }
 
     /** Returns a new group name such as {@code S-R3F-Mk2NmMLw} (NATS {@code groupName}). */
-    public String newName(String prefix, int peers, Storage storage) {
+    String newName(String prefix, int peers, Storage storage) {
         return prefix + "-R" + peers + StreamConfigValidator.storageLetter(storage) + "-" + clusterView.randomId();
     }
 
@@ -34,7 +34,7 @@ public final class GroupFactory {
      * Creates the group of a new stream in the requested cluster, or else in the first of the client's clusters that
      * can hold it (NATS {@code createGroupForStream}).
      */
-    public ApiResult<GroupAssignment> forStream(StreamConfig config, ClientInfo client) {
+    ApiResult<GroupAssignment> forStream(StreamConfig config, ClientInfo client) {
         PlacementError error = new PlacementError();
         for (String cluster : clusters(config, client)) {
             PlacementResult result = select(config, cluster, config.numReplicas(), List.of(), 0, List.of());
@@ -197,10 +197,7 @@ public final class GroupFactory {
 
     void shuffle(List<Integer> list) {
         for (int i = list.size() - 1; i > 0; i--) {
-            int j = clusterView.random(i + 1);
-            int swapped = list.get(i);
-            list.set(i, list.get(j));
-            list.set(j, swapped);
+            Collections.swap(list, i, clusterView.random(i + 1));
         }
     }
 }

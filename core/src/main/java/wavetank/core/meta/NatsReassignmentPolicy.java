@@ -12,8 +12,8 @@ import wavetank.core.raft.RaftView;
  */
 public final class NatsReassignmentPolicy implements ReassignmentPolicy {
     /**
-     * Replaces the peer within the group's cluster. Without a replacement the group shrinks, but only if the meta leader
-     * itself runs one of its nodes (NATS {@code remapStreamAssignment}).
+     * Replaces the peer within the group's cluster. Without a replacement the group shrinks, but only if the meta
+     * leader itself runs one of its nodes (NATS {@code remapStreamAssignment}).
      */
     @Override
     public PeerRemoval removePeer(ClusterView clusterView, StreamAssignment stream, int peer) {
@@ -35,9 +35,9 @@ public final class NatsReassignmentPolicy implements ReassignmentPolicy {
     private static List<Integer> swapRemove(List<Integer> peers, int peer) {
         List<Integer> result = new ArrayList<>(peers);
         int last = result.remove(result.size() - 1);
-        int at = result.indexOf(peer);
-        if (at >= 0) {
-            result.set(at, last);
+        int position = result.indexOf(peer);
+        if (position >= 0) {
+            result.set(position, last);
         }
         return result;
     }

@@ -6,8 +6,8 @@ import wavetank.core.raft.RaftView;
 
 /**
  * The protocol by which a stream or consumer changes its servers. A server chooses one implementation when it starts:
- * {@link NatsReassignmentPolicy} reproduces nats-server, and {@link TextbookReassignmentPolicy} never gives up a replica
- * before the group's own log has removed it. Implementations are stateless.
+ * {@link NatsReassignmentPolicy} reproduces nats-server, and {@link TextbookReassignmentPolicy} never gives up a
+ * replica before the group's own log has removed it. Implementations are stateless.
  */
 public interface ReassignmentPolicy {
     /**
@@ -38,8 +38,8 @@ public interface ReassignmentPolicy {
     MetaEntry resolve(MetaState state, MetaEntry committed);
 
     /**
-     * Returns whether a server's assignments are recent enough for it to lead an unreplicated asset, which may have moved
-     * while the server was down.
+     * Returns whether a server's assignments are recent enough for it to lead an unreplicated asset, which may have
+     * moved while the server was down.
      *
      * @param meta the server's node of the meta group
      */

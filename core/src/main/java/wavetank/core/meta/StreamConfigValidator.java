@@ -17,14 +17,17 @@ import wavetank.core.api.subject.Subjects;
 import wavetank.core.kernel.Micros;
 
 /** Validates stream configurations and updates, and applies defaults (NATS {@code checkStreamCfg}). */
-public final class StreamConfigValidator {
-    public static final int MAX_REPLICAS = 5;
+final class StreamConfigValidator {
+    private static final int MAX_REPLICAS = 5;
 
     /** System subjects that a stream may capture without {@code no_ack}. */
     private static final List<String> EVENT_SUBJECTS = List.of("$JS.EVENT.>", "$SYS.ACCOUNT.>");
 
     /** The persist mode in which writes are not synced. */
     static final String ASYNC = "async";
+
+    /** Metadata key for the API level that a stream or consumer configuration requires. */
+    static final String REQUIRED_LEVEL_KEY = "_nats.req.level";
 
     static final int MAX_NAME = 255;
     private static final int MAX_DESCRIPTION = 4_096;

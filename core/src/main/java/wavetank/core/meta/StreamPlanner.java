@@ -24,8 +24,6 @@ import wavetank.core.raft.RaftView;
 
 /** Computes the meta entries that create, update or delete a stream (NATS {@code jsClusteredStreamRequest}). */
 public final class StreamPlanner {
-    /** Metadata key for the API level that a configuration requires. */
-    public static final String REQUIRED_LEVEL = "_nats.req.level";
 
     private final ClusterView clusterView;
     private final ReassignmentPolicy policy;
@@ -150,7 +148,7 @@ public final class StreamPlanner {
     private static StreamConfig withRequiredLevel(StreamConfig config) {
         StreamConfigBuilder builder = config.toBuilder();
         SortedMap<String, String> metadata = new TreeMap<>(config.metadata());
-        metadata.put(REQUIRED_LEVEL, Integer.toString(requiredLevel(config)));
+        metadata.put(StreamConfigValidator.REQUIRED_LEVEL_KEY, Integer.toString(requiredLevel(config)));
         metadata.remove("_nats.ver");
         metadata.remove("_nats.level");
         builder.metadata(metadata);

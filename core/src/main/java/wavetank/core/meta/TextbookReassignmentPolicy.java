@@ -10,8 +10,8 @@ import wavetank.core.raft.log.EntryBatch;
 
 /**
  * Reassignment for the {@code textbook} profile. An assignment only states the desired peers. The group's leader adds
- * and removes them one at a time through its own log (Raft dissertation §4.1), and a dropped peer keeps its replica until
- * that is complete; see {@link ReplicaHandoff}.
+ * and removes them one at a time through its own log (Raft dissertation §4.1), and a dropped peer keeps its replica
+ * until that is complete; see {@link ReplicaHandoff}.
  */
 public final class TextbookReassignmentPolicy implements ReassignmentPolicy {
     /**

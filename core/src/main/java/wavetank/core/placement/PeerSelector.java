@@ -91,7 +91,7 @@ public final class PeerSelector {
         }
         if (!server.reporting()) {
             error.offline = true;
-            error.reject(server, "no statistics of it are known");
+            error.reject(server, "has not reported its usage");
             return false;
         }
         if (request.ignore().contains(server.peer()) || request.existing().contains(server.peer())) {
@@ -103,7 +103,7 @@ public final class PeerSelector {
     private boolean acceptsAssets(ServerView server) {
         if (server.hasTag(NO_JETSTREAM_TAG)) {
             error.excludeTag = true;
-            error.reject(server, "it has the tag " + NO_JETSTREAM_TAG);
+            error.reject(server, "has the tag " + NO_JETSTREAM_TAG);
             return false;
         }
         return true;
@@ -114,12 +114,12 @@ public final class PeerSelector {
             if (tag.startsWith("!")) {
                 if (server.hasTag(stripNegation(tag))) {
                     error.excludedTags.add(stripNegation(tag));
-                    error.reject(server, "it has the excluded tag " + stripNegation(tag));
+                    error.reject(server, "has the excluded tag " + stripNegation(tag));
                     return false;
                 }
             } else if (!server.hasTag(tag)) {
                 error.noMatchTags.add(tag);
-                error.reject(server, "it lacks the tag " + tag);
+                error.reject(server, "lacks the tag " + tag);
                 return false;
             }
         }
@@ -129,12 +129,12 @@ public final class PeerSelector {
     private boolean hasCapacity(ServerView server) {
         if (request.maxBytes() > 0 && request.maxBytes() > server.available()) {
             error.noStorage = true;
-            error.reject(server, "it has room for " + server.available() + " bytes only");
+            error.reject(server, "has only " + server.available() + " bytes free");
             return false;
         }
         if (request.maxHaAssets() > 0 && server.haAssets() > request.maxHaAssets()) {
             error.misc = true;
-            error.reject(server, "it runs " + server.haAssets() + " RAFT nodes");
+            error.reject(server, "runs " + server.haAssets() + " Raft nodes, more than max_ha_assets");
             return false;
         }
         return true;
@@ -147,7 +147,11 @@ public final class PeerSelector {
         String tag = firstTagWithPrefix(server, uniqueTag);
         if (tag.isEmpty() || !takenTags.add(tag)) {
             error.uniqueTag = true;
-            error.reject(server, tag.isEmpty() ? "it has no tag " + uniqueTag + "…" : "its tag " + tag + " is taken");
+            error.reject(
+                    server,
+                    tag.isEmpty()
+                            ? "has no tag starting with " + uniqueTag
+                            : "shares the tag " + tag + " with another peer");
             return false;
         }
         return true;

@@ -25,8 +25,8 @@ public record ServerView(
         int streams) {
     /** Returns whether the server has a tag, ignoring case. */
     boolean hasTag(String tag) {
-        for (String own : tags) {
-            if (own.equalsIgnoreCase(tag)) {
+        for (String serverTag : tags) {
+            if (serverTag.equalsIgnoreCase(tag)) {
                 return true;
             }
         }

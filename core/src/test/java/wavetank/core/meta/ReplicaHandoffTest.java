@@ -51,7 +51,7 @@ class ReplicaHandoffTest {
         assertThat(next.peers()).containsExactly(0, 3, 4);
         assertThat(next.leaving()).containsExactly(1, 2);
         assertThat(next.hasReplicaOn(1)).isTrue();
-        assertThat(next.bootstrapPeers()).as("whom a newcomer must ask").isEqualTo(0b11111);
+        assertThat(next.bootstrapPeers()).as("initial membership of a new peer").isEqualTo(0b11111);
         assertThat(apply(completeHandoff(next)).hasReplicaOn(1)).isFalse();
     }
 
@@ -96,7 +96,7 @@ class ReplicaHandoffTest {
         GroupAssignment next = assign(group("S-R1F-a", 0));
         assertThat(next.bootstrapPeers()).isEqualTo(0b100);
         assertThat(next.leaving()).containsExactly(2);
-        assertThat(next.name()).as("a name that no server has a log of").isEqualTo("S-R1F-a.2");
+        assertThat(next.name()).as("a group name without an old log").isEqualTo("S-R1F-a.2");
         assertThat(assign(next.withPeers(List.of(0))).name()).isEqualTo("S-R1F-a.2");
         assertThat(apply(completeHandoff(next)).isReplicated()).isFalse();
         assertThat(assign(group("S-R1F-a.2", 1)).name()).isEqualTo("S-R1F-a.3");

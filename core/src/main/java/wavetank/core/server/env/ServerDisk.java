@@ -185,8 +185,8 @@ public final class ServerDisk {
          */
         public boolean hasInterest(String subject, Set<String> known) {
             return consumers.entrySet().stream()
-                    .anyMatch(c -> !known.contains(c.getKey())
-                            && Subjects.matchesAny(c.getValue().config.filters(), subject));
+                    .anyMatch(entry -> !known.contains(entry.getKey())
+                            && Subjects.matchesAny(entry.getValue().config.filters(), subject));
         }
 
         /**
@@ -195,11 +195,11 @@ public final class ServerDisk {
          */
         public boolean needs(String subject, long seq, Set<String> known) {
             return consumers.entrySet().stream()
-                    .anyMatch(c -> !known.contains(c.getKey())
-                            && Subjects.matchesAny(c.getValue().config.filters(), subject)
-                            && c.getValue()
+                    .anyMatch(entry -> !known.contains(entry.getKey())
+                            && Subjects.matchesAny(entry.getValue().config.filters(), subject)
+                            && entry.getValue()
                                     .state
-                                    .needsAck(seq, c.getValue().config.ackPolicy()));
+                                    .needsAck(seq, entry.getValue().config.ackPolicy()));
         }
     }
 

@@ -81,8 +81,8 @@ public final class ApiContext {
     }
 
     /**
-     * Sends an error response after {@link #DELAYED_RESPONSE_WAIT}, unless the Raft node {@code unlessStopped} has been closed
-     * by then.
+     * Sends an error response after {@link #DELAYED_RESPONSE_WAIT}, unless the Raft node {@code unlessStopped} has been
+     * closed by then.
      */
     void failLater(ApiCall call, String type, ApiError error, @Nullable Page page, @Nullable RaftMember unlessStopped) {
         env.scheduler().schedule(DELAYED_RESPONSE_WAIT, () -> {

@@ -11,6 +11,7 @@ import wavetank.core.server.meta.MetaMembership;
 import wavetank.core.server.monitor.ConnectionEvents;
 import wavetank.core.server.monitor.MonitorService;
 import wavetank.core.server.monitor.ServerReporter;
+import wavetank.core.server.monitor.SystemServices;
 import wavetank.core.server.replica.DirectGetService;
 
 /** Routes each API request to its handler by subject. */
@@ -68,9 +69,9 @@ public final class ApiDispatcher {
 
     public void dispatch(ApiCall call) {
         String subject = call.subject();
-        if (subject.startsWith(MonitorService.SERVER_PREFIX)) {
+        if (subject.startsWith(SystemServices.SERVER_PREFIX)) {
             if (call.system()) {
-                onServer(call, subject.substring(MonitorService.SERVER_PREFIX.length()));
+                onServer(call, subject.substring(SystemServices.SERVER_PREFIX.length()));
             }
         } else if (subject.startsWith(ACCOUNT_PREFIX)) {
             if (call.system()) {
@@ -92,15 +93,15 @@ public final class ApiDispatcher {
         if (subject.startsWith(ACCOUNT_PREFIX)) {
             return dot > ACCOUNT_PREFIX.length() && ACCOUNT_SERVICES.contains(service);
         }
-        if (subject.equals(MonitorService.SERVER_PREFIX + "PING")) {
+        if (subject.equals(SystemServices.SERVER_PREFIX + "PING")) {
             return true;
         }
-        String target = dot > MonitorService.SERVER_PREFIX.length()
-                ? subject.substring(MonitorService.SERVER_PREFIX.length(), dot)
+        String target = dot > SystemServices.SERVER_PREFIX.length()
+                ? subject.substring(SystemServices.SERVER_PREFIX.length(), dot)
                 : "";
-        return target.equals("PING") && MonitorService.SERVICES.contains(service)
+        return target.equals("PING") && SystemServices.SERVER_ENDPOINTS.contains(service)
                 || target.equals(api.spec.id())
-                        && (MonitorService.SERVICES.contains(service) || service.equals("KICK"));
+                        && (SystemServices.SERVER_ENDPOINTS.contains(service) || service.equals("KICK"));
     }
 
     private void onAccount(ApiCall call, String suffix) {

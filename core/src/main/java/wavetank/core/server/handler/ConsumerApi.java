@@ -68,14 +68,14 @@ final class ConsumerApi {
      * nothing unless this server is the meta leader.
      */
     void createSourcingConsumer(String account, String stream, ConsumerConfig durable) {
-        StreamAssignment origin = api.meta.isLeader() ? api.meta.inflight().stream(account, stream) : null;
-        if (origin == null || origin.config().retention() == Retention.LIMITS) {
+        StreamAssignment upstream = api.meta.isLeader() ? api.meta.inflight().stream(account, stream) : null;
+        if (upstream == null || upstream.config().retention() == Retention.LIMITS) {
             return;
         }
         ConsumerAssignment existing = api.meta.inflight().consumer(account, stream, durable.name());
         ConsumerConfig config = existing == null ? durable : withStartPositionOf(existing.config(), durable);
         ApiResult<List<MetaEntry>> decision = planner.create(
-                new ClientInfo(account, "", origin.group().cluster(), List.of()),
+                new ClientInfo(account, "", upstream.group().cluster(), List.of()),
                 new ApiRequest.ConsumerCreate(stream, config, "", false),
                 api.server.limits(account),
                 RaftView.NO_PEER,

@@ -18,11 +18,11 @@ import wavetank.core.server.env.NodeInfo;
 import wavetank.core.server.env.ServerServices;
 
 /**
- * Handles changes to the set of servers. It proposes a server's removal from the meta group, holds the operator's request
- * until the removal commits, and reassigns streams when a server has left or joined.
+ * Handles changes to the set of servers. It proposes a server's removal from the meta group, holds the operator's
+ * request until the removal commits, and reassigns streams when a server has left or joined.
  *
- * <p>The pending request exists only on the current meta leader. After a leader change it gets no response, although the
- * removal may still commit.
+ * <p>The pending request exists only on the current meta leader. After a leader change it gets no response, although
+ * the removal may still commit.
  */
 public final class MetaMembership {
     /** A proposed removal that has not been applied yet. */

@@ -21,9 +21,6 @@ import wavetank.core.server.env.ServerSockets;
 final class AccountzHandler {
     private static final int DEFAULT_LIMIT = 1_024;
 
-    /** The default account for clients that specify none. It always exists. */
-    static final String GLOBAL_ACCOUNT = "$G";
-
     private final ServerStatus status;
     private final SubscriptionCounter subscriptions;
 
@@ -43,7 +40,7 @@ final class AccountzHandler {
 
     private SortedSet<String> accountNames() {
         SortedSet<String> names = new TreeSet<>(status.accounts().keySet());
-        names.add(GLOBAL_ACCOUNT);
+        names.add(AccountConfig.GLOBAL_ACCOUNT);
         names.add(AccountConfig.SYSTEM_ACCOUNT);
         return names;
     }
@@ -75,8 +72,8 @@ final class AccountzHandler {
                 0,
                 clientCount(name),
                 count,
-                system ? exports() : List.of(),
-                system ? List.of() : imports(name),
+                system ? SystemServices.exports() : List.of(),
+                system ? List.of() : SystemServices.imports(name),
                 name,
                 stats(count));
     }
@@ -97,31 +94,6 @@ final class AccountzHandler {
             total += client.account().equals(account) ? client.subscriptions().size() : 0;
         }
         return total;
-    }
-
-    private static List<AccountReport.Export> exports() {
-        return List.of(
-                new AccountReport.Export("$SYS.DEBUG.SUBSCRIBERS", "service", "Singleton"),
-                new AccountReport.Export("$SYS.REQ.ACCOUNT.*.STATZ", "service", "Streamed"),
-                new AccountReport.Export("$SYS.REQ.ACCOUNT.*.CONNZ", "service", "Streamed"),
-                new AccountReport.Export("$SYS.REQ.USER.*.INFO", "service", "Singleton"),
-                new AccountReport.Export("$JS.API.>", "service", "Singleton"));
-    }
-
-    /** Returns the services that an account imports from the system account. */
-    static List<AccountReport.Import> imports(String account) {
-        String total = "$SYS.REQ.ACCOUNT." + account;
-        return List.of(
-                serviceImport(total + ".STATZ", "$SYS.REQ.ACCOUNT.PING.STATZ", false),
-                serviceImport("$SYS.REQ.USER." + account + ".INFO", "$SYS.REQ.USER.INFO", true),
-                serviceImport("$JS.API.>", "$JS.API.>", true),
-                serviceImport(total + ".CONNZ", "$SYS.REQ.ACCOUNT.PING.CONNZ", false),
-                serviceImport(total + ".CONNZ", "$SYS.REQ.SERVER.PING.CONNZ", false));
-    }
-
-    private static AccountReport.Import serviceImport(String subject, String local, boolean share) {
-        return new AccountReport.Import(
-                subject, AccountConfig.SYSTEM_ACCOUNT, local, local, "service", false, share, false);
     }
 
     /** Returns the statistics of a freshly started subscription list: no removals and no cache hits. */

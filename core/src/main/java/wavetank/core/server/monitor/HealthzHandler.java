@@ -149,8 +149,8 @@ final class HealthzHandler {
             String error = "JetStream stream " + quotedStream + "not found on account \"" + account + "\"";
             return new Problem(Type.STREAM, account, stream, "", error);
         }
-        ConsumerAssignment wanted = consumer.isEmpty() ? null : state.consumer(account, stream, consumer);
-        if (!consumer.isEmpty() && (wanted == null || !wanted.group().isMember(self()))) {
+        ConsumerAssignment requested = consumer.isEmpty() ? null : state.consumer(account, stream, consumer);
+        if (!consumer.isEmpty() && (requested == null || !requested.group().isMember(self()))) {
             String error = "JetStream consumer \"" + consumer + "\" not found for stream " + quotedStream
                     + "on account \"" + account + "\"";
             return new Problem(Type.CONSUMER, account, stream, consumer, error);

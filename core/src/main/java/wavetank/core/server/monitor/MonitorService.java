@@ -1,6 +1,5 @@
 package wavetank.core.server.monitor;
 
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import wavetank.core.api.ApiRequest;
@@ -22,27 +21,6 @@ public final class MonitorService {
         /** An error with an HTTP status code. */
         record Failure(int code, String description) implements MonitorResult {}
     }
-
-    /** Prefix of the subjects of the server endpoints. */
-    public static final String SERVER_PREFIX = "$SYS.REQ.SERVER.";
-
-    /** Names of the server endpoints, which are the last token of their subjects. */
-    public static final List<String> SERVICES = List.of(
-            "IDZ",
-            "STATSZ",
-            "VARZ",
-            "SUBSZ",
-            "CONNZ",
-            "ROUTEZ",
-            "GATEWAYZ",
-            "LEAFZ",
-            "ACCOUNTZ",
-            "JSZ",
-            "HEALTHZ",
-            "PROFILEZ",
-            "EXPVARZ",
-            "IPQUEUESZ",
-            "RAFTZ");
 
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;

@@ -44,7 +44,7 @@ final class RouteGatewayHandler {
                 status.sockets().peers().stream().filter(this::isInCluster).toList();
         List<RouteList.Route> routes = new ArrayList<>();
         for (ServerSockets.Peer peer : peers) {
-            for (int i = 0; i < VarzHandler.ROUTE_POOL_SIZE; i++) {
+            for (int i = 0; i < ServerReporter.ROUTE_POOL_SIZE; i++) {
                 routes.add(route(peer, routes.size() + 1, ""));
             }
         }

@@ -53,6 +53,17 @@ public final class ServerReporter {
 
     private static final int DEFAULT_LIMIT = 1_024;
 
+    /** Reported resident memory in bytes, that of a small idle server. */
+    static final long PROCESS_MEMORY = 20 << 20;
+
+    static final int CORES = 2;
+
+    /** The NATS default. */
+    static final int ROUTE_POOL_SIZE = 3;
+
+    /** The route pool plus the system account's dedicated connection. */
+    static final int CONNECTIONS_PER_ROUTE = ROUTE_POOL_SIZE + 1;
+
     private final ServerStatus status;
     private final AccountUsageTracker usage;
     private long messagesSent;
@@ -293,12 +304,12 @@ public final class ServerReporter {
     public ServerStats stats() {
         RaftView meta = status.metaNode();
         ServerSockets sockets = status.sockets();
-        DataStats sent = VarzHandler.sent(sockets);
-        DataStats received = VarzHandler.received(sockets);
+        DataStats sent = sent(sockets);
+        DataStats received = received(sockets);
         return new ServerStats(
                 status.spec().started(),
-                VarzHandler.MEMORY,
-                VarzHandler.CORES,
+                PROCESS_MEMORY,
+                CORES,
                 0,
                 sockets.clients().size(),
                 sockets.totalConnections(),
@@ -327,8 +338,23 @@ public final class ServerReporter {
         return 1 + accounts.size();
     }
 
-    /** The NATS default: a pool of three connections, plus one for the system account. */
-    private static final int CONNECTIONS_PER_ROUTE = 4;
+    /** Returns the traffic received from clients. Traffic between servers is not counted. */
+    static DataStats received(ServerSockets sockets) {
+        DataStats sum = sockets.closedClientsIn();
+        for (ServerSockets.Client client : sockets.clients()) {
+            sum = sum.plus(client.in());
+        }
+        return sum;
+    }
+
+    /** Returns the traffic sent to clients. */
+    static DataStats sent(ServerSockets sockets) {
+        DataStats sum = sockets.closedClientsOut();
+        for (ServerSockets.Client client : sockets.clients()) {
+            sum = sum.plus(client.out());
+        }
+        return sum;
+    }
 
     private List<RouteStat> routes() {
         List<RouteStat> routes = new ArrayList<>();

@@ -48,10 +48,10 @@ final class SubscriptionCounter {
     }
 
     int total() {
-        int sum = forSystemAccount() + count(AccountzHandler.GLOBAL_ACCOUNT);
+        int sum = forSystemAccount() + count(AccountConfig.GLOBAL_ACCOUNT);
         for (String account : status.accounts().keySet()) {
             boolean isCounted =
-                    account.equals(AccountConfig.SYSTEM_ACCOUNT) || account.equals(AccountzHandler.GLOBAL_ACCOUNT);
+                    account.equals(AccountConfig.SYSTEM_ACCOUNT) || account.equals(AccountConfig.GLOBAL_ACCOUNT);
             sum += isCounted ? 0 : count(account);
         }
         for (ServerSockets.Client client : status.sockets().clients()) {

@@ -42,13 +42,13 @@ final class SubscriptionLister {
     private void addServices(String account) {
         List<String> subjects = new ArrayList<>();
         if (account.equals(AccountConfig.SYSTEM_ACCOUNT)) {
-            for (String service : MonitorService.SERVICES) {
-                subjects.add(MonitorService.SERVER_PREFIX + "PING." + service);
-                subjects.add(MonitorService.SERVER_PREFIX + status.spec().id() + "." + service);
+            for (String service : SystemServices.SERVER_ENDPOINTS) {
+                subjects.add(SystemServices.SERVER_PREFIX + "PING." + service);
+                subjects.add(SystemServices.SERVER_PREFIX + status.spec().id() + "." + service);
             }
             subjects.add("$JS.API.>");
         } else {
-            AccountzHandler.imports(account).forEach(serviceImport -> subjects.add(serviceImport.localSubject()));
+            SystemServices.imports(account).forEach(serviceImport -> subjects.add(serviceImport.localSubject()));
             Collections.rotate(subjects, 2); // a real server lists the two CONNZ imports first
         }
         addInternal(account, subjects);

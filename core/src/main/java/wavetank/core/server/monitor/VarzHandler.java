@@ -18,13 +18,6 @@ import wavetank.core.server.env.ServerSpec;
 
 /** Handler for VARZ. Values that are not simulated (memory, CPU, build versions) are those of a small idle server. */
 final class VarzHandler {
-    static final long MEMORY = 20 << 20;
-    static final int CORES = 2;
-    static final int ROUTE_POOL_SIZE = 3;
-
-    /** The route pool plus the system account's dedicated connection. */
-    private static final int CONNECTIONS_PER_ROUTE = ROUTE_POOL_SIZE + 1;
-
     private static final String GO_VERSION = "go1.26.8";
     private static final int PROTOCOL = 1;
     private static final double TIMEOUT_SECONDS = 2;
@@ -77,7 +70,8 @@ final class VarzHandler {
                 spec.started(),
                 now,
                 Duration.between(spec.started(), now).toNanos(),
-                new ServerVariables.ProcessStats(MEMORY, CORES, CORES, 0),
+                new ServerVariables.ProcessStats(
+                        ServerReporter.PROCESS_MEMORY, ServerReporter.CORES, ServerReporter.CORES, 0),
                 counters(),
                 spec.started(),
                 "sha256:" + NameHash.digest(spec.toString()),
@@ -97,7 +91,7 @@ final class VarzHandler {
                 TIMEOUT_SECONDS,
                 addresses.clusterUrls(cluster, AddressResolver.CLUSTER_PORT),
                 TIMEOUT_SECONDS,
-                ROUTE_POOL_SIZE);
+                ServerReporter.ROUTE_POOL_SIZE);
     }
 
     /** Returns the gateway block. Like a typical configuration, it lists every cluster, including this server's. */
@@ -124,12 +118,12 @@ final class VarzHandler {
         for (ServerSockets.Peer peer : sockets.peers()) {
             remotes += addresses.clusterOf(peer.index()).equals(status.spec().cluster()) ? 1 : 0;
         }
-        DataStats in = received(sockets);
-        DataStats out = sent(sockets);
+        DataStats in = ServerReporter.received(sockets);
+        DataStats out = ServerReporter.sent(sockets);
         return new ServerVariables.Counters(
                 sockets.clients().size(),
                 sockets.totalConnections(),
-                remotes * CONNECTIONS_PER_ROUTE,
+                remotes * ServerReporter.CONNECTIONS_PER_ROUTE,
                 remotes,
                 in,
                 in,
@@ -137,23 +131,5 @@ final class VarzHandler {
                 out,
                 0,
                 new SubscriptionCounter(status).total());
-    }
-
-    /** Returns the traffic received from clients. Traffic between servers is not counted. */
-    static DataStats received(ServerSockets sockets) {
-        DataStats sum = sockets.closedClientsIn();
-        for (ServerSockets.Client client : sockets.clients()) {
-            sum = sum.plus(client.in());
-        }
-        return sum;
-    }
-
-    /** Returns the traffic sent to clients. */
-    static DataStats sent(ServerSockets sockets) {
-        DataStats sum = sockets.closedClientsOut();
-        for (ServerSockets.Client client : sockets.clients()) {
-            sum = sum.plus(client.out());
-        }
-        return sum;
     }
 }

@@ -41,10 +41,11 @@ public final class DirectGetService {
      */
     private List<HostedStream> servingReplicas(String account, String stream) {
         List<HostedStream> serving = new ArrayList<>();
-        HostedStream own = replicas.stream(account, stream);
-        boolean isReady = own != null && (own.node.isLeader() || own.servesDirectGets) && canServeReads(own);
-        if (own != null && isReady && own.assignment.config().allowDirect()) {
-            serving.add(own);
+        HostedStream replica = replicas.stream(account, stream);
+        boolean isEligible =
+                replica != null && (replica.node.isLeader() || replica.servesDirectGets) && canServeReads(replica);
+        if (replica != null && isEligible && replica.assignment.config().allowDirect()) {
+            serving.add(replica);
         }
         for (HostedStream mirror : replicas.mirrorsOf(account, stream)) {
             boolean isCaughtUp = mirror.servesDirectGets || hasCaughtUp(mirror);

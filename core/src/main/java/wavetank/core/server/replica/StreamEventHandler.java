@@ -216,7 +216,9 @@ final class StreamEventHandler implements StreamListener {
         raftNodes.onClosed(node.name());
     }
 
-    /** Sends the stream's info to the client that requested it, and publishes the advisory if it was {@code created}. */
+    /**
+     * Sends the stream's info to the client that requested it, and publishes the advisory if it was {@code created}.
+     */
     void respondWithInfo(HostedStream hosted, String type, boolean created) {
         Inbox reply = hosted.assignment.reply();
         if (!reply.isNone()) {

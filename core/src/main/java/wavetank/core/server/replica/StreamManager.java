@@ -122,12 +122,12 @@ public final class StreamManager {
     /**
      * Applies a new or changed assignment of a stream to this server.
      *
-     * @param update whether the entry is an update rather than an assignment
+     * @param isUpdate whether the entry is an update rather than an assignment
      * @param recovering whether the assignment is being recovered, so that no client is waiting for a response
      */
-    public void assign(StreamAssignment assignment, boolean update, boolean recovering) {
+    public void assign(StreamAssignment assignment, boolean isUpdate, boolean recovering) {
         HostedStream hosted = replicas.stream(assignment.account(), assignment.name());
-        if (hosted != null && !update && !recovering) {
+        if (hosted != null && !isUpdate && !recovering) {
             server.log(
                     LogLevel.WARN,
                     "JetStream cluster detected duplicate assignment for stream \"" + assignment.name()
@@ -137,11 +137,11 @@ public final class StreamManager {
             if (!restores.interceptAssignment(assignment, recovering)) {
                 create(assignment, recovering);
             }
-        } else if (!update && !recovering && isSame(hosted.assignment, assignment)) {
+        } else if (!isUpdate && !recovering && isSame(hosted.assignment, assignment)) {
             replicas.reassign(hosted, assignment);
             events.respondWithInfo(hosted, "stream_create_response", false);
         } else {
-            update(hosted, assignment, update, recovering);
+            reassign(hosted, assignment, isUpdate, recovering);
         }
     }
 
@@ -230,10 +230,11 @@ public final class StreamManager {
         }
     }
 
-    private void update(HostedStream hosted, StreamAssignment next, boolean update, boolean recovering) {
+    private void reassign(HostedStream hosted, StreamAssignment next, boolean isUpdate, boolean recovering) {
         GroupAssignment before = hosted.assignment.group();
         GroupAssignment after = next.group();
-        boolean isChanged = update && !recovering && !hosted.assignment.config().equals(next.config());
+        boolean configChanged =
+                isUpdate && !recovering && !hosted.assignment.config().equals(next.config());
         boolean responds = !recovering && !next.reply().isNone();
         notifyInterestChanged(hosted);
         replicas.reassign(hosted, next);
@@ -268,12 +269,12 @@ public final class StreamManager {
             }
         } else if (member.view().desiredPeers() != after.peerSet()) {
             member.updateKnownPeers(after.peerSet());
-            if (!update) {
+            if (!isUpdate) {
                 member.proposeKnownPeers(after.peerSet());
             }
         }
         if (hosted.node.isLeader()) {
-            if (isChanged) {
+            if (configChanged) {
                 events.publishAdvisory(hosted, Advisory.ActionType.MODIFY);
             }
             if (responds) {
@@ -321,7 +322,7 @@ public final class StreamManager {
             String stream,
             int preferred,
             boolean isStreamDeleted,
-            Predicate<ConsumerAssignment> isDeleted) {
+            Predicate<ConsumerAssignment> isConsumerDeleted) {
         restores.cancel(account, stream);
         HostedStream hosted = replicas.remove(account, stream);
         if (hosted == null) {
@@ -332,7 +333,7 @@ public final class StreamManager {
             if (!isStreamDeleted) {
                 raftNodes.stopIfRaceLost(ShutdownRace.CONSUMER_LEAVES_WITH_STREAM, consumer.node.memberOrNull());
             }
-            String status = isDeleted.test(consumer.assignment) ? ConsumerManager.CONSUMER_DELETED : "";
+            String status = isConsumerDeleted.test(consumer.assignment) ? ConsumerManager.CONSUMER_DELETED : "";
             consumers.remove(hosted, consumer, RaftView.NO_PEER, status);
         }
         if (isStreamDeleted && hosted.node.isLeader()) {

@@ -69,11 +69,11 @@ class ExplainerTest {
                 .containsPattern("- +n4 +not used .* 3 peers already selected");
         Explanation tagged = explain("placement", "--replicas", "3", "--tag", "ssd", "--max-bytes", "2MiB");
         assertThat(tagged.text())
-                .containsPattern("n2 +refused .* it lacks the tag ssd")
+                .containsPattern("n2 +refused .* lacks the tag ssd")
                 .contains("The request would fail with: no suitable peers for placement, tags not matched ['ssd']");
         assertThat(explain("placement", "--replicas", "1", "--max-bytes", "2MiB")
                         .text())
-                .containsPattern("n5 +refused .* it has room for \\d+ bytes only");
+                .containsPattern("n5 +refused .* has only \\d+ bytes free");
     }
 
     @Test
