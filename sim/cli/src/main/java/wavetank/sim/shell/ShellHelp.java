@@ -36,10 +36,10 @@ final class ShellHelp {
         for (String verb : ActionLineParser.verbs()) {
             text.append(formatLine(EXAMPLES.getOrDefault(verb, verb), summary(verb)));
         }
-        text.append(
-                "Options follow the action as --key value, with hyphens for spaces: kill n1-c1 --for 10s --as victim\n");
-        text.append(
-                "Selectors: n1-c1; n1-c1, n2-c1; leader of X; one follower of X; replicas of X; one; minority; all but n1-c1\n");
+        text.append("Options follow the action as --key value, with hyphens for spaces:"
+                + " kill n1-c1 --for 10s --as victim\n");
+        text.append("Selectors: n1-c1; n1-c1, n2-c1; leader of X; one follower of X; replicas of X;"
+                + " one; minority; all but n1-c1\n");
         text.append("Shell commands:\n");
         ShellSession.BUILTINS.forEach((command, forVerb) -> text.append(formatLine(command, forVerb)));
         return text.toString();

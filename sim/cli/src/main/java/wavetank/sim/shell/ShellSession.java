@@ -76,7 +76,7 @@ public final class ShellSession {
      * Creates a session at t0.
      *
      * @param source the name to show as the file in error messages
-     * @param scenario the initial scenario; its timeline runs only on {@code runEntry}
+     * @param scenario the initial scenario; its timeline runs only on {@code play}
      * @param text the scenario's source text
      * @param output receives the simulation's events
      * @param out receives the shell's own messages

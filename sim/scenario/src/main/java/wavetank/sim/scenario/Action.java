@@ -330,7 +330,7 @@ public sealed interface Action {
     /** A clock offset that oscillates by the amplitude once per period. */
     record Strobe(long amplitudeMicros, long periodMicros) {}
 
-    /** Distorts the servers' wall clocks. Only {@code driftPpm} also affects timers. */
+    /** Distorts the servers' wall clocks. Timers are not affected. */
     record Clock(
             ServerSelector target,
             OptionalLong skewMicros,

@@ -48,8 +48,8 @@ public record TimelineEntry(
     }
 
     /**
-     * Returns this entry with a relative delay converted to an absolute time, given that the wait began {@code timeMicros} µs
-     * after t0. Used to resume a timeline that was stopped during the wait.
+     * Returns this entry with a relative delay converted to an absolute time, given that the wait began
+     * {@code timeMicros} µs after t0. Used to resume a timeline that was stopped during the wait.
      */
     public TimelineEntry withWaitStartedAt(long timeMicros) {
         return trigger instanceof Trigger.After after

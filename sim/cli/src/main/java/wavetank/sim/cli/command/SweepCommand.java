@@ -68,8 +68,8 @@ public final class SweepCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description =
-                    "Save the output, recording, traces and reports of each run that does not pass in a subdirectory of DIR.")
+            description = "Save the output, recording, traces and reports of each run that does not pass"
+                    + " in a subdirectory of DIR.")
     private String outDirectory = "";
 
     @Option(names = "--json", description = "Print events as JSON, one object per line.")

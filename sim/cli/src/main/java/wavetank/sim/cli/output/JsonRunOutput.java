@@ -57,7 +57,7 @@ public final class JsonRunOutput implements RunOutput {
         });
     }
 
-    /** Does nothing: the text is included in the {@code onCommandFinished} event. */
+    /** Does nothing: the text is included in the {@code command} event. */
     @Override
     public void onCommandOutput(String text) {}
 

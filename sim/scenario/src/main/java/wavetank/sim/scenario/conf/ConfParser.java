@@ -19,7 +19,7 @@ import wavetank.sim.scenario.text.SyntaxException;
 
 /**
  * Parser for the configuration language of nats-server 2.14.5: {@code key value}, {@code key = value} or
- * {@code key: value} pairs, blocks, lists, comments, {@code parseInclude} and variables.
+ * {@code key: value} pairs, blocks, lists, comments, {@code include} and variables.
  *
  * <p>It accepts the same input as the server's parser (NATS {@code conf}) and gives it the same meaning. For example,
  * {@code 10s} is a string and {@code 2m} is the number two million.
@@ -65,7 +65,7 @@ final class ConfParser {
     /**
      * Parses a file.
      *
-     * @param includedAt location of the {@code parseInclude} directive, or null for a top-level file
+     * @param includedAt location of the {@code include} directive, or null for a top-level file
      * @throws SyntaxException if a top-level file cannot be read
      */
     static Block parseFile(String path, ConfEnvironment environment, @Nullable ConfLocation includedAt) {
@@ -186,7 +186,7 @@ final class ConfParser {
 
     // Keys
 
-    /** Parses a key-value pair or an {@code parseInclude} into the current scope. */
+    /** Parses a key-value pair or an {@code include} into the current scope. */
     private void parseField(boolean inBlock) {
         ConfLocation location = cursor.location();
         if (ConfScanner.isKeySeparator(cursor.peek())) {
@@ -251,8 +251,8 @@ final class ConfParser {
         boolean quoted = c == '"' || c == '\'';
         boolean hasFileName = !cursor.isAtEnd() && !ConfScanner.isLineEnd(c) && "[{(-\\".indexOf(c) < 0 && !isDigit(c);
         if (!hasFileName) {
-            throw location.error(
-                    "expected a file name after 'include', such as ./accounts.conf (quote it if it starts with a digit)");
+            throw location.error("expected a file name after 'include', such as ./accounts.conf"
+                    + " (quote it if it starts with a digit)");
         }
         String path = quoted ? parseRawString() : parseUnquotedPath();
         Block included =
@@ -398,8 +398,8 @@ final class ConfParser {
                 text.append((char) Integer.parseInt(hex, 16));
             }
             default ->
-                throw location.error(
-                        "invalid escape: expected \\t \\n \\r \\\" \\\\ or \\x41 (single-quoted strings have no escapes)");
+                throw location.error("invalid escape: expected \\t \\n \\r \\\" \\\\ or \\x41"
+                        + " (single-quoted strings have no escapes)");
         }
     }
 

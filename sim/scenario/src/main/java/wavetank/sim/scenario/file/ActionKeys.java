@@ -23,8 +23,8 @@ final class ActionKeys {
     }
 
     /**
-     * Returns a parser for a map with {@code targetKey} and the action's other keys. The value of {@code targetKey} alone is
-     * accepted as a shorthand.
+     * Returns a parser for a map with {@code targetKey} and the action's other keys. The value of {@code targetKey}
+     * alone is accepted as a shorthand.
      */
     static MapParser<Action> targetedParser(
             Key<ServerSelector> targetKey, Function<ParsedFields, Action> factory, Key<?>... extraKeys) {

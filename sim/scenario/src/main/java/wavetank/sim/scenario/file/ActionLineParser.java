@@ -59,7 +59,7 @@ public final class ActionLineParser {
     private static final List<String> VERBATIM_VERBS = List.of("nats", "run", "show", "explain", "mark", "api");
 
     /**
-     * The map key of an action's positional argument, for actions where it is not {@code target} or {@code parseServers}.
+     * The map key of an action's positional argument, for actions where it is not {@code target} or {@code servers}.
      */
     private static final Map<String, String> MAIN_KEYS =
             ImmutableMap.of("partition", "groups", "drop", "messages", "add server", "name");

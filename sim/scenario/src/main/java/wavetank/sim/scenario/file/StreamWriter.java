@@ -24,7 +24,8 @@ import wavetank.sim.scenario.text.DurationFormat;
 import wavetank.sim.scenario.text.SizeFormat;
 
 /**
- * Writer that formats streams and consumers in the syntax that {@link StreamSpecParser} parses. Default values are omitted.
+ * Writer that formats streams and consumers in the syntax that {@link StreamSpecParser} parses. Default values are
+ * omitted.
  */
 final class StreamWriter {
     /** A key and the function that formats its value. An empty result omits the key. */
@@ -75,7 +76,7 @@ final class StreamWriter {
 
     private StreamWriter() {}
 
-    /** Formats a stream as a list item indented by two spaces. The account is omitted if it is {@code defaultAccount}. */
+    /** Formats a stream as a list item indented by two spaces, omitting the account if it is the default. */
     static String formatItem(StreamSpec stream, String defaultAccount, CommentSource comments) {
         List<String> lines = new ArrayList<>();
         lines.add("name: " + TopologyWriter.quote(stream.name()) + comment(comments.inline(stream.name())));

@@ -76,7 +76,7 @@ final class TopologyParser {
             "One nats-server configuration file per server.");
     private static final MapParser<List<String>> FILES = MapParser.of(f -> f.get(CONFIG_FILES), CONFIG_FILES);
 
-    /** The top-level {@code servers} key: a count, a list, or configuration files, which {@link #readConfFiles} reads. */
+    /** The top-level {@code servers} key: a count, a list, or configuration files (see {@link #readConfFiles}). */
     static final NodeParser<ServerList> SERVERS_OR_FILES =
             NodeParsers.mapOr(NodeParsers.of(value -> new ServerList(0, List.of(), value), FILES.schema()), SERVERS);
 

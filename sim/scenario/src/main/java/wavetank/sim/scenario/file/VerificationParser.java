@@ -31,7 +31,7 @@ import wavetank.sim.scenario.yaml.ParseContext;
 import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
-/** Parser for the {@code nemesis}, {@code settle}, {@code checks}, {@code parseAllow} and {@code expect} sections. */
+/** Parser for the {@code nemesis}, {@code settle}, {@code checks}, {@code allow} and {@code expect} sections. */
 final class VerificationParser {
     private static final Pattern BEFORE_END = Pattern.compile("\\s*(\\S+)\\s+before\\s+end\\s*");
 

@@ -23,7 +23,7 @@ import wavetank.sim.scenario.yaml.ParsedFields;
 import wavetank.sim.scenario.yaml.YamlNode;
 
 /**
- * Parser for the {@code workload} section. The keys {@code validateName}, {@code account}, {@code from} and {@code to time} may
+ * Parser for the {@code workload} section. The keys {@code name}, {@code account}, {@code from} and {@code to time} may
  * appear next to the workload type or inside its map.
  */
 final class WorkloadParser {
@@ -241,8 +241,8 @@ final class WorkloadParser {
                         f.nodeOf(CONSUMER).location(),
                         s -> ReferenceChecker.problemIf(
                                 isPushConsumer(s, stream, consumer),
-                                "'" + consumer
-                                        + "' is a push consumer, but 'consume' requires a pull consumer (remove 'push: yes')"));
+                                "'" + consumer + "' is a push consumer, but 'consume' requires a pull consumer"
+                                        + " (remove 'push: yes')"));
         return common -> new WorkloadSpec.Consume(common, stream, consumer, f.get(BATCH, 100), f.get(ACK, 1.0));
     }
 
