@@ -66,7 +66,7 @@ public final class AccountInfoReport {
      *
      * @param reason the sentence that explains the failure
      */
-    public static String renderWithoutJetStream(ConnectionDetails connection, String reason, ReportContext context) {
+    static String renderWithoutJetStream(ConnectionDetails connection, String reason, ReportContext context) {
         return connectionSection(connection).render(context.withModernStyle()) + "\n    " + reason + "\n";
     }
 

@@ -7,10 +7,10 @@ import wavetank.sim.gocompat.GoText;
 /**
  * A flag of a command.
  *
- * @param withShortName short name, or {@link #NO_SHORT_NAME}
- * @param withPlaceholder text that the help shows for the value; empty to derive it from the default or the name
+ * @param shortName short name, or {@link #NO_SHORT_NAME}
+ * @param placeholder text that the help shows for the value; empty to derive it from the default or the name
  * @param defaults default values
- * @param withEnvVar environment variable that overrides the default, or empty
+ * @param envVar environment variable that overrides the default, or empty
  * @param choices allowed values of a {@link ValueType#CHOICE} flag
  */
 public record CliFlag(
@@ -41,6 +41,7 @@ public record CliFlag(
         return of(ValueType.BOOL, name, help);
     }
 
+    /** Creates a boolean flag that {@code --no-<name>} turns off. */
     public static CliFlag negatable(String name, String help) {
         return of(ValueType.NEGATABLE_BOOL, name, help);
     }

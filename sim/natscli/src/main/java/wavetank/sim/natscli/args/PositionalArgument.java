@@ -3,7 +3,7 @@ package wavetank.sim.natscli.args;
 /**
  * A positional argument of a command.
  *
- * @param withPlaceholder text that the help shows instead of {@code <name>}, or empty
+ * @param placeholder text that the help shows instead of {@code <name>}, or empty
  * @param variadic whether it consumes all remaining words
  */
 public record PositionalArgument(

@@ -7,7 +7,7 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 
 /** Output of {@code stream backup} and {@code account backup}. */
-public final class BackupReport {
+final class BackupReport {
     private BackupReport() {}
 
     /**
@@ -15,7 +15,7 @@ public final class BackupReport {
      *
      * @param progress whether a progress bar follows
      */
-    public static String renderStart(String stream, long bytes, boolean progress, boolean checkMessages) {
+    static String renderStart(String stream, long bytes, boolean progress, boolean checkMessages) {
         return "Starting backup of Stream \"" + stream + "\" with " + Humanize.bytes(bytes) + "\n"
                 + (progress ? "\n" : "")
                 + (checkMessages
@@ -24,7 +24,7 @@ public final class BackupReport {
     }
 
     /** Renders the totals of an account backup. */
-    public static String renderAccountSummary(String target, List<StreamInfo> streams, ReportContext context) {
+    static String renderAccountSummary(String target, List<StreamInfo> streams, ReportContext context) {
         long bytes = streams.stream().mapToLong(s -> s.state().bytes()).sum();
         long consumers =
                 streams.stream().mapToLong(s -> s.state().consumerCount()).sum();
@@ -37,7 +37,7 @@ public final class BackupReport {
     }
 
     /** Renders the list of warnings or failures; empty if there are none. */
-    public static String renderProblems(String heading, List<String> problems) {
+    static String renderProblems(String heading, List<String> problems) {
         return problems.isEmpty() ? "" : heading + ": \n  " + String.join("\n  ", problems) + "\n\n";
     }
 }

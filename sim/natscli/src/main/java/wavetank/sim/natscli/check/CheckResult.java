@@ -15,7 +15,7 @@ import wavetank.sim.natscli.format.TextTable;
  * The findings and metrics of a {@code server check}, and their output formats. Every style uses the natscli v0.4.0
  * layout.
  */
-public final class CheckResult {
+final class CheckResult {
     private static final int MIN_PLAIN_EXPONENT = -4;
     private static final int MIN_SCIENTIFIC_EXPONENT = 6;
 
@@ -32,43 +32,43 @@ public final class CheckResult {
      * @param suite type of check, for example {@code meta}
      * @param name display name of the checked item
      */
-    public CheckResult(String suite, String name) {
+    CheckResult(String suite, String name) {
         this.suite = suite;
         this.name = name;
     }
 
-    public void ok(String text) {
+    void ok(String text) {
         oks.add(text);
     }
 
-    public void warn(String text) {
+    void warn(String text) {
         warnings.add(text);
     }
 
-    public void critical(String text) {
+    void critical(String text) {
         criticals.add(text);
     }
 
-    public boolean isOk() {
+    boolean isOk() {
         return warnings.isEmpty() && criticals.isEmpty();
     }
 
     /** Adds an integer metric without thresholds. */
-    public void metric(String metric, long value, String unit, String help) {
+    void metric(String metric, long value, String unit, String help) {
         metric(metric, value, 0L, 0L, unit, help);
     }
 
     /** Adds an integer metric. A threshold of 0 is omitted. */
-    public void metric(String metric, long value, long warning, long critical, String unit, String help) {
+    void metric(String metric, long value, long warning, long critical, String unit, String help) {
         metric(metric, (double) value, (double) warning, (double) critical, unit, help);
     }
 
-    public void metric(String metric, double value, double warning, double critical, String unit, String help) {
+    void metric(String metric, double value, double warning, double critical, String unit, String help) {
         metrics.add(new Metric(metric, value, warning, critical, unit, help));
     }
 
     /** Returns the Nagios exit code: 0 for OK, 1 for warning, 2 for critical. */
-    public int exitCode() {
+    int exitCode() {
         return criticals.isEmpty() ? warnings.isEmpty() ? 0 : 1 : 2;
     }
 
@@ -79,10 +79,10 @@ public final class CheckResult {
     /**
      * Renders the result, ending with a newline.
      *
-     * @param format {@code formatNagios}, {@code json}, {@code formatPrometheus} or {@code formatText}
+     * @param format {@code nagios}, {@code json}, {@code prometheus} or {@code text}
      * @param namespace prefix of the Prometheus metric names
      */
-    public String render(String format, String namespace, ReportContext context) {
+    String render(String format, String namespace, ReportContext context) {
         return switch (format) {
                     case "json" ->
                         ReportJson.formatCheck(

@@ -44,6 +44,7 @@ public record CliEnvironment(
         variables = new TreeMap<>(variables);
     }
 
+    /** Creates an environment with the default users, the local file system and no external programs. */
     public static CliEnvironment of(CliStyle style, ZoneId zone, SortedMap<String, String> variables, Dialer dialer) {
         return new CliEnvironment(
                 style,

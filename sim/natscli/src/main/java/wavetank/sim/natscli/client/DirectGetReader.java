@@ -19,10 +19,9 @@ public final class DirectGetReader {
     /**
      * The position of the first message.
      *
-     * @param since start time of the first request, or null to start by sequence; later requests always use
-     *     sequences
-     * @param lastForSubjects subjects whose last message up to {@code sequence} is read; empty to read all messages from
-     *     {@code sequence} on
+     * @param since start time of the first request, or null to start by sequence; later requests always use sequences
+     * @param lastForSubjects subjects whose last message up to {@code sequence} is read; empty to read all messages
+     *     from {@code sequence} on
      */
     public record StartPosition(long sequence, @Nullable Instant since, List<String> lastForSubjects) {}
 

@@ -353,10 +353,10 @@ public final class JsmClient {
     }
 
     /** Parses an API response, and fails if it is an error. */
-    public static ApiResponse parseResponse(Payload answer) throws CommandException {
+    public static ApiResponse parseResponse(Payload payload) throws CommandException {
         ApiResponse response;
         try {
-            response = ResponseReader.read(answer);
+            response = ResponseReader.read(payload);
         } catch (JsonException e) {
             throw CommandException.of(String.valueOf(e.getMessage()));
         }

@@ -65,9 +65,9 @@ public final class PullSubscription {
     }
 
     private void sendPullRequest() {
-        long nanos = Micros.NANOS_PER_MICRO;
-        ApiRequest request = new ApiRequest.Next(
-                BATCH_SIZE - outstanding, EXPIRES_MICROS * nanos, false, 0, HEARTBEAT_MICROS * nanos);
+        long expiresNanos = EXPIRES_MICROS * Micros.NANOS_PER_MICRO;
+        long heartbeatNanos = HEARTBEAT_MICROS * Micros.NANOS_PER_MICRO;
+        ApiRequest request = new ApiRequest.Next(BATCH_SIZE - outstanding, expiresNanos, false, 0, heartbeatNanos);
         outstanding = BATCH_SIZE;
         session.requireConnection().publish(subject, inbox, Headers.NONE, RequestWriter.write(request));
     }

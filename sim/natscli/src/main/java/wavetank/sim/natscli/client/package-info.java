@@ -1,8 +1,7 @@
 /**
- * The CLI's view of the outside world. An embedder supplies a {@link wavetank.sim.natscli.client.CliEnvironment} and a
- * {@link wavetank.sim.natscli.client.CliConnection}. Each command runs in a
- * {@link wavetank.sim.natscli.client.CliSession} and uses the API clients and consumers in this package, which send
- * the same requests as jsm.go and nats.go.
+ * The CLI's view of the outside world. An embedder supplies a {@link CliEnvironment} and a {@link CliConnection}. Each
+ * command runs in a {@link CliSession} and uses the API clients and consumers in this package, which send the same
+ * requests as jsm.go and nats.go.
  */
 @NullMarked
 package wavetank.sim.natscli.client;

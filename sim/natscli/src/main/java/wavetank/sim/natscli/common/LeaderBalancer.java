@@ -36,6 +36,8 @@ public final class LeaderBalancer {
     private static final class Server {
         final String name;
         final List<Entity> ledEntities = new ArrayList<>();
+
+        /** Number of leaders above (positive) or below (negative) the fair share. */
         int offset;
 
         Server(String name) {

@@ -1,6 +1,6 @@
 /**
- * Support shared by several command groups: asset selection and filtering, flag parsing, configuration files and
- * diffs, confirmations and leader balancing.
+ * Support shared by several command groups: asset selection and filtering, flag parsing, configuration files and diffs,
+ * confirmations and leader balancing.
  */
 @NullMarked
 package wavetank.sim.natscli.common;

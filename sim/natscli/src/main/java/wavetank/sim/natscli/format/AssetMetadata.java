@@ -22,7 +22,7 @@ public final class AssetMetadata {
     }
 
     /** Returns the API level that the asset requires, or an empty string if it is unknown. */
-    public String requiredLevel() {
+    String requiredLevel() {
         return value("_nats.req.level");
     }
 

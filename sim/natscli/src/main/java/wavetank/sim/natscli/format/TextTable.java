@@ -121,7 +121,9 @@ public final class TextTable {
         return cells;
     }
 
-    /** Returns the number of terminal columns that a string takes. Escape sequences and control characters take none. */
+    /**
+     * Returns the number of terminal columns that a string takes. Escape sequences and control characters take none.
+     */
     static int displayWidth(String text) {
         String visible = text.indexOf('\u001b') < 0 ? text : AttributedString.stripAnsi(text);
         int columns = 0;

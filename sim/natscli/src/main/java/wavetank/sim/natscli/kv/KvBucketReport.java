@@ -14,7 +14,7 @@ import wavetank.sim.natscli.format.ReplicaFormatter;
 import wavetank.sim.natscli.format.ReportContext;
 
 /** Output of {@code kv info}, derived from the bucket's backing stream. */
-public final class KvBucketReport {
+final class KvBucketReport {
     private static final String PREFIX = "KV_";
 
     private final StreamInfo info;
@@ -36,7 +36,7 @@ public final class KvBucketReport {
     }
 
     /** Renders the report, without a trailing blank line. */
-    public static String render(StreamInfo info, ReportContext context) {
+    static String render(StreamInfo info, ReportContext context) {
         KvBucketReport report = new KvBucketReport(info, context);
         report.addConfiguration();
         report.addOrigins();

@@ -8,16 +8,16 @@ import wavetank.core.api.common.Payload;
  *
  * @param value empty for a delete marker, or if only headers were requested
  */
-public record KvEntry(String bucket, String key, long revision, Instant created, Operation operation, Payload value) {
+record KvEntry(String bucket, String key, long revision, Instant created, Operation operation, Payload value) {
     /** The operation that created the revision. */
-    public enum Operation {
+    enum Operation {
         PUT,
         DELETE,
         PURGE
     }
 
     /** Returns whether this revision is a value rather than a delete or purge marker. */
-    public boolean hasValue() {
+    boolean hasValue() {
         return operation == Operation.PUT;
     }
 }

@@ -12,7 +12,7 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
 /** Output of {@code kv ls} and {@code kv history}. Each table is followed by a blank line. */
-public final class KvTables {
+final class KvTables {
     private static final int MAX_VALUE_LENGTH = 40;
     private static final int ABBREVIATED_END_LENGTH = 15;
     private static final Pattern PRINTABLE = Pattern.compile("[ -~]*");
@@ -20,7 +20,7 @@ public final class KvTables {
     private KvTables() {}
 
     /** Renders the bucket list from the backing streams, sorted by size. */
-    public static String renderBuckets(List<StreamInfo> streams, ReportContext context) {
+    static String renderBuckets(List<StreamInfo> streams, ReportContext context) {
         List<StreamInfo> sorted = new ArrayList<>(streams);
         sorted.sort(Comparator.comparing(stream -> stream.state().bytes()));
         TextTable table = TextTable.titled("Key-Value Buckets")
@@ -40,8 +40,7 @@ public final class KvTables {
     }
 
     /** Renders the keys of a bucket. The delta is always 0, because each entry is the latest revision. */
-    public static String renderContents(
-            String bucket, List<KvEntry> entries, boolean showValues, ReportContext context) {
+    static String renderContents(String bucket, List<KvEntry> entries, boolean showValues, ReportContext context) {
         List<String> header = new ArrayList<>(List.of("Key", "Created", "Delta", "Revision"));
         if (showValues) {
             header.add("Value");
@@ -60,7 +59,7 @@ public final class KvTables {
     }
 
     /** Renders the revisions of a key. */
-    public static String renderHistory(String bucket, String key, List<KvEntry> entries, ReportContext context) {
+    static String renderHistory(String bucket, String key, List<KvEntry> entries, ReportContext context) {
         TextTable table = TextTable.titled("History for " + bucket + " > " + key)
                 .header("Key", "Revision", "Op", "Created", "Length", "Value");
         for (KvEntry entry : entries) {
@@ -83,7 +82,7 @@ public final class KvTables {
     }
 
     /** Returns the value as text, or as Base64 if it is not printable ASCII. */
-    public static String toPrintable(Payload value) {
+    static String toPrintable(Payload value) {
         return PRINTABLE.matcher(value.text()).matches()
                 ? value.text()
                 : Base64.getEncoder().encodeToString(value.toBytes());

@@ -28,7 +28,7 @@ import wavetank.sim.natscli.client.OrderedPushConsumer;
 import wavetank.sim.natscli.kv.KvBucket;
 
 /**
- * Client of an object store bucket (nats.go {@code ObjectBucket}). Each object has one subject for its chunks and one
+ * Client of an object store bucket (nats.go {@code ObjectStore}). Each object has one subject for its chunks and one
  * for its metadata.
  */
 final class ObjectBucket {

@@ -20,13 +20,13 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
 /** Output of {@code object info} and {@code object ls}. */
-public final class ObjectReport {
+final class ObjectReport {
     private static final String PREFIX = "OBJ_";
 
     private ObjectReport() {}
 
     /** Renders a bucket's information from its backing stream. */
-    public static String renderStore(StreamInfo info, ReportContext context) {
+    static String renderStore(StreamInfo info, ReportContext context) {
         StreamConfig config = info.config();
         String name = storeName(info);
         ColumnBlock columns = new ColumnBlock("Information for Object Store Bucket " + name + " created "
@@ -72,7 +72,7 @@ public final class ObjectReport {
     }
 
     /** Renders an object's information. */
-    public static String renderObject(ObjectInfo object, Instant modified, ReportContext context) {
+    static String renderObject(ObjectInfo object, Instant modified, ReportContext context) {
         ColumnBlock columns = new ColumnBlock("Object information for " + object.bucket() + " > " + object.name())
                 .rowIfNotEmpty("Description", object.description())
                 .row("Size", Humanize.bytes(object.size()))
@@ -97,7 +97,7 @@ public final class ObjectReport {
     }
 
     /** Renders the bucket list, sorted by size, and a blank line. */
-    public static String renderStores(List<StreamInfo> streams, ReportContext context) {
+    static String renderStores(List<StreamInfo> streams, ReportContext context) {
         List<StreamInfo> sorted = new ArrayList<>(streams);
         sorted.sort(Comparator.comparing(stream -> stream.state().bytes()));
         TextTable table = TextTable.titled("Object Store Buckets")
@@ -116,10 +116,10 @@ public final class ObjectReport {
     }
 
     /** One row of {@link #renderContents}. */
-    public record Row(ObjectInfo object, Instant modified) {}
+    record Row(ObjectInfo object, Instant modified) {}
 
     /** Renders the objects of a bucket and a blank line. */
-    public static String renderContents(List<Row> rows, ReportContext context) {
+    static String renderContents(List<Row> rows, ReportContext context) {
         TextTable table = TextTable.titled("Bucket Contents").header("Name", "Size", "Time");
         rows.forEach(row -> table.row(
                 row.object().name(),

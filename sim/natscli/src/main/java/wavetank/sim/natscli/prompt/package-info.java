@@ -1,6 +1,6 @@
 /**
- * Interactive input: the {@link wavetank.sim.natscli.prompt.Prompter} interface, its scripted and non-interactive
- * implementations, and the prompt colors. The terminal implementation is in the {@code cli} module.
+ * Interactive input: the {@link Prompter} interface, its scripted and non-interactive implementations, and the prompt
+ * colors. The terminal implementation is in the {@code cli} module.
  */
 @NullMarked
 package wavetank.sim.natscli.prompt;

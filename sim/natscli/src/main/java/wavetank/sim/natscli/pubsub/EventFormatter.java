@@ -12,7 +12,7 @@ import wavetank.sim.natscli.format.Humanize;
  * Output of {@code events}: either one line, or a block that starts with a blank line. Times are always UTC. The caller
  * appends the final newline.
  */
-public final class EventFormatter {
+final class EventFormatter {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -40,7 +40,7 @@ public final class EventFormatter {
      * Formats an event as one line, such as {@code 06:13:15 [RAFT] Stream ORDERS elected n1-c1 of 3 peers}. Returns
      * empty for an unknown event type.
      */
-    public static Optional<String> formatShort(EventMessage event) {
+    static Optional<String> formatShort(EventMessage event) {
         String text = shortText(event);
         return text.isEmpty() ? Optional.empty() : Optional.of(TIME.format(event.time()) + " " + text);
     }
@@ -120,7 +120,7 @@ public final class EventFormatter {
     // ---- long format
 
     /** Formats all details of an event. Returns empty for an unknown event type. */
-    public static Optional<String> formatLong(EventMessage event) {
+    static Optional<String> formatLong(EventMessage event) {
         FixedLabelBlock lines = new FixedLabelBlock(DEFAULT_LABEL_WIDTH);
         lines.line("").line("[" + TIME.format(event.time()) + "] [" + event.id() + "] " + title(event));
         return switch (kind(event)) {

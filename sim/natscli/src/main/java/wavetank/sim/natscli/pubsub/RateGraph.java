@@ -8,7 +8,7 @@ import wavetank.sim.natscli.format.LinePlot;
 import wavetank.sim.natscli.format.LinePlot.Layout;
 
 /** Output of {@code subscribe --graph}: one chart of messages per second for each subscribed subject. */
-public final class RateGraph {
+final class RateGraph {
     private static final int HORIZONTAL_MARGIN = 10;
     private static final int VERTICAL_MARGIN = 6;
     private static final int AXIS_OFFSET = 3;
@@ -29,21 +29,21 @@ public final class RateGraph {
     private final Layout layout;
 
     /** Creates the charts for a terminal of the given size, at least 20 columns by 20 rows. */
-    public RateGraph(List<String> subjects, int width, int height) {
+    RateGraph(List<String> subjects, int width, int height) {
         int chartHeight = (height - VERTICAL_MARGIN) / (subjects.size() + 1) - 1;
         this.layout = new Layout(width - HORIZONTAL_MARGIN, chartHeight, AXIS_OFFSET, Humanize::commasWithTwoDecimals);
         subjects.forEach(subject -> allSeries.add(new RateSeries(subject, width - HORIZONTAL_MARGIN)));
     }
 
     /** Counts a message for the subscription with the given subject. */
-    public void count(String subject) {
+    void count(String subject) {
         for (RateSeries series : allSeries) {
             series.currentCount += series.subject.equals(subject) ? 1 : 0;
         }
     }
 
     /** Closes the current second and renders all charts, each followed by a blank line. */
-    public String advanceAndRender() {
+    String advanceAndRender() {
         StringBuilder charts = new StringBuilder();
         for (RateSeries series : allSeries) {
             double[] history = series.history;

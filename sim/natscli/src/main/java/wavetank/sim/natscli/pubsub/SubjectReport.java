@@ -11,16 +11,16 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
 /** Output of {@code subscribe --report-subjects}: message counts per subject, busiest first. */
-public final class SubjectReport {
+final class SubjectReport {
     private final SortedMap<String, DataStats> subjects = new TreeMap<>();
 
     /** Counts a message of the given size. */
-    public void count(String subject, int bytes) {
+    void count(String subject, int bytes) {
         subjects.merge(subject, new DataStats(1, bytes), DataStats::plus);
     }
 
     /** Renders the {@code top} busiest subjects. The totals cover only these. */
-    public String render(int top, ReportContext context) {
+    String render(int top, ReportContext context) {
         TextTable table = TextTable.titled(top == 1 ? "Top Subject Report" : "Top " + top + " Active Subjects Report")
                 .header("Subject", "Message Count", "Bytes");
         List<Map.Entry<String, DataStats>> busiest = subjects.entrySet().stream()

@@ -16,9 +16,9 @@ import wavetank.sim.natscli.format.RowSorter;
 import wavetank.sim.natscli.format.TextTable;
 
 /** Output of {@code server report accounts}, {@code server report leafnodes} and {@code account report statistics}. */
-public final class AccountActivityReport {
+final class AccountActivityReport {
     /** One server's statistics for an account. */
-    public record Statistics(ServerInfo server, MonitorData.AccountStat account) {}
+    record Statistics(ServerInfo server, MonitorData.AccountStat account) {}
 
     private AccountActivityReport() {}
 
@@ -30,8 +30,7 @@ public final class AccountActivityReport {
      * @param sort value of {@code --sort}
      * @param top number of accounts to keep; 0 for all
      */
-    public static List<Account> groupByAccount(
-            List<ServerConnection> connections, String sort, boolean reverse, int top) {
+    static List<Account> groupByAccount(List<ServerConnection> connections, String sort, boolean reverse, int top) {
         Map<String, List<ServerConnection>> byName = new TreeMap<>();
         for (ServerConnection entry : connections) {
             byName.computeIfAbsent(entry.connection().account(), name -> new ArrayList<>())
@@ -85,7 +84,7 @@ public final class AccountActivityReport {
     }
 
     /** Renders the account table, without a trailing blank line. */
-    public static String renderOverview(List<Account> accounts, ReportContext context) {
+    static String renderOverview(List<Account> accounts, ReportContext context) {
         TextTable table = TextTable.titled(accounts.size() + " Accounts Overview")
                 .header("Account", "Connections", "In Msgs", "Out Msgs", "In Bytes", "Out Bytes", "Subs");
         for (Account entry : accounts) {
@@ -108,7 +107,7 @@ public final class AccountActivityReport {
      *
      * @param respondedServers number of servers that responded, including those without the account, which have no row
      */
-    public static String renderStatistics(int respondedServers, List<Statistics> servers, ReportContext context) {
+    static String renderStatistics(int respondedServers, List<Statistics> servers, ReportContext context) {
         TextTable table = TextTable.titled("Server Statistics")
                 .header(
                         "Server",
@@ -183,7 +182,7 @@ public final class AccountActivityReport {
     // ---- leaf nodes
 
     /** Renders an empty table and a blank line, because the simulator has no leaf nodes. */
-    public static String renderLeafNodes(ReportContext context) {
+    static String renderLeafNodes(ReportContext context) {
         return TextTable.titled("Leafnode Report")
                         .header(
                                 "Server",

@@ -18,7 +18,7 @@ import wavetank.sim.natscli.format.TextTable;
  * Output of {@code server report connections} and {@code account report connections}: the client connections, then
  * their count per server.
  */
-public final class ConnectionReport {
+final class ConnectionReport {
     private record ServerCount(ServerInfo server, int connections) {}
 
     private static final int MAX_NAME_LENGTH = 40;
@@ -33,7 +33,7 @@ public final class ConnectionReport {
      * @param top number of rows to show; 0 for all
      * @param showReasons whether to add a column with the close reason
      */
-    public static String render(
+    static String render(
             List<ServerConnection> rows,
             String sort,
             boolean reverse,

@@ -8,14 +8,14 @@ import wavetank.sim.natscli.format.TextTable;
 /**
  * Output of {@code server report downgrade}: the streams and consumers that need a higher API level than the target.
  */
-public final class DowngradeReport {
+final class DowngradeReport {
     private DowngradeReport() {}
 
     /**
      * Renders a stream table and a consumer table, each followed by a blank line, or a notice that all assets are
      * compatible.
      */
-    public static String render(List<Asset> streams, List<Asset> consumers, ReportContext context) {
+    static String render(List<Asset> streams, List<Asset> consumers, ReportContext context) {
         if (streams.isEmpty() && consumers.isEmpty()) {
             return "All assets are compatible with the specified API level.\n";
         }

@@ -25,7 +25,7 @@ import wavetank.sim.natscli.client.SystemClient;
  * Implementations of {@code server info} and of the {@code server report} commands that are based on monitoring
  * endpoints.
  */
-public final class MonitorReportActions {
+final class MonitorReportActions {
     private static final int SERVER_ID_LENGTH = 56;
 
     private MonitorReportActions() {}

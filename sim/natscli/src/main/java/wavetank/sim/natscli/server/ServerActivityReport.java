@@ -16,7 +16,7 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
 /** Output of {@code server watch jetstream}: one table of the latest statistics of each server. */
-public final class ServerActivityReport {
+final class ServerActivityReport {
     private ServerActivityReport() {}
 
     /**
@@ -25,7 +25,7 @@ public final class ServerActivityReport {
      * @param sort value of {@code --sort}
      * @param maxRows number of rows to show; 0 for all
      */
-    public static String render(List<Statsz> reports, String sort, int maxRows, Instant now, ReportContext context) {
+    static String render(List<Statsz> reports, String sort, int maxRows, Instant now, ReportContext context) {
         List<Statsz> servers = new ArrayList<>(reports);
         servers.removeIf(server -> server.stats().jetStreamStats() == null);
         String sortLabel =

@@ -12,9 +12,9 @@ import wavetank.sim.natscli.format.ReportContext;
 import wavetank.sim.natscli.format.TextTable;
 
 /** Output of {@code server report health}: one row per server and one per reported problem. */
-public final class ServerHealthReport {
+final class ServerHealthReport {
     /** One server's HEALTHZ response. */
-    public record ServerHealth(ServerInfo server, HealthStatus health) {}
+    record ServerHealth(ServerInfo server, HealthStatus health) {}
 
     private static final int MAX_ERRORS_SHOWN = 10;
     private static final int OK = 200;
@@ -22,7 +22,7 @@ public final class ServerHealthReport {
     private ServerHealthReport() {}
 
     /** Renders the table and a blank line. */
-    public static String render(List<ServerHealth> responses, boolean reverse, ReportContext context) {
+    static String render(List<ServerHealth> responses, boolean reverse, ReportContext context) {
         List<ServerHealth> sorted = new ArrayList<>(responses);
         Comparator<ServerHealth> byName =
                 Comparator.comparing(response -> response.server().name());

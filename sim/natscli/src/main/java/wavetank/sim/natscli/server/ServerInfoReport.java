@@ -13,13 +13,13 @@ import wavetank.sim.natscli.format.Humanize;
 import wavetank.sim.natscli.format.ReportContext;
 
 /** Output of {@code server info}. Every style uses the natscli v0.4.0 layout. */
-public final class ServerInfoReport {
+final class ServerInfoReport {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private ServerInfoReport() {}
 
     /** Renders the report, without a trailing blank line. */
-    public static String render(ServerVariables varz, ReportContext context) {
+    static String render(ServerVariables varz, ReportContext context) {
         String name = varz.serverId().equals(varz.serverName())
                 ? varz.serverId()
                 : varz.serverName() + " (" + varz.serverId() + ")";

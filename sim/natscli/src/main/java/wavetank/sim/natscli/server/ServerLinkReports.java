@@ -21,12 +21,12 @@ import wavetank.sim.natscli.format.TextTable;
  * Output of {@code server report routes} and {@code server report gateways}. A name that repeats the previous row is
  * left blank.
  */
-public final class ServerLinkReports {
+final class ServerLinkReports {
     /** One server's routes. */
-    public record Routes(ServerInfo server, RouteList routes) {}
+    record Routes(ServerInfo server, RouteList routes) {}
 
     /** One server's gateways. */
-    public record Gateways(ServerInfo server, GatewayList gateways) {}
+    record Gateways(ServerInfo server, GatewayList gateways) {}
 
     private record Row(ServerInfo server, RouteList.Route route) {}
 
@@ -43,7 +43,7 @@ public final class ServerLinkReports {
      *
      * @param sort value of {@code --sort}, or empty
      */
-    public static String renderRoutes(List<Routes> responses, String sort, boolean reverse, ReportContext context) {
+    static String renderRoutes(List<Routes> responses, String sort, boolean reverse, ReportContext context) {
         List<Row> rows = new ArrayList<>();
         for (Routes response : responses) {
             response.routes().routes().forEach(route -> rows.add(new Row(response.server(), route)));
@@ -154,7 +154,7 @@ public final class ServerLinkReports {
      *
      * @param sort {@code server} or {@code cluster}
      */
-    public static String renderGateways(List<Gateways> responses, String sort, boolean reverse, ReportContext context) {
+    static String renderGateways(List<Gateways> responses, String sort, boolean reverse, ReportContext context) {
         Comparator<Gateways> byName =
                 Comparator.comparing(response -> response.server().name());
         Comparator<Gateways> byCluster =

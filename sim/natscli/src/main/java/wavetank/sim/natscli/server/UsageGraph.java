@@ -13,7 +13,7 @@ import wavetank.sim.natscli.format.ReportContext;
  * Output of {@code server report cpu} and {@code server report mem}: one bar per server, in ascending order (natscli
  * {@code BarGraph}).
  */
-public final class UsageGraph {
+final class UsageGraph {
     private static final int MAX_BLOCKS = 30;
     private static final int MARGIN = 30;
     private static final int MIN_WIDTH = 10;
@@ -26,7 +26,7 @@ public final class UsageGraph {
      *
      * @param usage bytes by server name
      */
-    public static String renderMemory(SortedMap<String, Double> usage, ReportContext context) {
+    static String renderMemory(SortedMap<String, Double> usage, ReportContext context) {
         return render("Memory Usage", usage, value -> Humanize.bytes((long) value), context);
     }
 
@@ -35,7 +35,7 @@ public final class UsageGraph {
      *
      * @param usage percent by server name
      */
-    public static String renderCpu(SortedMap<String, Double> usage, ReportContext context) {
+    static String renderCpu(SortedMap<String, Double> usage, ReportContext context) {
         return render("CPU Usage", usage, Humanize::commas, context);
     }
 

@@ -28,7 +28,7 @@ import wavetank.sim.natscli.prompt.Prompter;
  * {@code prepareConfig}. The {@code classic} style uses the prompts of natscli 0.0.22; all other styles use those of
  * v0.4.0.
  */
-public final class StreamConfigWizard {
+final class StreamConfigWizard {
     private static final long TWO_MINUTES_NANOS = 120_000_000_000L;
     private static final long DEFAULT_REQUIRED_BYTES = 256L << 20;
     private static final String UNLIMITED = "-1";
@@ -310,7 +310,7 @@ public final class StreamConfigWizard {
     }
 
     /** Returns the values of {@code --tag}, or of its old name {@code --tags}. */
-    public static List<String> placementTags(ParsedArgs args) {
+    static List<String> placementTags(ParsedArgs args) {
         return args.strings("tag").isEmpty() ? args.strings("tags") : args.strings("tag");
     }
 

@@ -11,9 +11,9 @@ import wavetank.sim.natscli.format.RowSorter;
 import wavetank.sim.natscli.format.TextTable;
 
 /** Output of {@code stream subjects} and {@code stream gaps}. */
-public final class StreamContentsReport {
+final class StreamContentsReport {
     /** An inclusive range of deleted sequences. */
-    public record Gap(long first, long last) {}
+    record Gap(long first, long last) {}
 
     private static final int THREE_COLUMN_LIMIT = 20;
     private static final int TWO_COLUMN_LIMIT = 30;
@@ -21,7 +21,7 @@ public final class StreamContentsReport {
     private StreamContentsReport() {}
 
     /** Sorts subjects by name or by ascending message count. */
-    public static List<Map.Entry<String, Long>> sortSubjects(
+    static List<Map.Entry<String, Long>> sortSubjects(
             SortedMap<String, Long> subjects, boolean byName, boolean reverse) {
         List<Map.Entry<String, Long>> sorted = new ArrayList<>(subjects.entrySet());
         RowSorter.sort(sorted, byName ? Map.Entry.comparingByKey() : Map.Entry.comparingByValue(), reverse);
@@ -29,14 +29,14 @@ public final class StreamContentsReport {
     }
 
     /** Renders one subject per line. */
-    public static String renderNames(List<Map.Entry<String, Long>> subjects) {
+    static String renderNames(List<Map.Entry<String, Long>> subjects) {
         StringBuilder out = new StringBuilder();
         subjects.forEach(subject -> out.append(subject.getKey()).append('\n'));
         return out.toString();
     }
 
     /** Renders the table and a blank line. Short subjects are laid out in several columns. */
-    public static String renderSubjects(String stream, List<Map.Entry<String, Long>> subjects, ReportContext context) {
+    static String renderSubjects(String stream, List<Map.Entry<String, Long>> subjects, ReportContext context) {
         int longest = 0;
         long maxCount = 0;
         for (Map.Entry<String, Long> subject : subjects) {
@@ -63,7 +63,7 @@ public final class StreamContentsReport {
     }
 
     /** Renders the table and a blank line. */
-    public static String renderGaps(String stream, List<Gap> gaps, ReportContext context) {
+    static String renderGaps(String stream, List<Gap> gaps, ReportContext context) {
         String count = gaps.size() == 1 ? "1 gap" : Humanize.commas(gaps.size()) + " gaps";
         TextTable table =
                 TextTable.titled(count + " found in Stream " + stream).header("First Message", "Last Message");

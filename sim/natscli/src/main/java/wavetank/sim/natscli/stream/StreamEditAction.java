@@ -37,7 +37,7 @@ final class StreamEditAction {
         StreamConfig old = withUserMetadataOnly(info.config());
         StreamConfig changed;
         try {
-            changed = override(session, old, limits);
+            changed = applyFlags(session, old, limits);
         } catch (CommandException e) {
             throw e.isFatal() ? e : e.withContext("could not create new configuration for Stream " + name);
         }
@@ -83,7 +83,8 @@ final class StreamEditAction {
     }
 
     /** Returns the configuration with the explicitly set flags applied (natscli {@code copyAndEditStream}). */
-    static StreamConfig override(CliSession session, StreamConfig old, StreamSizeFlags limits) throws CommandException {
+    static StreamConfig applyFlags(CliSession session, StreamConfig old, StreamSizeFlags limits)
+            throws CommandException {
         ParsedArgs args = session.args();
         if (args.isTrue("interactive")) {
             return ConfigEditor.edit(session, old);
@@ -126,18 +127,18 @@ final class StreamEditAction {
             config.retention(StreamConfigWizard.parseRetention(args.string("retention")));
         }
         config.maxBytes(limits.maxBytes() == 0 ? config.maxBytes() : limits.maxBytes());
-        config.maxMsgs(override(args.number("max-msgs"), 0, config.maxMsgs()));
-        config.maxMsgsPerSubject(override(args.number("max-msgs-per-subject"), 0, config.maxMsgsPerSubject()));
+        config.maxMsgs(flagOrCurrent(args.number("max-msgs"), 0, config.maxMsgs()));
+        config.maxMsgsPerSubject(flagOrCurrent(args.number("max-msgs-per-subject"), 0, config.maxMsgsPerSubject()));
         config.maxMsgSize(limits.maxMsgSize() == 0 ? config.maxMsgSize() : (int) limits.maxMsgSize());
-        config.maxConsumers((int) override(args.number("max-consumers"), -1, config.maxConsumers()));
-        config.numReplicas((int) override(args.number("replicas"), 0, config.numReplicas()));
+        config.maxConsumers((int) flagOrCurrent(args.number("max-consumers"), -1, config.maxConsumers()));
+        config.numReplicas((int) flagOrCurrent(args.number("replicas"), 0, config.numReplicas()));
         config.maxAgeNanos(
                 durationOrDefault(args.string("max-age"), "invalid maximum age limit format", config.maxAgeNanos()));
         config.duplicateWindowNanos(durationOrDefault(
                 args.string("dupe-window"), "invalid duplicate window", config.duplicateWindowNanos()));
     }
 
-    private static long override(long flagValue, long unset, long old) {
+    private static long flagOrCurrent(long flagValue, long unset, long old) {
         return flagValue == unset ? old : flagValue;
     }
 
@@ -168,17 +169,17 @@ final class StreamEditAction {
         if (!args.string("description").isEmpty()) {
             config.description(args.string("description"));
         }
-        config.allowRollup(override(args, "allow-rollup", config.allowRollup()));
-        config.denyPurge(override(args, "deny-purge", config.denyPurge()));
-        config.denyDelete(override(args, "deny-delete", config.denyDelete()));
-        config.allowDirect(override(args, "allow-direct", config.allowDirect()));
-        config.mirrorDirect(override(args, "allow-mirror-direct", config.mirrorDirect()));
-        config.allowMsgSchedules(override(args, "allow-schedules", config.allowMsgSchedules()));
+        config.allowRollup(flagOrCurrent(args, "allow-rollup", config.allowRollup()));
+        config.denyPurge(flagOrCurrent(args, "deny-purge", config.denyPurge()));
+        config.denyDelete(flagOrCurrent(args, "deny-delete", config.denyDelete()));
+        config.allowDirect(flagOrCurrent(args, "allow-direct", config.allowDirect()));
+        config.mirrorDirect(flagOrCurrent(args, "allow-mirror-direct", config.mirrorDirect()));
+        config.allowMsgSchedules(flagOrCurrent(args, "allow-schedules", config.allowMsgSchedules()));
         config.allowMsgTtl(config.allowMsgTtl() || args.isTrue("allow-msg-ttl"));
-        config.allowAtomic(override(args, "allow-batch", config.allowAtomic()));
-        config.allowBatched(override(args, "allow-fast", config.allowBatched()));
-        config.allowMsgCounter(override(args, "allow-counter", config.allowMsgCounter()));
-        config.discardNewPerSubject(override(args, "discard-per-subject", config.discardNewPerSubject()));
+        config.allowAtomic(flagOrCurrent(args, "allow-batch", config.allowAtomic()));
+        config.allowBatched(flagOrCurrent(args, "allow-fast", config.allowBatched()));
+        config.allowMsgCounter(flagOrCurrent(args, "allow-counter", config.allowMsgCounter()));
+        config.discardNewPerSubject(flagOrCurrent(args, "discard-per-subject", config.discardNewPerSubject()));
         if (args.isExplicit("metadata")) {
             config.metadata(MetadataFlags.parse(args.strings("metadata")));
         }
@@ -190,7 +191,7 @@ final class StreamEditAction {
         }
     }
 
-    private static boolean override(ParsedArgs args, String flag, boolean old) {
+    private static boolean flagOrCurrent(ParsedArgs args, String flag, boolean old) {
         return args.isExplicit(flag) ? args.isTrue(flag) : old;
     }
 }

@@ -37,8 +37,8 @@ public final class StreamReport {
      * @param cluster cluster to limit the report to; empty for all
      * @param raw whether to print numbers without separators and units
      * @param leaders whether to append the {@link LeaderReport}
-     * @param omitRawApiLevel whether to reproduce a v0.4.0 bug in which raw rows omit the API level and shift the replicas
-     *     into its column
+     * @param omitRawApiLevel whether to reproduce a v0.4.0 bug in which raw rows omit the API level and shift the
+     *     replicas into its column
      */
     public record Options(Sort sort, String cluster, boolean raw, boolean leaders, boolean omitRawApiLevel) {
         public static final Options DEFAULT = new Options(Sort.BYTES, "", false, false, false);
@@ -92,7 +92,7 @@ public final class StreamReport {
     }
 
     /** Returns the text printed before the streams are requested. */
-    public static String preamble(ReportContext context) {
+    static String preamble(ReportContext context) {
         return context.style() == CliStyle.DOCS ? "Obtaining Stream stats\n" : "Obtaining Stream stats\n\n";
     }
 
@@ -100,7 +100,7 @@ public final class StreamReport {
      * Renders the replication graph for {@code --dot}. Returns an empty string if no stream has a mirror or source, in
      * which case the CLI writes no file.
      */
-    public static String renderDot(ApiResponse.StreamList list, Options options) {
+    static String renderDot(ApiResponse.StreamList list, Options options) {
         List<StreamInfo> streams = streamsOf(list, options);
         return streams.stream().anyMatch(StreamReport::hasUpstream) ? ReplicationGraph.render(streams) : "";
     }
