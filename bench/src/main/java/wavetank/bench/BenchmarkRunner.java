@@ -55,7 +55,7 @@ final class BenchmarkRunner {
 
     private ChainedOptionsBuilder options(BenchmarkTarget.BenchmarkRef benchmark) {
         ChainedOptionsBuilder options = new OptionsBuilder()
-                .include("^wavetank\\.bench\\." + Pattern.quote(benchmark.method()) + "$")
+                .include("^wavetank\\.bench\\.\\w+\\." + Pattern.quote(benchmark.method()) + "$")
                 .addProfiler(CpuTimeProfiler.class)
                 .addProfiler(GCProfiler.class)
                 .verbosity(VerboseMode.SILENT)

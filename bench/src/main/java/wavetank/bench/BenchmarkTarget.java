@@ -2,6 +2,7 @@ package wavetank.bench;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import wavetank.bench.raft.LoadBench;
 
@@ -26,8 +27,19 @@ record BenchmarkTarget(
         double maxBytes) {
     /** A benchmark method, written as {@code Class.method}, with parameters written as {@code name=value}. */
     record BenchmarkRef(String method, List<String> parameters) {
+        private static final List<String> PACKAGES = List.of("raft", "jetstream", "queue", "microraft");
+
         static BenchmarkRef of(String method, String... parameters) {
             return new BenchmarkRef(method, List.of(parameters));
+        }
+
+        /** Returns the qualified name of the benchmark's class, or empty if it is not in this build. */
+        Optional<String> className() {
+            String simpleName = method.substring(0, method.indexOf('.'));
+            return PACKAGES.stream()
+                    .map(name -> "wavetank.bench." + name + "." + simpleName)
+                    .filter(name -> BenchmarkRef.class.getResource("/" + name.replace('.', '/') + ".class") != null)
+                    .findFirst();
         }
     }
 
@@ -68,42 +80,42 @@ record BenchmarkTarget(
         idle(targets);
         checks(targets);
         queues(targets);
-        others(targets);
+        miscellaneous(targets);
         jetStream(targets);
         return targets;
     }
 
     private static void elections(List<BenchmarkTarget> targets) {
         for (int i = 0; i < PEERS.length; i++) {
-            String unitsPerOperation = "peers=" + PEERS[i];
-            BenchmarkRef benchmark = BenchmarkRef.of("ElectionBench.leaderDisconnected", unitsPerOperation);
+            String parameter = "peers=" + PEERS[i];
+            BenchmarkRef benchmark = BenchmarkRef.of("ElectionBench.leaderDisconnected", parameter);
             targets.add(new BenchmarkTarget(
-                    "elections R" + PEERS[i] + ", return included",
+                    "elections R" + PEERS[i] + ", full failover",
                     benchmark,
-                    BenchmarkRef.of("MicroRaftElectionBench.leaderDisconnected", unitsPerOperation),
+                    BenchmarkRef.of("MicroRaftElectionBench.leaderDisconnected", parameter),
                     1,
                     ELECTION_RATES[i] * MILLION,
                     MICRO_RAFT_RATIOS[i],
                     NO_ALLOCATION));
             targets.add(new BenchmarkTarget(
-                    "elections R" + PEERS[i] + ", until the next leader (wall)",
-                    BenchmarkRef.of("LeaderLossBench.nextLeader", unitsPerOperation),
-                    BenchmarkRef.of("MicroRaftLeaderLossBench.nextLeader", unitsPerOperation),
+                    "elections R" + PEERS[i] + ", until new leader (wall)",
+                    BenchmarkRef.of("LeaderLossBench.nextLeader", parameter),
+                    BenchmarkRef.of("MicroRaftLeaderLossBench.nextLeader", parameter),
                     1,
                     ELECTION_RATES[i] * MILLION,
                     MICRO_RAFT_RATIOS[i],
                     UNLIMITED));
             targets.add(new BenchmarkTarget(
-                    "elections R" + PEERS[i] + ", the same after SIGKILL (wall)",
-                    BenchmarkRef.of("LeaderLossBench.nextLeaderAfterKill", unitsPerOperation),
+                    "elections R" + PEERS[i] + ", after SIGKILL (wall)",
+                    BenchmarkRef.of("LeaderLossBench.nextLeaderAfterKill", parameter),
                     null,
                     1,
                     ELECTION_RATES[i] * MILLION,
                     0,
                     UNLIMITED));
             targets.add(new BenchmarkTarget(
-                    "elections R" + PEERS[i] + " by SIGKILL, restart included",
-                    BenchmarkRef.of("ElectionBench.leaderKilled", unitsPerOperation),
+                    "elections R" + PEERS[i] + ", SIGKILL and restart",
+                    BenchmarkRef.of("ElectionBench.leaderKilled", parameter),
                     null,
                     1,
                     0,
@@ -114,11 +126,11 @@ record BenchmarkTarget(
 
     private static void transfers(List<BenchmarkTarget> targets) {
         for (int i = 0; i < PEERS.length; i++) {
-            String unitsPerOperation = "peers=" + PEERS[i];
+            String parameter = "peers=" + PEERS[i];
             targets.add(new BenchmarkTarget(
                     "transfers R" + PEERS[i],
-                    BenchmarkRef.of("StepDownBench.transfer", unitsPerOperation),
-                    BenchmarkRef.of("MicroRaftStepDownBench.transfer", unitsPerOperation),
+                    BenchmarkRef.of("StepDownBench.transfer", parameter),
+                    BenchmarkRef.of("MicroRaftStepDownBench.transfer", parameter),
                     1,
                     ELECTION_RATES[i] * MILLION,
                     MICRO_RAFT_RATIOS[i],
@@ -131,26 +143,26 @@ record BenchmarkTarget(
         double[] single = {2, 1};
         double[] batch = {25, 12};
         for (int i = 0; i < peers.length; i++) {
-            String unitsPerOperation = "peers=" + peers[i];
+            String parameter = "peers=" + peers[i];
             targets.add(new BenchmarkTarget(
-                    "entries R" + peers[i] + ", one by one",
-                    BenchmarkRef.of("ReplicationBench.oneByOne", unitsPerOperation),
-                    BenchmarkRef.of("MicroRaftReplicationBench.oneByOne", unitsPerOperation),
+                    "entries R" + peers[i] + ", single",
+                    BenchmarkRef.of("ReplicationBench.oneByOne", parameter),
+                    BenchmarkRef.of("MicroRaftReplicationBench.oneByOne", parameter),
                     1,
                     single[i] * MILLION,
                     2.4,
                     NO_ALLOCATION));
             targets.add(new BenchmarkTarget(
                     "entries R" + peers[i] + ", batch of 64",
-                    BenchmarkRef.of("ReplicationBench.batch64", unitsPerOperation),
-                    BenchmarkRef.of("MicroRaftReplicationBench.batch64", unitsPerOperation),
+                    BenchmarkRef.of("ReplicationBench.batch64", parameter),
+                    BenchmarkRef.of("MicroRaftReplicationBench.batch64", parameter),
                     1,
                     batch[i] * MILLION,
                     7,
                     NO_ALLOCATION));
             targets.add(new BenchmarkTarget(
-                    "entries R" + peers[i] + ", queued by the leader",
-                    BenchmarkRef.of("ReplicationBench.proposed", unitsPerOperation),
+                    "entries R" + peers[i] + ", through proposal queue",
+                    BenchmarkRef.of("ReplicationBench.proposed", parameter),
                     null,
                     1,
                     0,
@@ -162,9 +174,9 @@ record BenchmarkTarget(
     private static void idle(List<BenchmarkTarget> targets) {
         for (int groups : new int[] {100, 1_000, 10_000}) {
             targets.add(new BenchmarkTarget(
-                    "simulated s of " + groups + " idle groups",
+                    "simulated seconds, " + groups + " idle groups",
                     BenchmarkRef.of(
-                            "IdleBench.stretch", "groups=" + groups, "servers=5", "seconds=60", "quiesced=false"),
+                            "IdleBench.simulate", "groups=" + groups, "servers=5", "seconds=60", "quiesced=false"),
                     null,
                     SECONDS_PER_MINUTE,
                     0,
@@ -172,17 +184,17 @@ record BenchmarkTarget(
                     NO_ALLOCATION * IDLE_EVENTS * groups));
         }
         targets.add(new BenchmarkTarget(
-                "simulated s of 100 groups, 10 entries a second each",
-                BenchmarkRef.of("LoadBench.stretch", "groups=100"),
+                "simulated seconds, 100 groups at 10 entries/s",
+                BenchmarkRef.of("LoadBench.simulate", "groups=100"),
                 null,
                 LoadBench.SECONDS,
                 0,
                 0,
                 UNLIMITED));
-        for (String ending : new String[] {"counted", "lookedAt"}) {
+        for (String query : List.of("eventCount", "lastContacts")) {
             targets.add(new BenchmarkTarget(
-                    "idle hours of 10,000 groups, skipped and " + (ending.equals("counted") ? "counted" : "looked at"),
-                    BenchmarkRef.of("IdleHourBench." + ending, "groups=10000"),
+                    "hours of 10000 quiesced groups, " + query,
+                    BenchmarkRef.of("IdleHourBench." + query, "groups=10000"),
                     null,
                     1,
                     IDLE_HOURS,
@@ -193,11 +205,11 @@ record BenchmarkTarget(
 
     /** Compares the rate with all invariant checks enabled to the rate without them. */
     private static void checks(List<BenchmarkTarget> targets) {
-        for (String work : List.of("election", "entry", "idleSecond")) {
+        for (String workload : List.of("election", "entry", "idleSecond")) {
             targets.add(new BenchmarkTarget(
-                    "all rules on, beside off: " + work,
-                    BenchmarkRef.of("InvariantCheckBench." + work, "checks=on"),
-                    BenchmarkRef.of("InvariantCheckBench." + work, "checks=off"),
+                    "invariant checks on vs off, " + workload,
+                    BenchmarkRef.of("InvariantCheckBench." + workload, "checks=on"),
+                    BenchmarkRef.of("InvariantCheckBench." + workload, "checks=off"),
                     1,
                     0,
                     1 / MAX_CHECK_SLOWDOWN,
@@ -207,13 +219,13 @@ record BenchmarkTarget(
 
     private static void queues(List<BenchmarkTarget> targets) {
         for (int pending : new int[] {10, 100, 1_000, 10_000}) {
-            String unitsPerOperation = "pending=" + pending;
-            BenchmarkRef wheel = BenchmarkRef.of("EventQueueBench.wheel", unitsPerOperation);
-            String title = "events, " + pending + " pending, beside ";
+            String parameter = "pending=" + pending;
+            BenchmarkRef wheel = BenchmarkRef.of("EventQueueBench.wheel", parameter);
+            String title = "events, " + pending + " pending, vs ";
             targets.add(new BenchmarkTarget(
                     title + "PriorityQueue",
                     wheel,
-                    BenchmarkRef.of("EventQueueBench.priorityQueue", unitsPerOperation),
+                    BenchmarkRef.of("EventQueueBench.priorityQueue", parameter),
                     1,
                     0,
                     pending < 100 ? 0 : 1,
@@ -221,7 +233,7 @@ record BenchmarkTarget(
             targets.add(new BenchmarkTarget(
                     title + "OpenSearch",
                     wheel,
-                    BenchmarkRef.of("OpenSearchTaskQueueBench.taskQueue", unitsPerOperation),
+                    BenchmarkRef.of("OpenSearchTaskQueueBench.taskQueue", parameter),
                     1,
                     0,
                     1,
@@ -237,25 +249,25 @@ record BenchmarkTarget(
                     1));
         }
         for (int assignments : new int[] {1_000, 10_000}) {
-            String unitsPerOperation = "assignments=" + assignments;
+            String parameter = "assignments=" + assignments;
             targets.add(withoutTarget(
-                    "meta entries applied, " + assignments + " there",
-                    BenchmarkRef.of("MetaStateBench.assignment", unitsPerOperation),
+                    "meta entries, " + assignments + " assignments",
+                    BenchmarkRef.of("MetaStateBench.assignment", parameter),
                     2));
             targets.add(withoutTarget(
-                    "assignments in meta snapshots of " + assignments,
-                    BenchmarkRef.of("MetaStateBench.snapshot", unitsPerOperation),
+                    "assignments snapshotted, " + assignments + " per snapshot",
+                    BenchmarkRef.of("MetaStateBench.snapshot", parameter),
                     assignments));
         }
-        for (int held : new int[] {100, 1_000}) {
+        for (int streams : new int[] {100, 1_000}) {
             targets.add(withoutTarget(
-                    "streams moved when a server with " + held + " is removed (wall)",
-                    BenchmarkRef.of("ServerRemovalBench.serverRemoved", "held=" + held),
-                    held));
+                    "streams moved, " + streams + " per server (wall)",
+                    BenchmarkRef.of("ServerRemovalBench.serverRemoved", "streamsPerServer=" + streams),
+                    streams));
         }
         for (int messages : new int[] {100, 1_000}) {
             targets.add(withoutTarget(
-                    "messages given out and acknowledged, " + messages + " a pull (wall)",
+                    "messages acked, " + messages + " per pull (wall)",
                     BenchmarkRef.of("DeliveryBench.pullAndAcknowledge", "messages=" + messages),
                     messages));
         }
@@ -266,9 +278,9 @@ record BenchmarkTarget(
         return new BenchmarkTarget(title, benchmark, null, unitsPerOperation, 0, 0, UNLIMITED);
     }
 
-    private static void others(List<BenchmarkTarget> targets) {
+    private static void miscellaneous(List<BenchmarkTarget> targets) {
         targets.add(new BenchmarkTarget(
-                "entries of a catch-up of a million",
+                "catch-up entries, log of 1000000",
                 BenchmarkRef.of("CatchupBench.diskReplaced", "entries=1000000", "peers=3"),
                 null,
                 MILLION,
@@ -277,7 +289,7 @@ record BenchmarkTarget(
                 UNLIMITED));
         for (int entries : new int[] {1_000, 100_000}) {
             targets.add(new BenchmarkTarget(
-                    "entries dropped by a snapshot of " + entries + " (wall)",
+                    "compacted entries, log of " + entries + " (wall)",
                     BenchmarkRef.of("SnapshotBench.snapshotAndCompact", "entries=" + entries),
                     null,
                     entries,
@@ -287,7 +299,7 @@ record BenchmarkTarget(
         }
         for (int streams : new int[] {1_000, 10_000}) {
             targets.add(new BenchmarkTarget(
-                    "rows of reports on " + streams + " streams",
+                    "report rows, " + streams + " streams",
                     BenchmarkRef.of("ReportBench.bothReports", "streams=" + streams),
                     null,
                     streams,
@@ -298,10 +310,10 @@ record BenchmarkTarget(
         int[] replicas = {1, 3, 5};
         double[] rates = {0.5, 0.3, 0.2};
         for (int i = 0; i < replicas.length; i++) {
-            String unitsPerOperation = "replicas=" + replicas[i];
+            String parameter = "replicas=" + replicas[i];
             targets.add(new BenchmarkTarget(
-                    "publishes R" + replicas[i] + ", one by one",
-                    BenchmarkRef.of("PublishBench.oneByOne", unitsPerOperation, "payload=128"),
+                    "publishes R" + replicas[i] + ", single",
+                    BenchmarkRef.of("PublishBench.oneByOne", parameter, "payload=128"),
                     null,
                     1,
                     rates[i] * MILLION,
@@ -309,7 +321,7 @@ record BenchmarkTarget(
                     UNLIMITED));
             targets.add(new BenchmarkTarget(
                     "publishes R" + replicas[i] + ", 64 in flight",
-                    BenchmarkRef.of("PublishBench.batch64", unitsPerOperation, "payload=128"),
+                    BenchmarkRef.of("PublishBench.batch64", parameter, "payload=128"),
                     null,
                     1,
                     0,

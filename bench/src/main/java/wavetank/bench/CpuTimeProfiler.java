@@ -26,7 +26,7 @@ public final class CpuTimeProfiler implements InternalProfiler {
 
     @Override
     public String getDescription() {
-        return "operations a second of processor time";
+        return "operations per second of process CPU time";
     }
 
     @Override

@@ -19,7 +19,7 @@ import org.openjdk.jmh.runner.RunnerException;
  * <p>Filters select the rows whose titles contain them. See {@link MeasurementPreset} for the flags.
  */
 public final class Report {
-    private static final String ROW = "%-44s %12s %12s %8s  %-22s %10s  %s%n";
+    private static final String ROW = "%-48s %12s %12s %8s  %-22s %10s  %s%n";
 
     private final MeasurementPreset preset;
     private final BenchmarkRunner runner;
@@ -37,7 +37,7 @@ public final class Report {
     }
 
     private void run() throws RunnerException, IOException, InterruptedException {
-        System.out.printf(Locale.ROOT, ROW, "question", "product", "peer", "ratio", "target", "B/op", "met");
+        System.out.printf(Locale.ROOT, ROW, "benchmark", "wavetank", "baseline", "ratio", "target", "B/op", "met");
         for (BenchmarkTarget benchmarkTarget : BenchmarkTarget.all()) {
             if (isSelected(benchmarkTarget.title())) {
                 measure(benchmarkTarget);
@@ -52,22 +52,12 @@ public final class Report {
 
     private void measure(BenchmarkTarget benchmarkTarget) throws RunnerException {
         BenchmarkTarget.BenchmarkRef baselineRef = benchmarkTarget.baseline();
-        if (baselineRef != null && !exists(baselineRef)) {
-            return;
+        if (baselineRef != null && baselineRef.className().isEmpty()) {
+            return; // some baselines are built only with the Maven profile "peers"
         }
         BenchmarkRunner.Score score = runner.measure(benchmarkTarget.benchmark());
         BenchmarkRunner.Score baseline = baselineRef == null ? null : runner.measure(baselineRef);
         print(benchmarkTarget, score, baseline);
-    }
-
-    /**
-     * Returns whether the benchmark is in this build. Some baselines are built only with the Maven profile
-     * {@code peers}.
-     */
-    private static boolean exists(BenchmarkTarget.BenchmarkRef benchmark) {
-        String method = benchmark.method();
-        String name = "wavetank/bench/" + method.substring(0, method.indexOf('.')) + ".class";
-        return Report.class.getClassLoader().getResource(name) != null;
     }
 
     // ---- output
@@ -110,10 +100,10 @@ public final class Report {
 
     /** Measures start-up times if the working directory contains the {@code wavetank} start script. */
     private void measureStartups() throws IOException, InterruptedException {
-        if (!Files.isExecutable(Path.of("wavetank")) || !isSelected("ms to the first report")) {
+        if (!Files.isExecutable(Path.of("wavetank")) || !isSelected("start-up ms")) {
             return;
         }
-        measureStartup("hundred streams", 400, "./wavetank", "run", "bench/scenarios/hundred-streams.yaml");
+        measureStartup("100 streams", 400, "./wavetank", "run", "bench/scenarios/hundred-streams.yaml");
         measureStartup("server report", 600, "./wavetank", "nats", "server", "report", "jetstream");
     }
 
@@ -124,7 +114,7 @@ public final class Report {
         System.out.printf(
                 Locale.ROOT,
                 ROW,
-                "ms to the first report, " + label + " (wall)",
+                "start-up ms, " + label + " (wall)",
                 String.format(Locale.ROOT, "%.0f", time),
                 "",
                 "",

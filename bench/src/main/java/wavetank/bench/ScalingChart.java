@@ -71,12 +71,12 @@ final class ScalingChart {
                     .getDOMImplementation()
                     .createDocument(SVG, "svg", null);
         } catch (ParserConfigurationException e) {
-            throw new AssertionError("the JDK's own parser needs no configuration", e);
+            throw new AssertionError("cannot create the default XML document builder", e);
         }
     }
 
     private JFreeChart chart() {
-        XYPlot plot = new XYPlot(curves, logarithmic("how many"), logarithmic("processor time, ns"), renderer());
+        XYPlot plot = new XYPlot(curves, logarithmic("parameter value"), logarithmic("CPU time (ns)"), renderer());
         plot.setBackgroundPaint(Color.WHITE);
         plot.setRangeGridlinePaint(Color.LIGHT_GRAY);
         plot.setDomainGridlinePaint(Color.LIGHT_GRAY);

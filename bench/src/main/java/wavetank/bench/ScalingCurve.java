@@ -21,8 +21,8 @@ record ScalingCurve(String operation, String parameter, List<Point> points) {
     /** Returns all curves. */
     static List<ScalingCurve> all() {
         return List.of(
-                curve("event of idle groups", "groups", new long[] {10, 100, 1_000, 10_000}, x -> idle(x, x, 5)),
-                curve("event of 100 idle groups", "servers", new long[] {3, 9, 27, 63}, x -> idle(x, 100, x)),
+                curve("idle event", "groups", new long[] {10, 100, 1_000, 10_000}, x -> idle(x, x, 5)),
+                curve("idle event, 100 groups", "servers", new long[] {3, 9, 27, 63}, x -> idle(x, 100, x)),
                 curve(
                         "election",
                         "peers",
@@ -32,13 +32,13 @@ record ScalingCurve(String operation, String parameter, List<Point> points) {
                                 BenchmarkTarget.BenchmarkRef.of("ElectionBench.leaderDisconnected", "peers=" + x),
                                 1)),
                 curve(
-                        "entry, one by one",
+                        "single entry",
                         "peers",
                         new long[] {3, 5, 7, 9},
                         x -> new Point(
                                 x, BenchmarkTarget.BenchmarkRef.of("ReplicationBench.oneByOne", "peers=" + x), 1)),
                 curve(
-                        "entry of a catch-up",
+                        "catch-up entry",
                         "entries",
                         new long[] {1_000, 10_000, 100_000, 1_000_000},
                         x -> new Point(
@@ -46,8 +46,8 @@ record ScalingCurve(String operation, String parameter, List<Point> points) {
                                 BenchmarkTarget.BenchmarkRef.of("CatchupBench.diskReplaced", "entries=" + x, "peers=3"),
                                 x)),
                 curve(
-                        "publish R3, one by one",
-                        "bytes of payload",
+                        "single R3 publish",
+                        "payload bytes",
                         new long[] {16, 1_024, 65_536, 1_048_576},
                         x -> new Point(
                                 x,
@@ -57,7 +57,7 @@ record ScalingCurve(String operation, String parameter, List<Point> points) {
 
     private static Point idle(long x, long groups, long servers) {
         BenchmarkTarget.BenchmarkRef benchmark = BenchmarkTarget.BenchmarkRef.of(
-                "IdleBench.stretch", "groups=" + groups, "servers=" + servers, "seconds=60", "quiesced=false");
+                "IdleBench.simulate", "groups=" + groups, "servers=" + servers, "seconds=60", "quiesced=false");
         return new Point(
                 x, benchmark, (double) BenchmarkTarget.SECONDS_PER_MINUTE * BenchmarkTarget.IDLE_EVENTS * groups);
     }

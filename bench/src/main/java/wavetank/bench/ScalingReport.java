@@ -22,7 +22,7 @@ public final class ScalingReport {
         List<String> filters = new ArrayList<>(List.of(args));
         BenchmarkRunner runner = new BenchmarkRunner(MeasurementPreset.extractFrom(filters));
         ScalingChart chart = new ScalingChart();
-        System.out.println("| time of an | ns | grows with |");
+        System.out.println("| operation | ns | parameter |");
         System.out.println("|---|---|---|");
         List<String> files =
                 filters.stream().filter(word -> word.endsWith(".svg")).toList();

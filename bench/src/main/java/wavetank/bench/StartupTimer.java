@@ -33,7 +33,7 @@ public final class StartupTimer {
         Times times = measure(Integer.parseInt(args[0]), command);
         System.out.println(String.format(
                 Locale.ROOT,
-                "%s: report after %.0f ms, end after %.0f ms",
+                "%s: report after %.0f ms, exit after %.0f ms",
                 String.join(" ", command),
                 times.toReport(),
                 times.toEnd()));
@@ -61,7 +61,7 @@ public final class StartupTimer {
         double toReport = millisUntilReport(process.getInputStream(), start);
         int status = process.waitFor();
         if (status != 0) {
-            throw new IllegalStateException(String.join(" ", command) + " ends with status " + status);
+            throw new IllegalStateException(String.join(" ", command) + " exited with status " + status);
         }
         return new Times(toReport, millisSince(start));
     }

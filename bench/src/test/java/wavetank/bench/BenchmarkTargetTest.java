@@ -32,7 +32,7 @@ class BenchmarkTargetTest {
     void referencesExistingBenchmarkWithAllParameters(BenchmarkTarget.BenchmarkRef benchmark)
             throws ReflectiveOperationException {
         int dot = benchmark.method().indexOf('.');
-        Class<?> type = benchmarkClass(benchmark.method().substring(0, dot));
+        Class<?> type = Class.forName(benchmark.className().orElseThrow());
         Method method = type.getMethod(benchmark.method().substring(dot + 1));
         assertThat(method.isAnnotationPresent(Benchmark.class)).isTrue();
         List<String> parameters = Arrays.stream(type.getFields())
@@ -41,15 +41,5 @@ class BenchmarkTargetTest {
                 .toList();
         assertThat(benchmark.parameters()).hasSameSizeAs(parameters).allMatch(argument -> parameters.stream()
                 .anyMatch(argument::startsWith));
-    }
-
-    private static Class<?> benchmarkClass(String simpleName) throws ClassNotFoundException {
-        for (String subpackage : List.of("raft", "jetstream", "microraft", "queue")) {
-            String name = "wavetank.bench." + subpackage + "." + simpleName;
-            if (BenchmarkTargetTest.class.getResource("/" + name.replace('.', '/') + ".class") != null) {
-                return Class.forName(name);
-            }
-        }
-        throw new ClassNotFoundException(simpleName);
     }
 }

@@ -23,8 +23,8 @@ class BenchmarksRunTest {
     private static final int CATCHUP = 1;
     private static final int SNAPSHOT = 1;
     private static final int PUBLISH = 2 * 3;
-    private static final int IDLE = 3;
-    private static final int LOAD = 2;
+    private static final int IDLE = 2;
+    private static final int LOAD = 1;
     private static final int IDLE_HOUR = 2;
     private static final int EVENT_QUEUE = 2 * 4;
     private static final int REPORT = 1;
@@ -64,7 +64,7 @@ class BenchmarksRunTest {
                 .param("groups", "100")
                 .param("streams", "1000")
                 .param("assignments", "1000")
-                .param("held", "9")
+                .param("streamsPerServer", "9")
                 .param("messages", "100")
                 .forks(0)
                 .warmupIterations(0)

@@ -30,7 +30,7 @@ final class BenchCluster {
 
         @Override
         public void onNoResponders() {
-            throw new IllegalStateException("nobody answers");
+            throw new IllegalStateException("no responders");
         }
     }
 
@@ -63,7 +63,7 @@ final class BenchCluster {
     /** Runs the simulation until the condition is true, checking it after each event. */
     void await(String description, BooleanSupplier condition) {
         if (!simulated.loop().runUntil(simulated.now() + 10 * MINUTE, condition)) {
-            throw new IllegalStateException("waited in vain for " + description);
+            throw new IllegalStateException("timed out waiting for " + description);
         }
     }
 
@@ -78,7 +78,7 @@ final class BenchCluster {
     }
 
     void awaitResponses(long count) {
-        await(count + " answers", () -> responses.count >= count);
+        await(count + " responses", () -> responses.count >= count);
     }
 
     /** Sends a request and waits for its response. */

@@ -75,7 +75,7 @@ public class DeliveryBench extends BenchmarkDefaults {
 
             @Override
             public void onNoResponders() {
-                throw new IllegalStateException("no consumer");
+                throw new IllegalStateException("no responders for the pull request");
             }
 
             @Override

@@ -23,7 +23,7 @@ public class MetaEntryBench extends BenchmarkDefaults {
 
     private BenchCluster cluster = new BenchCluster(SERVERS);
     private SimClient client = cluster.client("APP");
-    private long edits;
+    private long updates;
 
     @Setup
     public void setUp() {
@@ -43,15 +43,15 @@ public class MetaEntryBench extends BenchmarkDefaults {
     }
 
     @Benchmark
-    public long streamsMade() {
+    public long createStreams() {
         setUp();
         return cluster.responseCount();
     }
 
     @Benchmark
-    public long streamEdited() {
-        edits++;
-        request("UPDATE", (int) (edits * STRIDE % assignments), "edit " + edits);
-        return edits;
+    public long updateStream() {
+        updates++;
+        request("UPDATE", (int) (updates * STRIDE % assignments), "edit " + updates);
+        return updates;
     }
 }

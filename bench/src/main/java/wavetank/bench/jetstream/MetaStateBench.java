@@ -64,7 +64,7 @@ public class MetaStateBench extends BenchmarkDefaults {
         next = next + 1 == streams.size() ? 0 : next + 1;
         state.put(streams.get(next));
         if (!state.put(consumers.get(next))) {
-            throw new IllegalStateException("the stream is gone");
+            throw new IllegalStateException("the consumer's stream is not assigned");
         }
         return state.streamsOn(0);
     }
@@ -73,7 +73,7 @@ public class MetaStateBench extends BenchmarkDefaults {
     public MetaSnapshot snapshot() {
         MetaSnapshot snapshot = state.snapshot();
         if (snapshot.streams().size() + snapshot.consumers().size() != assignments) {
-            throw new IllegalStateException("not all is in the snapshot");
+            throw new IllegalStateException("the snapshot is missing assignments");
         }
         return snapshot;
     }

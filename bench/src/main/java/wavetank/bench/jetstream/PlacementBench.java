@@ -43,6 +43,6 @@ public class PlacementBench extends BenchmarkDefaults {
         if (PeerSelector.select(request, views) instanceof PlacementResult.Placed placed) {
             return placed.peers();
         }
-        throw new IllegalStateException("no place for a stream");
+        throw new IllegalStateException("placement failed");
     }
 }

@@ -43,14 +43,14 @@ public class PublishBench extends BenchmarkDefaults {
         @Override
         public void onResponse(Headers headers, Payload response) {
             if (response.size() == 0) {
-                throw new IllegalStateException("not an acknowledgement");
+                throw new IllegalStateException("expected a PubAck but got an empty response");
             }
             count++;
         }
 
         @Override
         public void onNoResponders() {
-            throw new IllegalStateException("nobody stores it");
+            throw new IllegalStateException("no responders for the publish");
         }
     }
 
@@ -122,7 +122,7 @@ public class PublishBench extends BenchmarkDefaults {
 
     private void await(long count) {
         if (!cluster.loop().runUntil(cluster.now() + MINUTE, () -> acks.count >= count)) {
-            throw new IllegalStateException("waited in vain for " + count + " acknowledgements");
+            throw new IllegalStateException("timed out waiting for " + count + " acknowledgements");
         }
     }
 }

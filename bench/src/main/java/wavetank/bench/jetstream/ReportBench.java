@@ -60,7 +60,7 @@ public class ReportBench extends BenchmarkDefaults {
                         + JetStreamReport.render(servers, JetStreamReport.Options.DEFAULT, context)
                                 .length();
         if (length < streams) {
-            throw new IllegalStateException("not a row for each stream");
+            throw new IllegalStateException("the reports are too short to have one row per stream");
         }
         return length;
     }

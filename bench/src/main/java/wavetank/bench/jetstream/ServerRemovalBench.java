@@ -34,7 +34,7 @@ public class ServerRemovalBench extends BenchmarkDefaults {
 
     /** The number of stream replicas on each of the five loaded servers. */
     @Param({"100", "1000"})
-    public int held = 100;
+    public int streamsPerServer = 100;
 
     private BenchCluster cluster = new BenchCluster(LOADED_SERVERS);
     private @Nullable SimServer removed;
@@ -43,7 +43,7 @@ public class ServerRemovalBench extends BenchmarkDefaults {
     public void setUp() {
         cluster = new BenchCluster(LOADED_SERVERS);
         SimClient client = cluster.client("APP");
-        int streams = held * LOADED_SERVERS / REPLICAS;
+        int streams = streamsPerServer * LOADED_SERVERS / REPLICAS;
         for (int i = 0; i < streams; i++) {
             cluster.request(
                     client,
@@ -107,7 +107,7 @@ public class ServerRemovalBench extends BenchmarkDefaults {
             }
         }
         if (mostLoaded == null) {
-            throw new IllegalStateException("nobody to remove");
+            throw new IllegalStateException("no server can be removed");
         }
         return mostLoaded;
     }

@@ -37,15 +37,15 @@ public final class SuperclusterLoad {
         int streams = args.length == 0 ? STREAMS : Integer.parseInt(args[0]);
         ScenarioRun run = new ScenarioRun(
                 ScenarioReader.read("supercluster.yaml", scenario(streams)), 1, CliStyle.MODERN, new NoOpOutput());
-        timed("made and settled", run::setUp);
-        timed("a cluster lost", () -> loseCluster(run, streams));
-        timed("reported", () -> {
+        timed("create assets", run::setUp);
+        timed("lose one cluster", () -> loseCluster(run, streams));
+        timed("run reports", () -> {
             report(run, "stream report");
             report(run, "server report jetstream");
         });
         System.out.printf(
                 Locale.ROOT,
-                "in all %.1f s, of processor time %.1f s; heap at most %.0f MiB%n",
+                "total %.1f s wall, %.1f s CPU; peak heap %.0f MiB%n",
                 ManagementFactory.getRuntimeMXBean().getUptime() / 1e3,
                 cpuNanos() / NANOS_PER_SECOND,
                 peakHeap() / MIB);
@@ -72,7 +72,7 @@ public final class SuperclusterLoad {
         phase.run();
         System.out.printf(
                 Locale.ROOT,
-                "%-17s %5.1f s, of processor time %5.1f s%n",
+                "%-17s %5.1f s wall, %5.1f s CPU%n",
                 description,
                 (System.nanoTime() - wall) / NANOS_PER_SECOND,
                 (cpuNanos() - cpu) / NANOS_PER_SECOND);
@@ -86,11 +86,11 @@ public final class SuperclusterLoad {
         List<SimServer> lost = run.cluster().servers().subList(0, CLUSTERS);
         lost.forEach(run.cluster()::kill);
         run.cluster().loop().runUntil(run.cluster().now() + 30 * SECOND);
-        require(run.inspector().leader(new GroupRef.Meta()).isPresent(), "a meta leader");
+        require(run.inspector().leader(new GroupRef.Meta()).isPresent(), "no meta leader was elected");
         for (int i = 0; i < streams; i++) {
             boolean hasLeader =
                     run.inspector().leader(new GroupRef.Stream("S" + i)).isPresent();
-            require(hasLeader == (i % CLUSTERS != 0), "a leader of S" + i + " if its cluster is there");
+            require(hasLeader == (i % CLUSTERS != 0), "S" + i + " must have a leader exactly if its cluster is up");
         }
     }
 
@@ -101,7 +101,7 @@ public final class SuperclusterLoad {
 
     private static void require(boolean condition, String description) {
         if (!condition) {
-            throw new IllegalStateException("there must be " + description);
+            throw new IllegalStateException(description);
         }
     }
 

@@ -41,18 +41,18 @@ public final class TenfoldScalingReport {
     private TenfoldScalingReport() {}
 
     public static void main(String[] args) {
-        System.out.println("| time of a | ns | times | bytes allocated | among |");
+        System.out.println("| unit of work | ns | ratio | bytes allocated | sizes |");
         System.out.println("|---|---|---|---|---|");
-        measure("server looked at by a placement", 100_000, "servers", placements(10), placements(100));
-        measure("meta entry put into its place", 20_000, "assignments", assignments(1_000), assignments(10_000));
+        measure("server evaluated for placement", 100_000, "servers", placements(10), placements(100));
+        measure("meta entry applied", 20_000, "assignments", assignments(1_000), assignments(10_000));
         measure("assignment in a meta snapshot", 100_000, "assignments", snapshots(1_000), snapshots(10_000));
         MetaEntryBench small = cluster(1_000);
         MetaEntryBench large = cluster(10_000);
-        measure("stream made, API to answer", 10_000, "streams", creations(small), creations(large));
-        measure("stream edited, API to answer", 1_000, "streams", updates(small), updates(large));
-        measure("stream of a removed server", 1_000, "streams held", removals(100), removals(1_000));
-        measure("publish R3, API to PubAck", 10_000, "bytes of payload", publishes(100), publishes(1_000));
-        measure("delivery R3 and its acknowledgment", 1_000, "messages a pull", deliveries(100), deliveries(1_000));
+        measure("stream creation", 10_000, "streams", creations(small), creations(large));
+        measure("stream update", 1_000, "streams", updates(small), updates(large));
+        measure("stream moved off a removed server", 1_000, "streams per server", removals(100), removals(1_000));
+        measure("R3 publish", 10_000, "payload bytes", publishes(100), publishes(1_000));
+        measure("R3 delivery and ack", 1_000, "messages per pull", deliveries(100), deliveries(1_000));
     }
 
     private static Variant placements(int servers) {
@@ -89,14 +89,15 @@ public final class TenfoldScalingReport {
     }
 
     private static Variant updates(MetaEntryBench bench) {
-        return Variant.of(bench.assignments, 1_000, bench::streamEdited);
+        return Variant.of(bench.assignments, 1_000, bench::updateStream);
     }
 
-    private static Variant removals(int held) {
+    private static Variant removals(int streamsPerServer) {
         ServerRemovalBench bench = new ServerRemovalBench();
-        bench.held = held;
+        bench.streamsPerServer = streamsPerServer;
         bench.setUp();
-        return new Variant(held, 1_000 / held, bench::restartRemovedServer, bench::serverRemoved);
+        return new Variant(
+                streamsPerServer, 1_000 / streamsPerServer, bench::restartRemovedServer, bench::serverRemoved);
     }
 
     private static Variant publishes(int bytes) {

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** Benchmarks and load tests of the JetStream layer, from single components to whole clusters. */
 @NullMarked
 package wavetank.bench.jetstream;
 

@@ -27,7 +27,7 @@ import wavetank.sim.net.Latency;
  * As in NATS, heartbeats are sent every second and time out after four. The periodic node report is reduced to one per
  * 1,000 s so that it does not slow MicroRaft down.
  */
-public final class MicroRaftGroup {
+final class MicroRaftGroup {
     /** Matches NATS {@code hbInterval}. */
     private static final int HEARTBEAT_SECONDS = 1;
 
@@ -130,7 +130,7 @@ public final class MicroRaftGroup {
     private long messages;
 
     /** Starts a group and runs until all members know the leader. */
-    public MicroRaftGroup(long seed, int size) {
+    MicroRaftGroup(long seed, int size) {
         this.random = new RandomSource(seed);
         this.connected = new boolean[size];
         this.lastArrival = new long[size * size];
@@ -167,7 +167,7 @@ public final class MicroRaftGroup {
 
     private static void checkNotFailed(CompletableFuture<?> future) {
         if (future.isCompletedExceptionally()) {
-            throw new IllegalStateException("MicroRaft refuses: " + future);
+            throw new IllegalStateException("MicroRaft call failed: " + future);
         }
     }
 
@@ -185,54 +185,54 @@ public final class MicroRaftGroup {
     // ---- queries
 
     /** Returns the number of applied operations, summed over the members. */
-    public long applied() {
+    long applied() {
         return applied;
     }
 
     /** Returns the number of delivered messages. */
-    public long messages() {
+    long messages() {
         return messages;
     }
 
     /** Returns the number of executed tasks. */
-    public long steps() {
+    long steps() {
         return time.steps();
     }
 
     /** Returns the virtual time in µs. */
-    public long now() {
+    long now() {
         return time.now();
     }
 
     /** The most recently elected member. */
-    public int leader() {
+    int leader() {
         return leader;
     }
 
     // ---- actions
 
     /** Drops all messages to and from the member. */
-    public void disconnect(int member) {
+    void disconnect(int member) {
         connected[member] = false;
     }
 
-    public void reconnect(int member) {
+    void reconnect(int member) {
         connected[member] = true;
     }
 
     /** Reconnects all members and runs until they follow the same leader. */
-    public void reconnectAll() {
+    void reconnectAll() {
         Arrays.fill(connected, true);
         awaitAgreement();
     }
 
     /** Proposes a payload on the leader. */
-    public void replicate(byte[] payload) {
+    void replicate(byte[] payload) {
         checkNotFailed(nodes.get(leader).replicate(payload));
     }
 
     /** Transfers leadership to the member, retrying until the leader changes. */
-    public void transferLeadership(int member) {
+    void transferLeadership(int member) {
         long limit = time.now() + TIMEOUT;
         int oldLeader = leader;
         CompletableFuture<?> attempt = nodes.get(oldLeader).transferLeadership(peers.get(member));
@@ -245,7 +245,7 @@ public final class MicroRaftGroup {
     }
 
     /** Runs until the number of applied operations, summed over the members, reaches {@code count}. */
-    public void awaitApplied(long count) {
+    void awaitApplied(long count) {
         long limit = time.now() + TIMEOUT;
         while (applied < count) {
             step(limit);
@@ -253,7 +253,7 @@ public final class MicroRaftGroup {
     }
 
     /** Runs until a member other than {@code oldLeader} is the leader, and returns it. */
-    public int awaitLeaderOtherThan(int oldLeader) {
+    int awaitLeaderOtherThan(int oldLeader) {
         long limit = time.now() + TIMEOUT;
         while (leader == oldLeader) {
             step(limit);
@@ -262,7 +262,7 @@ public final class MicroRaftGroup {
     }
 
     /** Runs until the member follows the most recently elected leader. */
-    public void awaitFollows(int member) {
+    void awaitFollows(int member) {
         long limit = time.now() + TIMEOUT;
         while (!peers.get(leader).equals(nodes.get(member).getTerm().getLeaderEndpoint())) {
             step(limit);
@@ -277,7 +277,7 @@ public final class MicroRaftGroup {
 
     private void step(long limit) {
         if (!time.step(limit)) {
-            throw new IllegalStateException("waited in vain until " + limit);
+            throw new IllegalStateException("timed out at virtual time " + limit);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** Benchmarks of the simulator's event queue. */
 @NullMarked
 package wavetank.bench.queue;
 

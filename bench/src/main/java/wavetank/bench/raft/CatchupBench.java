@@ -56,7 +56,7 @@ public class CatchupBench extends BenchmarkDefaults {
         simulation.restart(follower);
         RaftSimulations.awaitAppliedBy(simulation, group, follower);
         if (group.leader() != leader) {
-            throw new IllegalStateException("the leader did not stay");
+            throw new IllegalStateException("the leader changed during the catch-up");
         }
         return simulation.digest();
     }

@@ -43,17 +43,17 @@ public final class HeapFootprint {
                 .filter(entry -> Math.abs(entry.getValue()) >= MIN_REPORTED_BYTES)
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .forEach(entry -> print(entry.getValue(), entry.getKey()));
-        print(sum(bytes), "in all");
+        print(sum(bytes), "total per quiesced group");
         bytes.keySet().removeAll(STRING_CLASSES);
-        print(sum(bytes), "without its name");
-        print(sum(perGroup(false)), "in all while it is awake");
+        print(sum(bytes), "total excluding strings");
+        print(sum(perGroup(false)), "total per active group");
         for (int peers : new int[] {3, 5}) {
             for (int inFlight : new int[] {1, 500}) {
-                print(perEntry(peers, inFlight, 1), "an entry in " + peers + " logs, " + inFlight + " in flight");
+                print(perEntry(peers, inFlight, 1), "per entry in " + peers + " logs, " + inFlight + " in flight");
             }
         }
         for (int batch : new int[] {2, 4, 64}) {
-            print(perEntry(3, 1, batch), "an operation of a batch of " + batch);
+            print(perEntry(3, 1, batch), "per operation in a batch of " + batch);
         }
     }
 

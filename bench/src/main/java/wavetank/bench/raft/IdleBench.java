@@ -39,7 +39,7 @@ public class IdleBench extends BenchmarkDefaults {
     }
 
     @Benchmark
-    public long stretch() {
+    public long simulate() {
         simulation.runUntil(simulation.now() + seconds * Micros.SECOND);
         return simulation.now();
     }

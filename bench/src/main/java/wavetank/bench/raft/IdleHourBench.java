@@ -34,13 +34,13 @@ public class IdleHourBench extends BenchmarkDefaults {
     }
 
     @Benchmark
-    public long counted() {
+    public long eventCount() {
         simulation.runUntil(simulation.now() + Micros.HOUR);
         return simulation.eventCount();
     }
 
     @Benchmark
-    public long lookedAt() {
+    public long lastContacts() {
         simulation.runUntil(simulation.now() + Micros.HOUR);
         long sum = 0;
         for (RaftSimulationGroup group : raftGroups) {

@@ -64,7 +64,7 @@ public class InvariantCheckBench extends BenchmarkDefaults {
         return simulation.now();
     }
 
-    /** One simulated second of the {@link IdleBench#stretch} workload. */
+    /** One simulated second of the {@link IdleBench#simulate} workload. */
     @Benchmark
     public long idleSecond() {
         idle.runUntil(idle.now() + Micros.SECOND);

@@ -53,7 +53,7 @@ public class LoadBench extends BenchmarkDefaults {
     }
 
     @Benchmark
-    public long stretch() {
+    public long simulate() {
         simulation.runUntil(simulation.now() + SECONDS * SECOND);
         return simulation.now();
     }

@@ -66,7 +66,7 @@ public class ReplicationBench extends BenchmarkDefaults {
     public long proposed() {
         long applied = group.applied();
         if (!group.propose(operations[next++ & (VARIANTS - 1)])) {
-            throw new IllegalStateException("the leader refuses");
+            throw new IllegalStateException("the leader rejected the proposal");
         }
         group.flush();
         RaftSimulations.awaitApplied(simulation, group, applied + peers);

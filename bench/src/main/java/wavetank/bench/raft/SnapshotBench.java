@@ -55,7 +55,7 @@ public class SnapshotBench extends BenchmarkDefaults {
         for (int server = 0; server < PEERS; server++) {
             group.snapshot(server);
             if (group.node(server).snapshotIndex() != group.node(server).applied()) {
-                throw new IllegalStateException("no snapshot of all that is applied");
+                throw new IllegalStateException("the snapshot does not cover the applied index");
             }
         }
         return simulation.digest();

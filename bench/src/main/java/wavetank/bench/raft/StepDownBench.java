@@ -14,7 +14,7 @@ public class StepDownBench extends SingleGroupBenchmark {
         int oldLeader = group.leader();
         long elections = group.elections();
         if (!group.stepDown()) {
-            throw new IllegalStateException("the leader stays");
+            throw new IllegalStateException("the leader did not step down");
         }
         RaftSimulations.awaitElection(simulation, group, elections);
         RaftSimulations.awaitCaughtUp(simulation, group, oldLeader);

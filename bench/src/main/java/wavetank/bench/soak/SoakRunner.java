@@ -62,9 +62,9 @@ public final class SoakRunner {
             SessionRecording.ReplayResult outcome = SessionRecording.replay(lines, Optional.empty());
             System.out.printf(
                     Locale.ROOT,
-                    "played again, %,d inputs: %s%n",
+                    "replayed %,d inputs: %s%n",
                     outcome.inputs(),
-                    outcome.matches() ? "the same" : "DIFFERENT");
+                    outcome.matches() ? "identical" : "DIFFERENT");
             passed &= outcome.matches();
         }
         System.exit(passed ? 0 : 1);
@@ -85,7 +85,7 @@ public final class SoakRunner {
             heaps.add(heapMebibytes());
             System.out.printf(
                     Locale.ROOT,
-                    "%4d s  heap %5.1f MiB  connections %,7d  messages %,10d  faults %4d  slowest order %.0f ms  %s%n",
+                    "%4d s  heap %5.1f MiB  connections %,7d  messages %,10d  faults %4d  slowest command %.0f ms  %s%n",
                     seconds * i / LINES,
                     heaps.get(i - 1),
                     clients.stream().mapToLong(SoakClient::connections).sum(),
@@ -103,7 +103,7 @@ public final class SoakRunner {
             return false;
         }
         boolean stable = max(heaps.subList(LINES / 2, LINES)) <= MAX_HEAP_GROWTH * max(heaps.subList(1, LINES / 2));
-        System.out.println(stable ? "flat" : "GROWING");
+        System.out.println(stable ? "heap is stable" : "HEAP IS GROWING");
         return stable;
     }
 

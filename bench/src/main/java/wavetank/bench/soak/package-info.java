@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** A soak test of a served cluster with real sockets, misbehaving clients and injected faults. */
 @NullMarked
 package wavetank.bench.soak;
 

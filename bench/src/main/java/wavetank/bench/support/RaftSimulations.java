@@ -43,7 +43,7 @@ public final class RaftSimulations {
 
     public static void awaitLeaders(RaftSimulation simulation) {
         if (!simulation.awaitLeaders()) {
-            throw new IllegalStateException("no leader in half a minute");
+            throw new IllegalStateException("a group elected no leader within 30 s");
         }
     }
 
@@ -69,7 +69,7 @@ public final class RaftSimulations {
     public static void replicate(RaftSimulation simulation, RaftSimulationGroup group, EntryBatch entries, int peers) {
         long applied = group.applied();
         if (!group.proposeBatch(entries)) {
-            throw new IllegalStateException("the leader refuses");
+            throw new IllegalStateException("the leader rejected the proposal");
         }
         group.flush();
         awaitApplied(simulation, group, applied + peers);
@@ -111,7 +111,7 @@ public final class RaftSimulations {
             long applied = group.applied();
             for (int i = 0; i < chunk; i++) {
                 if (!group.proposeBatch(batches[(done + i) % batches.length])) {
-                    throw new IllegalStateException("the leader refuses");
+                    throw new IllegalStateException("the leader rejected the proposal");
                 }
             }
             group.flush();
@@ -121,7 +121,7 @@ public final class RaftSimulations {
 
     private static void step(RaftSimulation simulation, long limit) {
         if (!simulation.step(limit)) {
-            throw new IllegalStateException("waited in vain until " + limit);
+            throw new IllegalStateException("timed out at virtual time " + limit);
         }
     }
 }

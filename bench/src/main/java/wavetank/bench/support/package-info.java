@@ -1,4 +1,4 @@
-/** TODO: describe the package. */
+/** JMH defaults and simulation helpers that the benchmarks share. */
 @NullMarked
 package wavetank.bench.support;
 

@@ -23,9 +23,9 @@ class HeapFootprintTest {
                 .redirectErrorStream(true)
                 .start();
         String table = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(bytes(table, "without its name")).as(table).isBetween(256.0, 1_024.0);
+        assertThat(bytes(table, "total excluding strings")).as(table).isBetween(256.0, 1_024.0);
         for (String logs : List.of("3 logs, 1 ", "3 logs, 500 ", "5 logs, 1 ", "5 logs, 500 ")) {
-            assertThat(bytes(table, "an entry in " + logs)).as(table).isBetween(4.0, 8.0);
+            assertThat(bytes(table, "per entry in " + logs)).as(table).isBetween(4.0, 8.0);
         }
     }
 

@@ -1,4 +1,4 @@
-package wavetank.bench;
+package wavetank.bench.queue;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -16,10 +16,11 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.opensearch.cluster.coordination.DeterministicTaskQueue;
 import org.opensearch.common.settings.Settings;
+import wavetank.bench.support.RaftSimulations;
 
 /**
- * One task run and scheduled again an operation, with a fixed number of them pending, in the queue of OpenSearch's simulation of its cluster
- * coordination: the peer of {@link EventQueueBench}, with the same delays in the queue's own unit. Good is that the wheel is faster.
+ * A baseline for {@link EventQueueBench} that uses the task queue of OpenSearch's cluster coordination tests, with the
+ * same delays in that queue's time unit.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -43,7 +44,7 @@ public class OpenSearchTaskQueueBench {
     private DeterministicTaskQueue queue = queue();
 
     @Setup
-    public void fill() {
+    public void setUp() {
         queue = queue();
         for (int i = 0; i < pending; i++) {
             schedule();
@@ -52,7 +53,7 @@ public class OpenSearchTaskQueueBench {
 
     private static DeterministicTaskQueue queue() {
         Settings settings = Settings.builder().put("node.name", "n1").build();
-        return new DeterministicTaskQueue(settings, new Random(Tanks.SEED));
+        return new DeterministicTaskQueue(settings, new Random(RaftSimulations.SEED));
     }
 
     private void schedule() {

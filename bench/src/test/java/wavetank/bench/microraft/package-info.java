@@ -1,0 +1,5 @@
+/** Tests of the MicroRaft harness. */
+@NullMarked
+package wavetank.bench.microraft;
+
+import org.jspecify.annotations.NullMarked;
