@@ -40,7 +40,7 @@ public final class ResponseReader {
         if (in.has("stream") || in.has("error")) {
             return readPubAck(in);
         }
-        throw new JsonException("not an answer of the JetStream API");
+        throw new JsonException("not a JetStream API response");
     }
 
     /**
@@ -118,7 +118,7 @@ public final class ResponseReader {
         if (in.bool("success")) {
             return new ApiResponse.Success(type);
         }
-        throw new JsonException("unknown answer type " + GoText.quote(in.string("type")));
+        throw new JsonException("unknown response type " + GoText.quote(in.string("type")));
     }
 
     private static ApiResponse readSystemResponse(JsonObject in) {

@@ -45,7 +45,7 @@ final class BackupArchiveTest {
     private static BackupFormat.Content read(byte[] archive) {
         BackupFormat.Reader reader = new BackupArchive().reader(CLOCK);
         String error = reader.accept(archive);
-        return error.isEmpty() ? reader.finish() : new BackupFormat.Content.Corrupt("at once: " + error);
+        return error.isEmpty() ? reader.finish() : new BackupFormat.Content.Corrupt("while reading: " + error);
     }
 
     private static StreamBackup readIntact(byte[] archive) {
@@ -103,10 +103,10 @@ final class BackupArchiveTest {
 
     static Stream<Arguments> damaged() {
         return Stream.of(
-                damaged("nothing", archive -> new byte[0], "open meta.inf: no such file or directory"),
-                damaged("half of it", archive -> Arrays.copyOf(archive, 900), "s2: corrupt input"),
-                damaged("a bit", archive -> flipBit(archive, 700), "s2: corrupt input"),
-                damaged("its beginning", archive -> flipBit(archive, 0), "at once: s2: corrupt input"));
+                damaged("empty", archive -> new byte[0], "open meta.inf: no such file or directory"),
+                damaged("truncated", archive -> Arrays.copyOf(archive, 900), "s2: corrupt input"),
+                damaged("flipped bit", archive -> flipBit(archive, 700), "s2: corrupt input"),
+                damaged("corrupt first frame", archive -> flipBit(archive, 0), "while reading: s2: corrupt input"));
     }
 
     private static Arguments damaged(String description, UnaryOperator<byte[]> corruption, String error) {

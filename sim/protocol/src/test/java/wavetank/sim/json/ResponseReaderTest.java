@@ -37,10 +37,10 @@ class ResponseReaderTest {
         assertThatThrownBy(() -> read("{} {}")).isInstanceOf(JsonException.class);
         assertThatThrownBy(() -> read("{\"a\":1}"))
                 .isInstanceOf(JsonException.class)
-                .hasMessage("not an answer of the JetStream API");
+                .hasMessage("not a JetStream API response");
         assertThatThrownBy(() -> read(TYPE + "new_response\"}"))
                 .isInstanceOf(JsonException.class)
-                .hasMessageContaining("unknown answer type");
+                .hasMessageContaining("unknown response type");
     }
 
     /** For any input, both readers return a record or throw {@link JsonException}. */

@@ -163,7 +163,7 @@ public final class HtmlReportExporter extends NoOpOutput implements RunExporter,
     @Override
     public void onFault(long time, String id, String kind, List<String> affectedServers, boolean undone) {
         if (undone) {
-            events.add(new LoggedEvent(time, "entry", kind + " undone (" + id + ")", ""));
+            events.add(new LoggedEvent(time, "entry", kind + " healed (" + id + ")", ""));
             faults.stream().filter(fault -> fault.id.equals(id)).forEach(fault -> fault.to = OptionalLong.of(time));
         } else {
             faults.add(new FaultPeriod(id, kind, affectedServers, time));

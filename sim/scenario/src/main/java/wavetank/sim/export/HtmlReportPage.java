@@ -43,7 +43,7 @@ final class HtmlReportPage {
         writeHeader(scenario);
         html.open("div", "class", "picture").raw(renderChart()).close();
         writeExpectations();
-        html.element("h2", "What happened").open("ol");
+        html.element("h2", "Events").open("ol");
         recorded.events().forEach(this::writeEvent);
         html.close().close().close();
         return "<!DOCTYPE html>\n" + html + "\n";
@@ -89,10 +89,10 @@ final class HtmlReportPage {
                     recorded.faults());
         }
         GroupLeaderHistories groups = new GroupLeaderHistories(recorded, run, result.virtualMicros());
-        chart.addHeading("Who leads");
+        chart.addHeading("Leaders");
         groups.shownGroups().forEach(name -> chart.addGroupTrack(name, groups.leaders(name)));
         if (groups.omittedCount() > 0) {
-            chart.addHeading("… and " + groups.omittedCount() + " more groups, whose leaders changed less often");
+            chart.addHeading("… and " + groups.omittedCount() + " more groups with fewer leader changes");
         }
         SortedMap<String, LongList> acknowledged =
                 new TreeMap<>(Maps.transformValues(recorded.acknowledged(), this::sinceT0));

@@ -109,7 +109,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
     public void onRaftMessage(long now, String group, Message m) {
         boolean isRequest = m.kind == Message.VOTE_REQUEST;
         if ((isRequest || m.kind == Message.VOTE_RESPONSE) && votes.size() < MAX_VOTES) {
-            String label = isRequest ? "asks for a vote" : m.success ? "votes" : "refuses to vote";
+            String label = isRequest ? "vote request" : m.success ? "vote granted" : "vote rejected";
             votes.add(new Vote(group, m.from, m.to, m.scheduledAt(), now, label));
         }
     }
@@ -192,7 +192,7 @@ public final class PerfettoExporter extends NoOpOutput implements RunExporter, C
         String build() {
             json.nameProcess(RUN, finishedRun.scenario().file());
             json.nameTrack(RUN, ENTRIES, "scenario");
-            json.nameTrack(RUN, CLUSTER_EVENTS, "what came of it");
+            json.nameTrack(RUN, CLUSTER_EVENTS, "cluster events");
             recorded.events().stream()
                     .filter(line -> isWithinRun(line.at()))
                     .limit(MAX_INSTANTS)

@@ -107,7 +107,7 @@ final class TimelineChart {
         for (StateHistory.Span<Leader> span : leaders.spansBetween(0, axis.end())) {
             String leader = span.state().name().orElse("");
             if (leader.isEmpty()) {
-                addBar(span.from(), span.to(), "class", "gap", name + ": nobody leads");
+                addBar(span.from(), span.to(), "class", "gap", name + ": no leader");
                 continue;
             }
             addBar(
@@ -174,7 +174,7 @@ final class TimelineChart {
                 "role",
                 "img",
                 "aria-label",
-                "What was when");
+                "Timeline of server states, leaders and throughput");
         for (long time = 0; time <= axis.end(); time += axis.tickInterval()) {
             String x = formatLength(axis.toX(time));
             document.empty("line", "x1", x, "x2", x, "y1", TOP, "y2", y, "class", "grid");

@@ -43,7 +43,7 @@ final class AuditArchive {
         Payload manifest = readEntries(zip, MANIFEST::equals).get(MANIFEST);
         if (manifest == null) {
             throw new CaptureException(
-                    "a ZIP without " + MANIFEST + ": it is cut off, or no archive of 'nats audit gather'");
+                    "ZIP file has no " + MANIFEST + ": the file is truncated or is not a 'nats audit gather' archive");
         }
         SortedMap<String, SortedMap<String, String>> tags = readTags(manifest);
         tags.values().removeIf(artifactTags -> !kinds.test(artifactTags.getOrDefault("artifact_type", "")));
@@ -52,7 +52,7 @@ final class AuditArchive {
         tags.forEach((path, artifactTags) -> {
             Payload json = contents.get(path);
             if (json == null) {
-                throw new CaptureException(path + " is missing in the archive, though its manifest lists it");
+                throw new CaptureException(path + " is listed in the manifest but missing from the archive");
             }
             artifacts.add(new Artifact(path, artifactTags, json));
         });
@@ -77,14 +77,14 @@ final class AuditArchive {
             }
             return entries;
         } catch (IOException | IllegalArgumentException e) {
-            throw new CaptureException("a broken ZIP (" + e.getMessage() + "): copy it again");
+            throw new CaptureException("corrupt ZIP file (" + e.getMessage() + "): copy the archive again");
         }
     }
 
     private static Payload readEntry(ZipInputStream in, String path) throws IOException {
         byte[] content = in.readNBytes(MAX_ARTIFACT_BYTES);
         if (content.length == MAX_ARTIFACT_BYTES) {
-            throw new CaptureException(path + " is larger than 256 MiB: no such capture is known");
+            throw new CaptureException(path + " exceeds the size limit of 256 MiB");
         }
         return Payload.of(content);
     }

@@ -22,7 +22,7 @@ public record CaptureFile(String name, Payload content) {
     private static final String NO_CLUSTER = "unclustered";
 
     static final String EXPECTED_INPUT =
-            "an archive of 'nats audit gather' or the output of" + " 'nats server request jetstream --all' is wanted";
+            "expected a 'nats audit gather' archive or the output of" + " 'nats server request jetstream --all'";
 
     /** Returns the name without its directory, so that local paths do not end up in the scenario. */
     String shortName() {
@@ -35,7 +35,7 @@ public record CaptureFile(String name, Payload content) {
             if (AuditArchive.isZip(bytes)) {
                 AuditArchive.artifacts(bytes, ARTIFACT_TYPES::contains).forEach(artifact -> add(artifact, sightings));
             } else if (!isJson(bytes)) {
-                throw new CaptureException("no capture: " + EXPECTED_INPUT);
+                throw new CaptureException("not a capture: " + EXPECTED_INPUT);
             } else {
                 List<CapturedResponse> responses = read("", content);
                 CapturedResponses.Origin origin = new CapturedResponses.Origin("", "", "");

@@ -78,7 +78,7 @@ final class CapturedResponses {
         }
         Origin origin = response.origin();
         if (origin.server().isEmpty()) {
-            throw new CaptureException("/jsz does not say which server it is of: give the same server's /varz, too");
+            throw new CaptureException("/jsz does not include the server name: also pass the /varz of the same server");
         }
         return toServerInfo(response, origin.server(), origin.cluster(), "", List.of());
     }

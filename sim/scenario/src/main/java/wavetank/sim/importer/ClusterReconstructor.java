@@ -67,7 +67,7 @@ final class ClusterReconstructor {
                 .max(Comparator.comparingInt(domain -> domain.getValue().size()))
                 .orElseThrow()
                 .getKey();
-        notes.add("clusters", "servers of other JetStream domains are left out");
+        notes.add("clusters", "omitted the servers of other JetStream domains");
         return all.stream()
                 .filter(report -> report.server().domain().equals(largest))
                 .toList();
@@ -76,12 +76,12 @@ final class ClusterReconstructor {
     CapturedCluster reconstruct() {
         List<CapturedCluster.Stream> streams = new StreamReconstructor(reports, latest, responses.streams()).streams();
         if (reports.isEmpty() && streams.isEmpty()) {
-            throw new CaptureException("nothing about JetStream in it: " + CaptureFile.EXPECTED_INPUT);
+            throw new CaptureException("no JetStream data found: " + CaptureFile.EXPECTED_INPUT);
         }
         if (streams.isEmpty()
                 && reports.stream().anyMatch(report -> report.info().streams() > 0)) {
             throw new CaptureException(
-                    "it says how many streams there are, but not which: capture with 'nats server request jetstream --all'");
+                    "the capture has stream counts but no stream details: capture with 'nats server request jetstream --all'");
         }
         List<Server> servers = servers(streams);
         return new CapturedCluster(

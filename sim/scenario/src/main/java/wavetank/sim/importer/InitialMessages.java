@@ -55,7 +55,7 @@ final class InitialMessages {
             return Optional.empty();
         }
         if (!acceptsPlainPublishes(config)) {
-            notes.add("streams", "empty, for their messages are counters or are not acknowledged", config.name());
+            notes.add("streams", "streams left empty because they hold counters or do not acknowledge publishes", config.name());
             return Optional.empty();
         }
         long perSubject = config.maxMsgsPerSubject() > 0 ? config.maxMsgsPerSubject() : Long.MAX_VALUE;
@@ -63,11 +63,11 @@ final class InitialMessages {
         long size = meanPayloadBytes(stream, config, count);
         int maxPayload = maxPayloadBytes(config);
         if (size > maxPayload) {
-            addNote(stream, config, "fewer messages and bytes than in reality, to be quick");
+            addNote(stream, config, "streams with fewer messages and bytes than captured, to keep runs short");
         } else if (count == perSubject && count < stream.messages()) {
-            addNote(stream, config, "fewer and larger messages than in reality, for here all are of one subject");
+            addNote(stream, config, "streams with fewer, larger messages than captured, because all messages use one subject");
         } else if (count < stream.messages()) {
-            addNote(stream, config, "fewer and larger messages than in reality, to be quick");
+            addNote(stream, config, "streams with fewer, larger messages than captured, to keep runs short");
         }
         return Optional.of(new StreamSpec.Preload(count, (int) Math.min(size, maxPayload)));
     }
@@ -77,7 +77,7 @@ final class InitialMessages {
         String count = String.format(Locale.ROOT, "%,d", stream.messages());
         notes.addInline(
                 "messages of " + config.name(),
-                "in reality " + count + ", " + SizeFormat.formatRounded(stream.bytes()));
+                "captured: " + count + ", " + SizeFormat.formatRounded(stream.bytes()));
     }
 
     /**

@@ -28,10 +28,10 @@ final class RelaxedOptions {
         boolean keepUniqueTag = live.streams().stream().noneMatch(this::hasReplicasInSameZone);
         boolean keepMaxHaAssets = live.servers().stream().noneMatch(RelaxedOptions::exceedsMaxHaAssets);
         if (!keepUniqueTag) {
-            notes.add(SECTION, "unique_tag is left out: there are streams with two replicas in one zone");
+            notes.add(SECTION, "omitted unique_tag because some streams have two replicas in one zone");
         }
         if (!keepMaxHaAssets) {
-            notes.add(SECTION, "max_ha_assets is left out: there are servers with more");
+            notes.add(SECTION, "omitted max_ha_assets because some servers exceed it");
         }
         List<Server> changed = new ArrayList<>();
         live.servers()

@@ -75,9 +75,9 @@ final class SanitizingNameMapper implements NameMapper {
                 candidate = sanitized + "_" + i;
             }
             if (!real.endsWith(candidate)) {
-                notes.add(section, "renamed, for a scenario could not have them", real + " = " + candidate);
+                notes.add(section, "renamed because the original name is invalid or ambiguous in a scenario", real + " = " + candidate);
                 if (kind.equals("stream")) {
-                    notes.addInline(candidate, "in reality " + real);
+                    notes.addInline(candidate, "original name: " + real);
                 }
             }
             return candidate;

@@ -38,10 +38,10 @@ final class ScenarioConverter {
             OptionalLong.empty());
 
     private static final Map<ConfigOrigin, String> ORIGIN_NOTES = new EnumMap<>(Map.of(
-            ConfigOrigin.PEERS, "servers that did not answer, with tags, limits and options of their neighbours",
+            ConfigOrigin.PEERS, "servers that did not respond; tags, limits and options were copied from their peers",
             ConfigOrigin.GUESSED_PEERS,
-                    "servers that did not answer, in a cluster by guess, with what their neighbours have",
-            ConfigOrigin.DEFAULTS, "servers as they are when nobody sets anything, for none has answered"));
+                    "servers that did not respond; their cluster was guessed and their options were copied from its servers",
+            ConfigOrigin.DEFAULTS, "servers with default options because the capture has no server information"));
 
     private static final String CLUSTERS = "clusters";
 
@@ -133,7 +133,7 @@ final class ScenarioConverter {
         ServerProfile profile = isOlder ? ServerProfile.V2_12_1 : ServerProfile.V2_14_5;
         versions.remove(profile.keyword());
         versions.forEach(version ->
-                notes.add("server", "simulated as " + profile.keyword() + ", though there are servers of", version));
+                notes.add("server", "simulated as " + profile.keyword() + ", but the captured servers run", version));
         return profile;
     }
 }

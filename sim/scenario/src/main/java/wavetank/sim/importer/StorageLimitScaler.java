@@ -39,7 +39,7 @@ final class StorageLimitScaler {
         }
         notes.add(
                 "clusters",
-                "max_file is less than in reality by what streams do not store here, so that as much is free",
+                "servers whose max_file was reduced by the bytes that are not simulated, to preserve their free space",
                 server.name());
         return Math.max(ROUNDING_BYTES, (server.maxFile() - missing) / ROUNDING_BYTES * ROUNDING_BYTES);
     }

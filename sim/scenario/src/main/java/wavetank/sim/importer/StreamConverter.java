@@ -22,7 +22,7 @@ import wavetank.sim.scenario.StreamSpec;
 /** Converts captured streams and consumers into scenario specs, noting each unsupported setting. */
 final class StreamConverter {
     private static final String SECTION = "streams";
-    private static final String OMITTED_NOTE = "settings that a scenario does not have, left out";
+    private static final String OMITTED_NOTE = "omitted settings that scenarios do not support";
 
     /** Prefix of the metadata keys that servers set themselves. */
     private static final String SERVER_METADATA_PREFIX = "_nats.";
@@ -49,7 +49,7 @@ final class StreamConverter {
         StreamConfig config = config(stream);
         boolean isPlaced = stream.servers().size() == config.numReplicas();
         if (!isPlaced && !stream.servers().isEmpty()) {
-            notes.add(SECTION, "placed by chance, for they had more or fewer members than replicas", config.name());
+            notes.add(SECTION, "streams placed automatically because their peer count differed from their replica count", config.name());
             notes.addInline(config.name(), "on " + String.join(", ", stream.servers()));
         }
         Optional<StreamSpec.Preload> messages = initialMessages.forStream(stream, config);
@@ -104,7 +104,7 @@ final class StreamConverter {
                 .toList();
         Placement kept = new Placement(clusterMatches ? requested.cluster() : "", tags, "");
         if (!kept.tags().equals(requested.tags()) || !kept.cluster().equals(requested.cluster())) {
-            noteOmitted(stream.config().name(), "placement that its servers do not meet");
+            noteOmitted(stream.config().name(), "placement constraints that its servers do not satisfy");
         }
         return kept;
     }
@@ -121,8 +121,8 @@ final class StreamConverter {
             return null;
         }
         if (source.external() != null || !streams.contains(source.name())) {
-            notes.add(SECTION, "copies from elsewhere, left out", stream + " from " + source.name());
-            notes.addInline(stream, "without its copy of " + source.name());
+            notes.add(SECTION, "omitted mirrors and sources whose origin is external or was not captured", stream + " from " + source.name());
+            notes.addInline(stream, "without its mirror or source " + source.name());
             return null;
         }
         if (!source.startTime().equals(ApiTime.ZERO)) {
@@ -150,7 +150,7 @@ final class StreamConverter {
         for (CapturedCluster.Consumer consumer : stream.consumers()) {
             String name = stream.config().name() + " > " + consumer.config().name();
             if (!consumer.config().isDurable()) {
-                notes.add(SECTION, "ephemeral consumers, which live as long as their clients, left out", name);
+                notes.add(SECTION, "omitted ephemeral consumers", name);
                 notes.addInline(
                         stream.config().name(), "without " + consumer.config().name());
                 continue;

@@ -119,7 +119,7 @@ final class StreamReconstructor {
         Replica best = Collections.max(replicas, BY_AUTHORITY);
         StreamConfig config = best.detail().config();
         if (config == null) {
-            throw new CaptureException("stream " + key.name() + " is there without its configuration: capture with"
+            throw new CaptureException("stream " + key.name() + " was captured without its configuration: capture with"
                     + " 'nats server request jetstream --all'");
         }
         ClusterInfo group = best.detail().cluster();

@@ -57,7 +57,7 @@ final class WorkloadConverter {
                 .skip(MAX_STREAMS)
                 .forEach(active -> notes.add(
                         "workload",
-                        "nobody publishes to less busy streams",
+                        "less busy streams that have no publisher",
                         active.spec().name()));
         double totalPerSecond = busiest.stream()
                 .mapToDouble(active -> active.publishRate().perSecond())
@@ -76,12 +76,12 @@ final class WorkloadConverter {
                 "workload",
                 active.publishRate().measured()
                         ? "rates measured between the captures"
-                        : "mean rates over the streams' lives",
+                        : "rates averaged over the stream's lifetime",
                 active.spec().name()));
         if (scale < 1) {
-            notes.add("workload", "all rates are divided by " + Math.round(1 / scale) + ", to be quick");
+            notes.add("workload", "all rates are divided by " + Math.round(1 / scale) + " to keep runs short");
         }
-        notes.add("workload", "consumers acknowledge at once");
+        notes.add("workload", "consumers acknowledge immediately");
     }
 
     private static WorkloadSpec publish(ActiveStream active, double perSecond) {

@@ -83,7 +83,7 @@ final class HtmlReportExporterTest {
                         "n3 paused, 13s to 14s",
                         "F1 kill",
                         "F1 kill, 1s to 10s")
-                .anyMatch(bar -> bar.startsWith("ORDERS: nobody leads, 1s to "))
+                .anyMatch(bar -> bar.startsWith("ORDERS: no leader, 1s to "))
                 .anyMatch(bar -> bar.matches("ORDERS: n[13] leads, term \\d+, .* to 20s"));
     }
 

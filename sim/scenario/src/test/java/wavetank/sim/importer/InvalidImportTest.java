@@ -33,15 +33,15 @@ final class InvalidImportTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "`` | no capture: an archive of 'nats audit gather' or",
-                "servers: 3 | no capture: an archive of",
-                "{\"a\": 1} | a JSON object that is no answer of a server",
-                "[1] | a value where an answer of a server is wanted",
+                "`` | not a capture: expected a 'nats audit gather' archive or",
+                "servers: 3 | not a capture: expected a",
+                "{\"a\": 1} | unrecognized JSON object: expected the field 'server'",
+                "[1] | expected a server response (a JSON object)",
                 "{\"server\": {\"name\": \"a\"}, \"server\": {}} | line 1, column ",
                 "{\"server\": {\"name\": \"a\"}, \"data\": {\"server_id\": | line 1, column ",
                 "[{\"server\": {\"name\": \"a\"}} | line 1, column ",
-                "{\"server_id\": \"N\", \"ha_assets\": 0} | /jsz does not say which server it is of: give the same server's /varz, too",
-                "{\"server_id\": \"N\", \"version\": \"2.14.5\", \"uptime\": \"1s\"} | nothing about JetStream in it",
+                "{\"server_id\": \"N\", \"ha_assets\": 0} | /jsz does not include the server name: also pass the /varz of the same server",
+                "{\"server_id\": \"N\", \"version\": \"2.14.5\", \"uptime\": \"1s\"} | no JetStream data found",
             })
     void rejectsFileThatIsNotACapture(String text, String message) {
         assertRejected(CaptureFixtures.json(text), message);
@@ -59,14 +59,14 @@ final class InvalidImportTest {
     void rejectsZipThatIsNotAnAuditArchive() {
         assertRejected(
                 CaptureFixtures.file("a.zip", CaptureFixtures.zip(Map.of("a", "b"))),
-                "a ZIP without capture/misc/manifest.json");
+                "ZIP file has no capture/misc/manifest.json");
         assertRejected(
                 CaptureFixtures.file("a.zip", CaptureFixtures.zip(Map.of("capture/misc/manifest.json", "[]"))),
                 "capture/misc/manifest.json: not a JSON object");
         String manifest = "{\"b.json\": [{\"Name\": \"artifact_type\", \"Value\": \"variables\"}]}";
         assertRejected(
                 CaptureFixtures.file("a.zip", CaptureFixtures.zip(Map.of("capture/misc/manifest.json", manifest))),
-                "b.json is missing in the archive, though its manifest lists it");
+                "b.json is listed in the manifest but missing from the archive");
     }
 
     @Test
@@ -74,7 +74,7 @@ final class InvalidImportTest {
         assertThatThrownBy(() -> ScenarioImporter.importAnonymized(
                         List.of(CaptureFixtures.file("later.ndjson")), List.of("server = e1")))
                 .isInstanceOf(CaptureException.class)
-                .hasMessageStartingWith("not a list of names: 'server = e1'");
+                .hasMessageStartingWith("invalid line in the names file: 'server = e1'");
     }
 
     private static void assertImportedOrRejected(byte[] bytes) {

@@ -103,7 +103,7 @@ final class ScenarioImporterTest {
                 capture.replace("\"max_waiting\":512", "\"max_waiting\":5").getBytes(StandardCharsets.UTF_8);
         ScenarioImporter.Result result = CaptureFixtures.importFiles(CaptureFixtures.file("x.ndjson", changed));
         assertThat(result.notes())
-                .anyMatch(note -> note.startsWith("settings that a scenario does not have, left out:")
+                .anyMatch(note -> note.startsWith("omitted settings that scenarios do not support:")
                         && note.contains("ORDERS > AUDIT (max_waiting)"));
         assertThat(result.notes()).allSatisfy(note -> assertThat(result.text().replaceAll("\n# +", " "))
                 .contains(note));
@@ -116,9 +116,9 @@ final class ScenarioImporterTest {
         assertThat(result.text()).contains("timeline:\n  - {kill: e2}\n");
         Topology.Server down = scenario.topology().servers().get(1);
         assertThat(down.name()).isEqualTo("e2");
-        assertThat(down.tags()).as("a failure zone of its own").containsExactly("ssd", "az:e2");
+        assertThat(down.tags()).as("an unused failure zone").containsExactly("ssd", "az:e2");
         assertThat(result.notes())
-                .anyMatch(note -> note.startsWith("servers that did not answer") && note.endsWith(": e2"));
+                .anyMatch(note -> note.startsWith("servers that did not respond") && note.endsWith(": e2"));
     }
 
     @Test
@@ -151,7 +151,7 @@ final class ScenarioImporterTest {
                     assertThat(publish.rate()).isEqualTo(Rate.perSecond(2));
                     assertThat(publish.sizeBytes()).isEqualTo(100);
                 });
-        assertThat(result.notes()).contains("mean rates over the streams' lives: A");
+        assertThat(result.notes()).contains("rates averaged over the stream's lifetime: A");
     }
 
     @Test
@@ -172,8 +172,8 @@ final class ScenarioImporterTest {
         assertThat(read(result).topology().clusterOf("w1").map(Topology.Cluster::name))
                 .contains("west");
         assertThat(result.notes())
-                .contains("servers that did not answer, in a cluster by guess, with what their neighbours have: w1");
-        assertThat(result.text()).as("it was there").doesNotContain("\ntimeline:");
+                .contains("servers that did not respond; their cluster was guessed and their options were copied from its servers: w1");
+        assertThat(result.text()).as("the server was online").doesNotContain("\ntimeline:");
     }
 
     @Test
@@ -224,10 +224,10 @@ final class ScenarioImporterTest {
             assertThat(scenario.profile().keyword()).isEqualTo("2.12.1");
             assertThat(result.notes())
                     .contains(
-                            "simulated as 2.12.1, though there are servers of: 2.12.4",
-                            "renamed, for a scenario could not have them: $G = APP",
-                            "settings that a scenario does not have, left out: A (sealed)",
-                            "settings that wavetank does not know, left out: brand_new");
+                            "simulated as 2.12.1, but the captured servers run: 2.12.4",
+                            "renamed because the original name is invalid or ambiguous in a scenario: $G = APP",
+                            "omitted settings that scenarios do not support: A (sealed)",
+                            "omitted settings that wavetank does not recognize: brand_new");
         }
     }
 
@@ -260,7 +260,7 @@ final class ScenarioImporterTest {
             assertThat(cluster.name()).isEqualTo("east");
             assertThat(cluster.servers()).hasSize(5);
         });
-        assertThat(result.notes()).anyMatch(note -> note.startsWith("fewer messages and bytes than in reality"));
+        assertThat(result.notes()).anyMatch(note -> note.startsWith("streams with fewer messages and bytes than captured"));
     }
 
     /** Placement depends on free space, and really storing terabytes would be too slow. */
@@ -302,8 +302,8 @@ final class ScenarioImporterTest {
         assertThat(stream(scenario, "ORDERS").config().placement()).isEqualTo(new Placement("", List.of("ssd"), ""));
         assertThat(result.notes())
                 .contains(
-                        "unique_tag is left out: there are streams with two replicas in one zone",
-                        "max_ha_assets is left out: there are servers with more");
+                        "omitted unique_tag because some streams have two replicas in one zone",
+                        "omitted max_ha_assets because some servers exceed it");
     }
 
     // ---- pseudonyms

@@ -35,16 +35,16 @@ public final class ControlClient {
         byte[] response;
         try (Socket socket = new Socket()) {
             int port = ControlPortRegistry.lookup(port(url))
-                    .orElseThrow(() -> new IOException("no server of this machine is there"));
+                    .orElseThrow(() -> new IOException("no local wavetank server listens on that port"));
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_TIMEOUT_MILLIS);
             socket.setSoTimeout(RESPONSE_TIMEOUT_MILLIS);
             socket.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             response = socket.getInputStream().readAllBytes();
         } catch (IOException | IllegalArgumentException e) {
-            throw new UnreachableException("no served cluster answers at " + url + ": " + e.getMessage());
+            throw new UnreachableException("cannot reach a served cluster at " + url + ": " + e.getMessage());
         }
         if (response.length == 0) {
-            throw new UnreachableException(url + " has closed the connection");
+            throw new UnreachableException(url + " closed the connection");
         }
         String result = WireJson.readOk(response);
         return result == null ? ControlResponse.error(WireJson.readError(response)) : ControlResponse.ok(result);

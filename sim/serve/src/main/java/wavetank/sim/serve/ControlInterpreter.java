@@ -66,7 +66,7 @@ final class ControlInterpreter {
                     timeScale.setSpeed(speed);
                     return ControlResponse.ok(SPEED + " " + text);
                 })
-                .orElseGet(() -> ControlResponse.error("speed: '" + text + "' is none; 1x, 10x, max and 0 are"));
+                .orElseGet(() -> ControlResponse.error("invalid speed '" + text + "': expected a factor such as 10x, max, or 0"));
     }
 
     /** Returns the virtual time and the state of each server. */

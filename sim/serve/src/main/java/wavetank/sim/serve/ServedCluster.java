@@ -41,7 +41,7 @@ public final class ServedCluster implements AutoCloseable {
         }
     }
 
-    private static final ControlResponse STOPPED_RESPONSE = ControlResponse.error("the cluster is not served any more");
+    private static final ControlResponse STOPPED_RESPONSE = ControlResponse.error("the cluster has been shut down");
 
     private static final int QUEUE_CAPACITY = 65_536;
 
@@ -199,7 +199,7 @@ public final class ServedCluster implements AutoCloseable {
     public static ServedCluster start(Settings settings) {
         double factor = TimeScale.parseSpeed(settings.speed())
                 .orElseThrow(() ->
-                        new IllegalArgumentException("'" + settings.speed() + "' is no speed; 1x, 10x and max are"));
+                        new IllegalArgumentException("invalid speed '" + settings.speed() + "': expected a factor such as 10x, or max"));
         ControlOutput output = new ControlOutput();
         ScenarioRun run =
                 new ScenarioRun(settings.source().scenario(), settings.seed(), CliStyle.MODERN, output, false);

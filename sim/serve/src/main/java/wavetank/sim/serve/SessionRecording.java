@@ -149,7 +149,7 @@ public final class SessionRecording {
         try {
             return replayLines(lines, trace);
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            throw new InvalidRecordingException("the recording is damaged: " + e.getMessage());
+            throw new InvalidRecordingException("corrupt recording: " + e.getMessage());
         }
     }
 
@@ -157,7 +157,7 @@ public final class SessionRecording {
             throws InvalidRecordingException {
         if (lines.isEmpty() || !lines.get(0).equals(VERSION)) {
             throw new InvalidRecordingException(
-                    "this is no recording of a served session (its first line would be '" + VERSION + "')");
+                    "not a recording of wavetank serve (expected the first line '" + VERSION + "')");
         }
         String[] origin = lines.get(1).split(" ");
         Source source = new Source(
@@ -186,7 +186,7 @@ public final class SessionRecording {
             driver.handle(parseInput(tokens));
             driver.flush();
         }
-        throw new InvalidRecordingException("the recording has no end: the session was cut off");
+        throw new InvalidRecordingException("the recording is truncated: it has no end marker");
     }
 
     private static ExternalInput parseInput(String[] tokens) throws InvalidRecordingException {
@@ -207,7 +207,7 @@ public final class SessionRecording {
                 new ExternalInput.ListenerStarted(
                         (int) connection, Integer.parseInt(tokens[3]), Integer.parseInt(tokens[4]));
             case "order" -> new ExternalInput.ControlCommand(decode(tokens[2]), response -> {});
-            default -> throw new InvalidRecordingException("the recording is damaged: '" + tokens[1] + "' is no input");
+            default -> throw new InvalidRecordingException("corrupt recording: '" + tokens[1] + "' is no input");
         };
     }
 

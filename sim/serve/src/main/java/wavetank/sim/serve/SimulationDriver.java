@@ -69,7 +69,7 @@ final class SimulationDriver implements ClientConnection.Owner {
 
     private void poll() {
         if (cancelled) {
-            throw new CancellationException("nobody wants to see more");
+            throw new CancellationException("the simulation was cancelled");
         }
         syncServerStates();
         cluster.loop().at(now() + POLL_INTERVAL, this::poll);

@@ -171,7 +171,7 @@ final class ProtocolHarness implements NetworkFrontend {
         long end = driver.now() + TIMEOUT;
         while (!condition.getAsBoolean()) {
             if (driver.now() > end) {
-                throw new AssertionError("there was not " + description);
+                throw new AssertionError("timed out waiting for " + description);
             }
             runFor(MILLISECOND);
         }

@@ -545,7 +545,7 @@ final class ServedClusterTest {
         ServedCluster cluster = ServedCluster.start(ServedCluster.Settings.of("C1:3", 11, "max"));
         cluster.close();
         assertThat(cluster.execute("status"))
-                .isEqualTo(new ControlResponse(false, "the cluster is not served any more"));
+                .isEqualTo(new ControlResponse(false, "the cluster has been shut down"));
     }
 
     /** Sends commands as a client and returns the output after the INFO line, up to {@code end}. */

@@ -106,7 +106,7 @@ final class ImportCommandTest {
         CliResult result = CliResult.run("import", "pom.xml");
         assertThat(result.status()).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(result.err())
-                .isEqualTo("wavetank: pom.xml: no capture: an archive of 'nats audit gather' or the output of"
+                .isEqualTo("wavetank: pom.xml: not a capture: expected a 'nats audit gather' archive or the output of"
                         + " 'nats server request jetstream --all' is wanted\n");
         assertThat(CliResult.run("import", "nosuch.zip").err()).isEqualTo("wavetank: nosuch.zip: no such file\n");
         assertThat(CliResult.run("import", CAPTURES + "later.ndjson", "-o", "no/such/x")

@@ -33,7 +33,7 @@ public final class CapturedResponseReader {
 
     private static CapturedResponse readResponse(Object value) {
         if (!(value instanceof JsonObject in)) {
-            throw new JsonException("a value where an answer of a server is wanted");
+            throw new JsonException("expected a server response (a JSON object)");
         }
         JsonObject server = in.object("server");
         JsonObject data = in.object("data");
@@ -48,7 +48,7 @@ public final class CapturedResponseReader {
             return readMonitorResponse(null, in);
         }
         throw new JsonException(
-                "a JSON object that is no answer of a server: no 'server', no 'server_id', no 'config' with 'state'");
+                "unrecognized JSON object: expected the field 'server', 'server_id', or both 'config' and 'state'");
     }
 
     private static CapturedResponse readMonitorResponse(@Nullable ServerInfo sender, JsonObject data) {

@@ -35,7 +35,7 @@ final class ServedClusterExtension implements BeforeAllCallback, ParameterResolv
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         ServedCluster cluster = context.getStore(NAMESPACE).get(ServedCluster.class, ServedCluster.class);
         if (cluster == null) {
-            throw new IllegalStateException("no cluster: the test class has no @WavetankCluster");
+            throw new IllegalStateException("cannot inject a cluster: the test class is not annotated with @WavetankCluster");
         }
         return cluster;
     }
